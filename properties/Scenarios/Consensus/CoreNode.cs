@@ -119,6 +119,7 @@ internal sealed class CoreNode(NodeId id)
         AppliedMembership = _snapshotMembership;
         SeenCommit = Snapshot.Index;
         SeenTerm = DurableHard.Term;
+        SeenLeadingTerm = 0;
         Promises.OnStart(options, DurableHard);
         Core = new ConsensusCore(
             options,

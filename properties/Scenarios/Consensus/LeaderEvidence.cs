@@ -18,9 +18,13 @@ internal sealed class LeaderEvidence
 
     public List<PendingRead> Reads { get; } = [];
 
+    /// <summary>The number of reads in the leader's term.</summary>
+    public int ReadsAccepted { get; private set; }
+
     public void OnRead(CoreNode leader, ulong context, ulong committedIndex)
     {
         Follow(leader.Core);
+        ReadsAccepted++;
         Reads.Add(new PendingRead(context, committedIndex, _term, NewestRound) { Responders = 1u << leader.Id.Value });
     }
 
@@ -91,7 +95,7 @@ internal sealed class LeaderEvidence
         ulong term = core is { Role: ConsensusRole.Leader } ? core.Term : 0;
         if (term != _term)
         {
-            (_term, NewestRound, _acknowledged) = (term, 0, []);
+            (_term, NewestRound, ReadsAccepted, _acknowledged) = (term, 0, 0, []);
         }
 
         return term != 0;

@@ -7,6 +7,9 @@ namespace SimGraph.Properties.Consensus;
 // What the checker remembers, for a search that merges executions with an equal past. A field that a check reads belongs in the hash.
 internal sealed partial class ProtocolChecker
 {
+    /// <summary>The number of different entries that leaders have created.</summary>
+    public int KnownEntries => _entries.Count;
+
     public ulong HashOfPast()
     {
         ulong hash = _newestLeaderTerm;
@@ -33,7 +36,10 @@ internal sealed partial class ProtocolChecker
         return hash;
     }
 
-    /// <summary>Forgets the votes and the leaders of terms that all nodes concerned have left, so that none can get a rival.</summary>
+    /// <summary>
+    /// Forgets the votes and the leaders of terms that all nodes concerned have left, so that none can get a rival. It also forgets
+    /// the entries of such terms that no log holds.
+    /// </summary>
     /// <param name="terms">The durable term of each node.</param>
     public void ForgetEndedTerms(ulong[] terms)
     {
@@ -42,6 +48,14 @@ internal sealed partial class ProtocolChecker
             if (terms[ballot.Voter.Value - 1] > ballot.Term && terms[candidate.Value - 1] > ballot.Term)
             {
                 _votes.Remove(ballot);
+            }
+        }
+
+        foreach (((ulong index, ulong term), _) in _entries)
+        {
+            if (terms.Min() > term && !Array.Exists(nodes, node => node.IsDurable(index, term)))
+            {
+                _entries.Remove((index, term));
             }
         }
 

@@ -12,8 +12,12 @@ internal sealed class ClosureArguments(Option<int> nodes, Option<int> reads, Opt
     private readonly Option<int?> _terms = Bound("--terms", "With --entries: the highest term.");
     private readonly Option<int?> _entries = Bound("--entries", "With --terms: the longest log, with the first entry of each leader.");
     private readonly Option<bool> _snapshots = new("--snapshots") { Description = "With --terms: nodes also compact their logs." };
+    private readonly Option<bool> _singleInputs = new("--single-inputs")
+    {
+        Description = "With --terms: a node writes after each input, and sends only then. Covers less, but is several times as fast.",
+    };
 
-    public void AddTo(Command command) => Array.ForEach<Option>([_terms, _entries, _snapshots], command.Add);
+    public void AddTo(Command command) => Array.ForEach<Option>([_terms, _entries, _snapshots, _singleInputs], command.Add);
 
     /// <summary>Returns null if the command asks for another search.</summary>
     /// <exception cref="UsageException">The options do not fit together.</exception>
@@ -22,7 +26,9 @@ internal sealed class ClosureArguments(Option<int> nodes, Option<int> reads, Opt
         (int? terms, int? entries) = (parsed.GetValue(_terms), parsed.GetValue(_entries));
         if (terms is null && entries is null)
         {
-            return parsed.GetValue(_snapshots) ? throw new UsageException("--snapshots: needs --terms and --entries") : null;
+            return Array.Find([_snapshots, _singleInputs], flag => parsed.GetValue(flag)) is { } given
+                ? throw new UsageException($"{given.Name}: needs --terms and --entries")
+                : null;
         }
 
         if (terms is null || entries is null)
@@ -35,14 +41,15 @@ internal sealed class ClosureArguments(Option<int> nodes, Option<int> reads, Opt
             throw new UsageException($"{other.Name}: cannot be combined with --terms");
         }
 
-        if (parsed.GetValue(nodes) != ClosureBounds.Nodes || parsed.GetValue(reads) > 1)
+        if (parsed.GetValue(nodes) != ClosureBounds.Nodes || parsed.GetValue(reads) > ClosureBounds.Reads)
         {
-            throw new UsageException("--terms: searches three nodes, and at most one read");
+            throw new UsageException("--terms: searches three nodes, and at most two reads");
         }
 
         return new ClosureBounds(terms.Value, entries.Value)
         {
-            HasRead = parsed.GetValue(reads) == 1,
+            HasReads = parsed.GetValue(reads) > 0,
+            HasSingleInputs = parsed.GetValue(_singleInputs),
             HasSnapshots = parsed.GetValue(_snapshots),
         };
     }

@@ -32,22 +32,27 @@ internal static class ClosureText
             return [$"{Subject}: no alarm in {SizeOf(result)}, but the search of {terms} and {entries} is unfinished."];
         }
 
+        const string Turns = "    several inputs for one Ready, messages that leave before the flush, a crash in between,";
         return
         [
             $"{Subject}: every execution with at most {terms} and {entries} is safe.",
             $"  Searched: {SizeOf(result)}. The entry with which a leader begins its term counts as one,",
             "    so a leader that inherits a write needs --entries 3.",
-            "  Covered: any losses, copies, reorderings, timeouts and crashes"
-                + $"{(bounds.HasRead ? "; one read" : string.Empty)}{(bounds.HasSnapshots ? "; snapshots" : string.Empty)}.",
+            "  Covered: any losses, copies and reorderings, reports of unreachable followers,",
+            .. bounds.HasSingleInputs ? [] : (string[])[Turns],
+            "    any timeouts and crashes"
+                + (bounds.HasReads ? "; two reads of each leader" : string.Empty)
+                + (bounds.HasSnapshots ? "; snapshots." : "."),
             "  Not covered: "
-                + (bounds.HasRead ? "a second read, " : "reads (add --reads 1), ")
+                + (bounds.HasReads ? "a third read, " : "reads (add --reads 2), ")
                 + (bounds.HasSnapshots ? "snapshots that keep applied entries," : "snapshots (add --snapshots),"),
-            "    leases, changes of the membership, transfers of leadership, lost disks, torn writes, events while a node writes,",
-            "    reports of unreachable followers, appends of several entries, full logs, cluster UIDs and identities of data folders,",
-            "    and liveness.",
+            .. bounds.HasSingleInputs ? (string[])[Turns] : [],
+            "    leases, changes of the membership, transfers of leadership, lost disks, damaged logs, torn writes, full logs,",
+            "    appends of several entries, cluster UIDs and identities of data folders, and liveness. Nor are inputs between a",
+            "    timeout and its Ready, or while a node writes; the real loop takes no messages or requests then.",
             "  Assumed: the nodes are interchangeable, and states with the same 64-bit hash behave alike. The hash leaves out counts of",
-            "    ticks, payloads, lists of members, the cache of the last append, and what a former candidate or leader has kept,",
-            "    if its next election would reset that.",
+            "    ticks, payloads, lists of members, the cache of the last append, finished read rounds, and what a former candidate or",
+            "    leader has kept, if its next election would reset that.",
         ];
     }
 }

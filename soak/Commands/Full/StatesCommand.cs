@@ -24,7 +24,7 @@ internal static class StatesCommand
     public static Example[] Examples { get; } =
     [
         new("simgraph states --terms 3 --entries 2", "every execution with three terms and logs of two entries"),
-        new("simgraph states --terms 2 --entries 2 --reads 1 --snapshots", "two terms, with a read and snapshots"),
+        new("simgraph states --terms 2 --entries 2 --reads 2", "two terms, with reads"),
         new("simgraph states", "one election and one write"),
         new("simgraph states --nodes 2 --timeouts 2 --crashes 1", "two candidates and a crash"),
         new("simgraph states --nodes 4 --changes 2 --writes 0", "two leaders and two changes of the membership"),
@@ -35,7 +35,7 @@ internal static class StatesCommand
         Option<int> nodes = Parsing.Bound("--nodes", "Size of the cluster.", 3, 1, 7);
         Option<int> timeouts = Parsing.Bound("--timeouts", "Timeouts in a schedule; with --changes, further elections.", 1, 1, 20);
         Option<int> writes = Parsing.Bound("--writes", "Writes in a schedule.", 1, 0, 20);
-        Option<int> reads = Parsing.Bound("--reads", "Reads in a schedule.", 0, 0, 20);
+        Option<int> reads = Parsing.Bound("--reads", "Reads in a schedule; with --terms, 1 and 2 both give each leader two.", 0, 0, 20);
         Option<int> crashes = Parsing.Bound("--crashes", "Crashes, each with a restart, in a schedule.", 0, 0, 20);
         Option<int> changes = Parsing.Bound("--changes", "Changes of the membership in a schedule.", 0, 0, 20);
         Option<int> learners = Parsing.Bound("--learners", "With --changes, learners in addition to --nodes.", 0, 0, 3);

@@ -20,6 +20,8 @@ internal sealed record ReplicaParts
 
     public required IReplicaObserver? Observer { get; init; }
 
+    public ITurnObserver? Turns { get; init; }
+
     public required ReplicaInbox Inbox { get; init; }
 
     public required QuietTicks Ticks { get; init; }

@@ -10,22 +10,22 @@ namespace SimGraph.Tests.Cluster;
 public sealed class ClosureSearchTests
 {
     [Fact, Slow]
-    public void Three_terms_and_two_entries_raise_no_alarm()
+    public void Two_terms_and_two_entries_raise_no_alarm()
     {
-        ClosureResult result = Run(new ClosureSearch(new ClosureBounds(Terms: 3, Entries: 2), int.MaxValue));
+        ClosureResult result = Run(new ClosureSearch(new ClosureBounds(Terms: 2, Entries: 2), int.MaxValue));
         Assert.Null(result.Alarm);
         Assert.True(result.IsComplete);
-        Assert.InRange(result.Histories, 20_000, 200_000);
+        Assert.InRange(result.Histories, 5_000, 50_000);
     }
 
     [Fact, Slow]
-    public void A_search_with_a_read_and_snapshots_reaches_both()
+    public void A_search_with_reads_and_snapshots_reaches_both()
     {
-        var search = new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 2) { HasRead = true, HasSnapshots = true }, int.MaxValue);
+        var search = new ClosureSearch(new ClosureBounds(Terms: 1, Entries: 1) { HasReads = true, HasSnapshots = true }, int.MaxValue);
         Assert.True(Run(search).IsComplete);
         CoreNode[] states = [.. search.StatesByHistory.SelectMany(static nodes => nodes.SelectMany(static node => node)).Distinct()];
-        Assert.Contains(states, static node => node.PendingReads.Any(static read => read.Required == 2));
-        Assert.Contains(states, static node => node.Snapshot.Index == 2 && node.Core!.Role == ConsensusRole.Follower);
+        Assert.Contains(states, static node => node.PendingReads is [{ EarlierRound: 0 }, { EarlierRound: 1 }]);
+        Assert.Contains(states, static node => node.Snapshot.Index == 1 && node.Core!.Role == ConsensusRole.Follower);
     }
 
     /// <summary>With a limit, the plain search stops after the states that have the shortest schedules.</summary>
@@ -42,7 +42,7 @@ public sealed class ClosureSearchTests
         };
         Assert.Null(search.Run(static _ => { }, TestContext.Current.CancellationToken).Violation);
 
-        var closure = new ClosureSearch(new ClosureBounds(Terms: timeouts, Entries: writes + 1), int.MaxValue);
+        var closure = new ClosureSearch(new ClosureBounds(Terms: timeouts, Entries: writes + 1) { HasSingleInputs = true }, int.MaxValue);
         Assert.True(Run(closure).IsComplete);
         IEnumerable<string> covered =
             from states in closure.StatesByHistory

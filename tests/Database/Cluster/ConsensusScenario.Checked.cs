@@ -12,25 +12,22 @@ internal sealed partial class ConsensusScenario
 
     private void Read(CoreNode node, ulong context) => Print($"requested: {node.RequestRead(context, _checker?.CommittedIndex ?? 0)}");
 
-    private bool WorkChecked(CoreNode node, ProtocolChecker checker)
+    private void CheckNodes()
     {
-        void Send(CoreNode sender)
+        foreach (CoreNode node in _nodes.Values.Where(static node => node.Core is not null))
         {
-            foreach (ConsensusMessage message in NodeDriver.MessagesOf(sender))
-            {
-                checker.OnSend(sender, message);
-                Print($"  {Show(message)}");
-                _transit.Add((message, _options[sender.Id.Value].Incarnation));
-            }
+            _checker?.OnStep(node);
         }
+    }
 
+    private bool WorkChecked(CoreNode node, TurnEnd end)
+    {
         bool hasWork = node.Core!.HasReady;
-        checker.OnStep(node);
-        while (node.Stage != 0 || node.Core.HasReady)
+        NodeDriver.Work(node, end, _checker ?? throw new InvalidOperationException("this command needs `nodes N checked`"), message =>
         {
-            node.Work(checker, Send);
-        }
-
+            Print($"  {Show(message)}");
+            _transit.Add((message, _options[node.Id.Value].Incarnation));
+        });
         return hasWork;
     }
 }

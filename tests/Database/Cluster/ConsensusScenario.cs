@@ -3,7 +3,7 @@
 //
 // nodes N [election=T] [heartbeat=T] [append-entries=K] [lease=BOUND] [priorities=P1,P2,...] [jitter=J] [folders] [checked]
 // Creates N new members. Member i campaigns after T + i - 1 ticks, or after T + J ticks if jitter is given. With folders, member i has the
-// data folder i01, and the cluster gets a UID. With checked, the checks of the scenarios watch `work`, and fail the script.
+// data folder i01, and the cluster gets a UID. With checked, the checks of the scenarios watch each command, and fail the script.
 // The other commands are:
 // seed I term=T [vote=V] [log=T1,T2,...]: Restarts I with this state. The log lists the terms of the entries from index 1.
 // join I: Starts a new node with an empty membership.
@@ -13,10 +13,12 @@
 // campaign I: Ticks I until it leaves the follower role.
 // work I: Processes every Ready of I through all stages.
 // persist I: Processes the next Ready of I up to the durable write.
+// send-early I: With checked, takes the next Ready of I, and sends only the messages that need not wait for the write.
 // deliver [I]: Delivers the messages in transit, to I or to all members.
 // receive MESSAGE: Delivers only the message that was printed as MESSAGE.
 // receive-copy MESSAGE: The same, but the message stays in transit.
 // report-snapshot I J delivered|failed: Tells I how the transfer of its snapshot to J has ended.
+// report-unreachable I J: Tells I that it cannot reach J.
 // stabilize: Works and delivers until the cluster is idle.
 // drop [KIND]: Discards the messages in transit.
 // hold I, release: Holds back the messages in transit from I, and releases them.
@@ -31,6 +33,7 @@ using System.Globalization;
 using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Consensus;
+using SimGraph.Properties.Consensus.Search.Closure;
 using SimGraph.Storage.Log;
 using Xunit;
 using static SimGraph.Properties.Consensus.ConsensusText;
@@ -55,6 +58,7 @@ internal sealed partial class ConsensusScenario
         string[] words = command.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         bool quiet = words[0] == "quiet";
         Execute(quiet ? words[1..] : words);
+        CheckNodes();
         return quiet || _output.Length == 0 ? "ok\n" : _output.ToString();
     }
 
@@ -131,6 +135,12 @@ internal sealed partial class ConsensusScenario
                 break;
             case "report-snapshot":
                 Node(words[1]).Core!.ReportSnapshot(Node(words[2]).Id, delivered: words[3] == "delivered");
+                break;
+            case "report-unreachable":
+                Node(words[1]).Core!.ReportUnreachable(Node(words[2]).Id);
+                break;
+            case "send-early":
+                WorkChecked(Node(words[1]), TurnEnd.Crash);
                 break;
             case "stabilize":
                 Stabilize();
@@ -236,7 +246,7 @@ internal sealed partial class ConsensusScenario
     {
         if (_checker is not null)
         {
-            return WorkChecked(node, _checker);
+            return WorkChecked(node, TurnEnd.Flush);
         }
 
         bool worked = false;

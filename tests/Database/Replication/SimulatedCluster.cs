@@ -23,6 +23,7 @@ internal sealed class SimulatedCluster
     private readonly SortedDictionary<int, ReplicaNode> _nodes = [];
     private readonly Func<ReplicaOptions, ReplicaOptions> _configure;
     private readonly int _founders;
+    private IReadOnlyList<IReplicaObserver>? _observers;
     private int _clients;
 
     private SimulatedCluster(World world, IPlatform harness, int size, int founders, Func<ReplicaOptions, ReplicaOptions>? configure)
@@ -50,13 +51,14 @@ internal sealed class SimulatedCluster
     /// <param name="founders">The number of initial members, or zero for all machines.</param>
     /// <param name="seed">The seed of the simulation.</param>
     /// <param name="chancePoints">Whether chance points may fire. One of them slows the state machine.</param>
+    /// <param name="observers">One for each machine.</param>
     public static RunResult Run(
         int size, Func<SimulatedCluster, Task> test, Func<ReplicaOptions, ReplicaOptions>? configure = null, int founders = 0,
-        ulong seed = 1, bool chancePoints = true)
+        ulong seed = 1, bool chancePoints = true, IReadOnlyList<IReplicaObserver>? observers = null)
     {
         RunResult result = Worlds.Run(seed, async (world, harness) =>
         {
-            var cluster = new SimulatedCluster(world, harness, size, founders == 0 ? size : founders, configure);
+            var cluster = new SimulatedCluster(world, harness, size, founders == 0 ? size : founders, configure) { _observers = observers };
             for (int node = 1; node <= cluster._founders; node++)
             {
                 cluster.Boot(node);
@@ -80,7 +82,7 @@ internal sealed class SimulatedCluster
 
     public void Boot(int node) => _machines[node].Boot(async (platform, stop) =>
     {
-        var replica = new ReplicaNode(platform, _configure(Options(node)));
+        var replica = new ReplicaNode(platform, _configure(Options(node)), _observers?[node - 1]);
         _nodes[node] = replica;
         await replica.StartAsync(stop);
         await Worlds.UntilStoppedAsync(stop);

@@ -13,10 +13,12 @@ public sealed class StatesCommandTests
         var plain = CommandRun.Of([], "states", "--terms", "1", "--entries", "1");
         Assert.Equal(0, plain.ExitCode);
         Assert.StartsWith("consensus, 3 nodes: every execution with at most 1 term and 1 entry is safe.\n", plain.Out);
-        Assert.Contains("Not covered: reads (add --reads 1), snapshots (add --snapshots),", plain.Out);
+        Assert.Contains("Not covered: reads (add --reads 2), snapshots (add --snapshots),", plain.Out);
+        Assert.Matches("(?s)several inputs for one Ready.*Not covered.*damaged logs", plain.Out);
 
-        var wide = CommandRun.Of([], "states", "--terms", "1", "--entries", "1", "--reads", "1", "--snapshots");
-        Assert.Contains("timeouts and crashes; one read; snapshots.", wide.Out);
+        var wide = CommandRun.Of([], "states", "--terms", "1", "--entries", "1", "--reads", "1", "--snapshots", "--single-inputs");
+        Assert.Contains("timeouts and crashes; two reads of each leader; snapshots.", wide.Out);
+        Assert.Matches("(?s)Not covered.*several inputs for one Ready", wide.Out);
     }
 
     [Fact]
@@ -33,7 +35,7 @@ public sealed class StatesCommandTests
     [InlineData("states --terms 0 --entries 1", "--terms")]
     [InlineData("states --terms 1 --entries 1 --crashes 0", "--crashes: cannot be combined")]
     [InlineData("states --terms 1 --entries 1 --nodes 5", "three nodes")]
-    [InlineData("states --terms 1 --entries 1 --reads 2", "one read")]
+    [InlineData("states --terms 1 --entries 1 --reads 3", "two reads")]
     [InlineData("mutants --states --generic 5", "cannot be combined with --generic")]
     public void Options_that_a_closure_search_would_ignore_are_refused(string arguments, string problem) =>
         CommandRun.Of([], arguments.Split(' ')).AssertIsUsageError(problem);

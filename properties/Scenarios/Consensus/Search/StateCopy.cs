@@ -23,6 +23,7 @@ internal sealed class StateCopy
     ];
 
     private readonly Dictionary<nint, Copier> _copiers = [];
+    private readonly List<(Type Type, Copier Copier)> _lastOfField = [];
     private Copier? _copyNode;
 
     private delegate object Copier(StateCopy copy, object value);
@@ -32,6 +33,12 @@ internal sealed class StateCopy
 
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) =>
         type is null ? [] : type.GetFields(Instance | BindingFlags.DeclaredOnly).Concat(FieldsOf(type.BaseType));
+
+    private static Copier Generic(string method, Type element) =>
+        typeof(StateCopy).GetMethod(method, BindingFlags.Static | BindingFlags.NonPublic)!.MakeGenericMethod(element)
+            .CreateDelegate<Copier>();
+
+    private static List<T> CopyList<T>(StateCopy _, object value) => value is List<T> { Count: > 0 } items ? items[..] : [];
 
     private static T[] CopyArray<T>(StateCopy _, object value) => [.. (T[])value];
 
@@ -47,6 +54,24 @@ internal sealed class StateCopy
     }
 
     private object? CopyPart(object? part) => part is null or Array { Length: 0 } ? part : CopierOf(part)(this, part);
+
+    /// <summary>A field nearly always holds the same type as the last time, which saves the look-up of its copier.</summary>
+    private object? CopyField(object? part, int field)
+    {
+        if (part is null)
+        {
+            return null;
+        }
+
+        (Type type, Copier copier) = _lastOfField[field];
+        if (!ReferenceEquals(type, part.GetType()))
+        {
+            copier = CopierOf(part);
+            _lastOfField[field] = (part.GetType(), copier);
+        }
+
+        return copier(this, part);
+    }
 
     private Copier CopierOf(object value)
     {
@@ -66,14 +91,17 @@ internal sealed class StateCopy
             return static (_, value) => value;
         }
 
+        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(List<>) && IsShared(type.GenericTypeArguments[0]))
+        {
+            return Generic(nameof(CopyList), type.GenericTypeArguments[0]);
+        }
+
         if (type.GetElementType() is not { } element)
         {
             return Compile(type);
         }
 
-        string name = IsShared(element) ? nameof(CopyArray) : nameof(CopyElements);
-        MethodInfo method = typeof(StateCopy).GetMethod(name, BindingFlags.Static | BindingFlags.NonPublic)!;
-        return method.MakeGenericMethod(element).CreateDelegate<Copier>();
+        return Generic(IsShared(element) ? nameof(CopyArray) : nameof(CopyElements), element);
     }
 
     /// <summary>Emits a copy field by field. Reflection, and even MemberwiseClone, would take most of the time of a search.</summary>
@@ -101,7 +129,9 @@ internal sealed class StateCopy
             if (!isShared)
             {
                 code.Emit(OpCodes.Box, field.FieldType);
-                code.Emit(OpCodes.Call, typeof(StateCopy).GetMethod(nameof(CopyPart), Instance)!);
+                code.Emit(OpCodes.Ldc_I4, _lastOfField.Count);
+                _lastOfField.Add(default);
+                code.Emit(OpCodes.Call, typeof(StateCopy).GetMethod(nameof(CopyField), Instance)!);
                 code.Emit(OpCodes.Unbox_Any, field.FieldType);
             }
 

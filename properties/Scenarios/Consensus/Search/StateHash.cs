@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
@@ -42,7 +43,13 @@ internal sealed class StateHash
         return hash;
     }
 
-    public static ulong Append(ulong hash, ulong value) => StableHash.Mix(StableHash.Mix(hash + 0x9E3779B97F4A7C15) ^ value);
+    /// <summary>Folds a 128-bit product, which mixes all bits with one multiplication. Searches spend much of their time here.</summary>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static ulong Append(ulong hash, ulong value)
+    {
+        ulong high = Math.BigMul((hash + 0x9E3779B97F4A7C15) ^ (value * 0xBF58476D1CE4E5B9), 0x94D049BB133111EB, out ulong low);
+        return high ^ low;
+    }
 
     private ulong OfSequence(IEnumerable items)
     {

@@ -7,11 +7,17 @@ internal sealed record ClosureBounds(int Terms, int Entries)
 {
     public const int Nodes = 3;
 
-    /// <summary>Whether an execution may have one read.</summary>
-    public bool HasRead { get; init; }
+    /// <summary>One read is not enough to find a leader that confirms a read with the responses for an earlier one.</summary>
+    public const int Reads = 2;
+
+    /// <summary>Whether each leader may accept <see cref="Reads"/> reads in its term.</summary>
+    public bool HasReads { get; init; }
 
     /// <summary>Whether nodes may compact their logs, so that leaders send snapshots.</summary>
     public bool HasSnapshots { get; init; }
+
+    /// <summary>Whether a node writes after each input, and sends only then. That omits real steps, but reaches larger bounds.</summary>
+    public bool HasSingleInputs { get; init; }
 
     /// <summary>Changes the disk of a crashed node, to show that the search finds the consequences.</summary>
     public Action<CoreNode>? DamageDisk { get; init; }

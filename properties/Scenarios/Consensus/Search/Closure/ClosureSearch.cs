@@ -6,6 +6,9 @@
 // and the other disks are empty". In it, node 1 may be a candidate or, after a crash, a follower. Resending its request for votes is an
 // internal step, which stays in that history. The vote of node 2 writes to a disk, so it is an exit to the next history.
 //
+// A step gives a node one input, and has two results: the node after its Ready, and the node that takes another input first. Both belong
+// to the history in which the turn has ended, so a turn of any length needs no history of its own.
+//
 // The sets contain every state of every execution within the bounds, so a search without an alarm holds for all of them. The reverse is
 // not true: an alarm may combine states that no single execution has. So WitnessSearch looks for an execution that raises it.
 
@@ -22,9 +25,10 @@ internal sealed class ClosureSearch(ClosureBounds bounds, int historiesMax)
     private readonly PriorityQueue<HistorySets, long> _open = new();
     private LateMessages? _late;
 
-    /// <summary>For each history, the states that each of the three nodes can be in.</summary>
+    /// <summary>For each history, the states that each of the three nodes can be in between its turns.</summary>
     public IEnumerable<CoreNode[][]> StatesByHistory => _byHistory.Values.Select(reached => Enumerable.Range(0, ClosureBounds.Nodes)
-        .Select(node => Array.ConvertAll(_table.Sets[reached.States[node]], state => _table.States[state])).ToArray());
+        .Select(node => Array.ConvertAll(_table.Sets[_table.BetweenTurns(reached.States[node])], state => _table.States[state].Node))
+        .ToArray());
 
     public ClosureResult Run(Action<ClosureResult> progress, CancellationToken cancellation)
     {
@@ -101,7 +105,8 @@ internal sealed class ClosureSearch(ClosureBounds bounds, int historiesMax)
         }
 
         reached.IsOpen = false;
-        (PerNode states, PerNode messages) = (reached.States, reached.Inboxes);
+        (PerNode all, PerNode messages) = (reached.States, reached.Inboxes);
+        var states = new PerNode(_table.BetweenTurns(all.First), _table.BetweenTurns(all.Second), _table.BetweenTurns(all.Third));
         for (int node = 0; node < ClosureBounds.Nodes; node++)
         {
             foreach (Observation observation in closures[node].Checks)

@@ -9,8 +9,7 @@ namespace SimGraph.Properties.Consensus.Search.Closure;
 /// <param name="Terms">The durable terms.</param>
 /// <param name="Votes">The id for which each node has voted in its term, or 0.</param>
 /// <param name="Logs">The durable logs, as if none were compacted.</param>
-/// <param name="ReadIndex">The committed index when the read began; null before that.</param>
-internal readonly record struct History(int Past, PerNode Terms, PerNode Votes, PerNode Logs, int? ReadIndex);
+internal readonly record struct History(int Past, PerNode Terms, PerNode Votes, PerNode Logs);
 
 /// <summary>
 /// Computes the history after a step. It runs the step on the real core, and lets the <see cref="ProtocolChecker"/> of the scenarios
@@ -25,7 +24,7 @@ internal sealed class Histories
     private readonly List<CoreNode[]> _standIns = [];
     private readonly Dictionary<ulong, int> _logIds = [];
     private readonly Dictionary<(int Past, int Observation, PerNode Logs), Outcome> _outcomes = [];
-    private readonly Dictionary<(int Past, PerNode Terms), int> _shortenedPasts = [];
+    private readonly Dictionary<(int Past, PerNode Terms, PerNode Logs), int> _shortenedPasts = [];
 
     /// <summary>Numbers the empty past and the empty log 0, so that the default history is the first.</summary>
     public Histories(NodeDriver driver)
@@ -35,12 +34,10 @@ internal sealed class Histories
         Intern([]);
     }
 
-    public int CommittedIndex(in History history) => (int)_pasts[history.Past].CommittedIndex;
-
     /// <summary>Grows with nearly every step, so that a search in this order usually visits a history after all that lead to it.</summary>
     public long Rank(in History history)
     {
-        long rank = CommittedIndex(history) + (history.ReadIndex is null ? 0 : 1);
+        long rank = (long)_pasts[history.Past].CommittedIndex + _pasts[history.Past].KnownEntries;
         for (int node = 0; node < ClosureBounds.Nodes; node++)
         {
             LogPosition last = _standIns[history.Logs[node]][node].Core!.Last;
@@ -67,26 +64,32 @@ internal sealed class Histories
     /// <exception cref="ProtocolViolationException">A check fails.</exception>
     public History After(in History history, Observation observation)
     {
-        int node = observation.Before.Id.Value - 1;
+        int node = observation.Before.Node.Id.Value - 1;
         if (!_outcomes.TryGetValue((history.Past, observation.Id, history.Logs), out Outcome outcome))
         {
             _outcomes[(history.Past, observation.Id, history.Logs)] = outcome = Judge(history, observation);
         }
 
         PerNode terms = history.Terms.With(node, outcome.Term);
-        var after = new History(
-            terms == history.Terms ? outcome.Past : Shortened(outcome.Past, terms), terms, history.Votes.With(node, outcome.Vote),
-            history.Logs.With(node, outcome.Log), observation.Input.Kind == InputKind.Read ? observation.Input.Number : history.ReadIndex);
+        var after = new History(outcome.Past, terms, history.Votes.With(node, outcome.Vote), history.Logs.With(node, outcome.Log));
+        after = terms == history.Terms && after.Logs == history.Logs ? after : after with { Past = Shortened(after) };
         Invariant.Check(observation.MayChangeHistory || after == history, "the search knows which steps change a history");
         return after;
     }
 
     private Outcome Judge(in History history, Observation observation)
     {
-        CoreNode node = _copy.Of(observation.Before);
+        CoreNode node = _copy.Of(observation.Before.Node);
         ProtocolChecker checker = CheckerFor(history, node);
         _driver.Begin(node, observation.Input, script: null);
-        _driver.Work(node, checker, static _ => { });
+        NodeDriver.Work(node, observation.Before.End, checker, static _ => { });
+        if (observation.Before.End == TurnEnd.Crash)
+        {
+            // The disk is as it was.
+            HardState hard = node.DurableHard;
+            return new Outcome(Intern(checker), (int)hard.Term, hard.Vote?.Value ?? 0, history.Logs[node.Id.Value - 1]);
+        }
+
         List<LogEntry> log = [];
         for (ulong index = 1; index <= node.DurableLastIndex; index++)
         {
@@ -96,13 +99,14 @@ internal sealed class Histories
         return new Outcome(Intern(checker), (int)node.DurableHard.Term, node.DurableHard.Vote?.Value ?? 0, Intern(log));
     }
 
-    private int Shortened(int past, PerNode terms)
+    private int Shortened(in History history)
     {
-        if (!_shortenedPasts.TryGetValue((past, terms), out int shortened))
+        (int past, PerNode terms, _, PerNode logs) = history;
+        if (!_shortenedPasts.TryGetValue((past, terms, logs), out int shortened))
         {
-            ProtocolChecker checker = _copy.Of(_pasts[past]);
+            ProtocolChecker checker = CheckerFor(history, _standIns[logs.First][0]);
             checker.ForgetEndedTerms([(ulong)terms.First, (ulong)terms.Second, (ulong)terms.Third]);
-            _shortenedPasts[(past, terms)] = shortened = Intern(checker);
+            _shortenedPasts[(past, terms, logs)] = shortened = Intern(checker);
         }
 
         return shortened;

@@ -30,7 +30,8 @@ internal sealed class LateMessages(StepTable table)
     {
         try
         {
-            return table.States.All(AreHarmlessTo);
+            // Each state of a lost turn also occurs in a turn that is written.
+            return table.States.All(state => state.End == TurnEnd.Crash || AreHarmlessTo(state.Node));
         }
         catch (InvariantViolationException)
         {
@@ -62,17 +63,18 @@ internal sealed class LateMessages(StepTable table)
         ulong unchanged = NodeHash.Of(state);
         CoreNode node = _copy.Of(state);
 
-        // The hash includes the answer, which waits in the core.
         ulong EffectOf(Input input)
         {
             node.Receive(input.Message!);
-            ulong effect = NodeHash.Of(node);
-            node = effect == unchanged ? node : _copy.Of(state);
-            return effect;
+            (ulong after, ulong answers) = (NodeHash.Of(node), NodeHash.OfOutbox(node));
+            CoreInternals.Outbox(node.Core!).Clear();
+            node = after == unchanged ? node : _copy.Of(state);
+            return StateHash.Append(after, answers);
         }
 
-        Input[] late = [.. inputs.Where(input => input.Message?.Term < state.DurableHard.Term)];
-        HashSet<ulong> allowed = [unchanged, .. late.Where(static input => input.Message!.Term == 0).Select(EffectOf)];
+        ulong nothing = StateHash.Append(unchanged, NodeHash.OfOutbox(state));
+        Input[] late = [.. inputs.Where(input => input.Message?.Term < state.Core!.Term)];
+        HashSet<ulong> allowed = [nothing, .. late.Where(static input => input.Message!.Term == 0).Select(EffectOf)];
         return Array.TrueForAll(late, input => allowed.Contains(EffectOf(input)));
     }
 }

@@ -14,21 +14,19 @@ internal sealed record NodeClosure(StepResults Internal, Observation[] Checks, (
 /// <param name="late">Null if late messages stay in the inboxes.</param>
 internal sealed class NodeClosures(StepTable table, LateMessages? late)
 {
-    private readonly Dictionary<(int States, int Inbox, int? Read), NodeClosure> _known = [];
+    private readonly Dictionary<(int States, int Inbox), NodeClosure> _known = [];
     private readonly int[][] _standIns =
         [.. Enumerable.Range(0, ClosureBounds.Nodes).Select(node => late?.StandInsFor(node).ToArray() ?? [])];
 
     /// <exception cref="ProtocolViolationException">A check fails.</exception>
     public NodeClosure Of(int node, int states, int inbox, in History history)
     {
-        int? read = table.ReadIn(history);
-        if (!_known.TryGetValue((states, inbox, read), out NodeClosure? closure))
+        if (!_known.TryGetValue((states, inbox), out NodeClosure? closure))
         {
             List<int> inputs = [.. Enumerable.Range(0, table.Events), .. table.Sets[inbox]];
             inputs.AddRange(history.Terms[node] > 0 ? _standIns[node] : []);
-            inputs.AddRange(read is null ? [] : [read.Value]);
             closure = Close(states, [.. inputs], history);
-            _known[(states, inbox, read)] = _known[(closure.Internal.States, inbox, read)] = closure;
+            _known[(states, inbox)] = _known[(closure.Internal.States, inbox)] = closure;
         }
 
         return closure;
@@ -58,7 +56,7 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
                         exits[step.Observation] = exit = new Collector([]);
                     }
 
-                    exit.Add(step, table.Sets);
+                    exit.Add(step, table.Sets, open: null);
                     continue;
                 }
 
@@ -67,10 +65,7 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
                     checks.Add(step.Observation);
                 }
 
-                if (results.Add(step, table.Sets))
-                {
-                    open.Enqueue(step.Target);
-                }
+                results.Add(step, table.Sets, open);
             }
         }
 
@@ -82,11 +77,17 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
     {
         private PerNode _sent;
 
-        /// <summary>Returns whether the step leads to a new state.</summary>
-        public bool Add(Step step, NumberSets sets)
+        /// <summary>Also appends the new states to <paramref name="open"/>.</summary>
+        public void Add(Step step, NumberSets sets, Queue<int>? open)
         {
             _sent = _sent.Union(step.Sent, sets);
-            return states.Add(step.Target);
+            foreach (int state in (ReadOnlySpan<int>)[step.Target, step.Continued])
+            {
+                if (states.Add(state))
+                {
+                    open?.Enqueue(state);
+                }
+            }
         }
 
         public StepResults Results(NumberSets sets) => new(sets.Of(states), _sent);

@@ -39,6 +39,9 @@ internal sealed class NodeDriver(ClosureBounds bounds)
             ElectionTimeoutTicks = ElectionTicks,
             HeartbeatTicks = 1,
             AppendEntriesMax = 1,
+
+            // This window never fills, like the default one, but it is cheaper to copy.
+            InflightAppendsMax = bounds.Entries + 1,
         };
         node.Start(options, new OneTickOfJitter(), new NoProbes());
         return node;
@@ -52,6 +55,7 @@ internal sealed class NodeDriver(ClosureBounds bounds)
             InputKind.Crash or InputKind.Timeout or InputKind.Receive => true,
             InputKind.Compact => bounds.HasSnapshots && node.AppliedIndex > node.Snapshot.Index,
             InputKind.SnapshotDelivered or InputKind.SnapshotFailed => bounds.HasSnapshots && leads,
+            InputKind.Read => bounds.HasReads && leads && node.Evidence.ReadsAccepted < ClosureBounds.Reads,
             _ => leads,
         };
     }
@@ -62,10 +66,7 @@ internal sealed class NodeDriver(ClosureBounds bounds)
         switch (input.Kind)
         {
             case InputKind.Crash:
-                script?.AddRange([$"crash {node.Id}", $"restart {node.Id}"]);
-                node.Crash();
-                bounds.DamageDisk?.Invoke(node);
-                Started(node);
+                Restart(node, script);
                 break;
             case InputKind.Timeout:
                 int ticks = TickUntilTimeout(node.Core!);
@@ -88,9 +89,13 @@ internal sealed class NodeDriver(ClosureBounds bounds)
                 script?.Add($"report-snapshot {node.Id} {input.Number} {(delivered ? "delivered" : "failed")}");
                 node.Core!.ReportSnapshot(new NodeId(input.Number), delivered);
                 break;
+            case InputKind.Unreachable:
+                script?.Add($"report-unreachable {node.Id} {input.Number}");
+                node.Core!.ReportUnreachable(new NodeId(input.Number));
+                break;
             case InputKind.Read:
-                script?.Add($"read {node.Id} 1");
-                node.RequestRead(1, (ulong)input.Number);
+                script?.Add($"read {node.Id} {node.Evidence.ReadsAccepted + 1}");
+                node.RequestRead((ulong)node.Evidence.ReadsAccepted + 1, Math.Max((ulong)input.Number, node.Core!.CommitIndex));
                 break;
             default:
                 script?.Add($"receive-copy {ConsensusText.Show(input.Message!)}");
@@ -99,40 +104,51 @@ internal sealed class NodeDriver(ClosureBounds bounds)
         }
     }
 
-    /// <summary>Does all work of the node while the checker observes it. Returns false if the node leaves the bounds.</summary>
-    public bool Work(CoreNode node, ProtocolChecker checker, Action<ConsensusMessage> send, Action? afterStage = null)
+    public void Restart(CoreNode node, List<string>? script)
+    {
+        script?.AddRange([$"crash {node.Id}", $"restart {node.Id}"]);
+        node.Crash();
+        bounds.DamageDisk?.Invoke(node);
+        Started(node);
+    }
+
+    public bool IsWithinBounds(CoreNode node) => node.Core!.Term <= (ulong)bounds.Terms && node.Core.Last.Index <= (ulong)bounds.Entries;
+
+    /// <summary>Does the work of a turn while the checker observes it: all of it, or the part before the crash.</summary>
+    public static void Work(CoreNode node, TurnEnd end, ProtocolChecker checker, Action<ConsensusMessage> send)
     {
         void Send(CoreNode sender)
         {
             foreach (ConsensusMessage message in MessagesOf(sender))
             {
-                checker.OnSend(sender, message);
-                send(message);
+                if (end == TurnEnd.Flush || !message.IsPromise)
+                {
+                    checker.OnSend(sender, message);
+                    send(message);
+                }
             }
         }
 
-        if (!IsWithinBounds(node.Core!))
-        {
-            return false;
-        }
-
         checker.OnStep(node);
-        afterStage?.Invoke();
         while (node.Stage != 0 || node.Core!.HasReady)
         {
             node.Work(checker, Send);
-            afterStage?.Invoke();
+            if (end == TurnEnd.Crash)
+            {
+                Send(node);
+                return;
+            }
         }
-
-        return IsWithinBounds(node.Core);
     }
 
     /// <summary>A leader steps down, a follower stops trusting its leader, and any other node campaigns.</summary>
     private static int TickUntilTimeout(ConsensusCore core)
     {
-        bool hadLeader = HasLiveLeader(core);
+        // A turn has one timeout. So a follower with pending work does both; it can merely stop trusting after the turn.
+        bool hadLeader = HasLiveLeader(core) && (core.Role == ConsensusRole.Leader || !core.HasReady);
+        int messages = CoreInternals.Outbox(core).Count;
         int ticks = 0;
-        while (ticks < 8 * ElectionTicks && (hadLeader ? HasLiveLeader(core) : !core.HasReady))
+        while (ticks < 8 * ElectionTicks && (hadLeader ? HasLiveLeader(core) : CoreInternals.Outbox(core).Count == messages))
         {
             core.Tick();
             ticks++;
@@ -140,8 +156,6 @@ internal sealed class NodeDriver(ClosureBounds bounds)
 
         return ticks;
     }
-
-    private bool IsWithinBounds(ConsensusCore core) => core.Term <= (ulong)bounds.Terms && core.Last.Index <= (ulong)bounds.Entries;
 
     /// <summary>Leaves a tick between the end of a follower's trust and its own campaign, in which it can vote for another.</summary>
     private sealed class OneTickOfJitter : ChoiceRandom

@@ -23,32 +23,40 @@ internal static class NodeHash
         "<LastContactTick>k__BackingField",
     ];
 
-    // Constants, scratch space, and the cache of the last append. The ring of appends in flight is hashed by its content.
+    // Constants, scratch space, and the cache of the last append. The ring of appends in flight is hashed by its content. The
+    // search takes the messages out of the outbox after each input.
     private static readonly string[] Passive =
     [
         "_options", "_electionJitter", "_probes", "_voterScratch", "_ready", "_slice", "_sliceFrom", "_sliceLogLast", "_inflight",
-        "_inflightHead",
+        "_inflightHead", "_outbox",
     ];
 
     // This matters only after a cut of a log, which the search does not cover.
     private static readonly string[] OfCutLogs = ["_ledTerm"];
 
     // A node resets these when it takes the role that reads them. FormerLeaders checks that for the fields of leaders.
-    private static readonly string[] OfLeaders = ["_progress", "_termStartIndex", "_uncommittedBytes", "_reads"];
+    private static readonly string[] OfLeaders = ["_progress", "_termStartIndex", "_uncommittedBytes"];
     private static readonly string[] OfCandidates = ["_votes"];
+
+    // A former leader keeps only the number from which its next read rounds count. A new round resets these fields.
+    private static readonly string[] OfOpenRounds = ["_acknowledged", "_acknowledgements", "_voters", "_index"];
 
     private static readonly Func<ConsensusCore, ulong> LeaderFields = CompileLeaderFields();
 
     public static ulong Of(CoreNode node)
     {
         ulong hash = Append(Append(Compiled<ConsensusCore>.Hash(node.Core!), NodeDriver.HasLiveLeader(node.Core!) ? 1UL : 0), View(node));
-        foreach (ulong required in node.PendingReads.Count == 0 ? [] : node.PendingReads.Select(static read => read.Required))
+        hash = Append(hash, node.Promises.BoundTicks(node.Core) > 0 ? 1UL : 0);
+        foreach (PendingRead read in node.Evidence.Reads)
         {
-            hash = Append(hash, required);
+            hash = Append(Append(hash, read.Required), read.HasQuorum ? ulong.MaxValue : read.EarlierRound);
         }
 
-        return hash;
+        bool leads = node.Core!.Role == ConsensusRole.Leader;
+        return leads ? Append(Append(hash, node.Evidence.NewestRound), (ulong)node.Evidence.ReadsAccepted) : hash;
     }
+
+    public static ulong OfOutbox(CoreNode node) => OfItems(CoreInternals.Outbox(node.Core!));
 
     /// <summary>Hashes the fields that only a leader reads, whatever the role of the core is.</summary>
     public static ulong OfLeaderFields(ConsensusCore core) => LeaderFields(core);
@@ -59,7 +67,7 @@ internal static class NodeHash
     public static ulong View(CoreNode node)
     {
         ConsensusCore core = node.Core!;
-        ulong role = (core.Role == ConsensusRole.Leader ? 1UL : 0) + (node.SeenLeadingTerm == core.Term ? 2UL : 0);
+        ulong role = core.Role == ConsensusRole.Leader ? 1UL : node.SeenLeadingTerm == core.Term ? 2UL : 0;
         ulong hash = Append(Append((ulong)node.Id.Value, role), core.Term);
         hash = Append(Append(hash, core.CommitIndex), node.AppliedIndex);
         hash = Append(Append(hash, node.DurableHard.Term), (ulong)(node.DurableHard.Vote?.Value ?? 0));
@@ -110,9 +118,10 @@ internal static class NodeHash
             return Constant(0UL);
         }
 
-        return type.IsAssignableTo(typeof(IEnumerable))
+        Expression hash = type.IsAssignableTo(typeof(IEnumerable))
             ? Call(typeof(NodeHash), nameof(OfItems), [type.GetElementType() ?? type.GenericTypeArguments[0]], value)
             : OfFields(value);
+        return type.IsValueType ? hash : Condition(ReferenceEqual(value, Constant(null)), Constant(0UL), hash);
     }
 
     private static Expression OfFields(Expression owner)
@@ -144,8 +153,13 @@ internal static class NodeHash
     private static Expression Matters(Expression owner, FieldInfo field)
     {
         Expression Is(ConsensusRole role) => Equal(Property(owner, nameof(ConsensusCore.Role)), Constant(role));
+        if (owner.Type.Name == "ReadRounds" && OfOpenRounds.Contains(field.Name))
+        {
+            return NotEqual(Property(owner, "OpenRound"), Constant(0UL));
+        }
+
         return owner.Type != typeof(ConsensusCore) ? Constant(true)
-            : OfLeaders.Contains(field.Name) ? Is(ConsensusRole.Leader)
+            : OfLeaders.Contains(field.Name) || field.Name == "_reads" ? Is(ConsensusRole.Leader)
             : OfCandidates.Contains(field.Name) ? OrElse(Is(ConsensusRole.Candidate), Is(ConsensusRole.PreCandidate))
             : Constant(true);
     }

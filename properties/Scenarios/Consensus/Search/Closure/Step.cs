@@ -1,12 +1,15 @@
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
 /// <summary>What a node does with an input. Inputs with the same effect share one object.</summary>
-/// <param name="target">The node's next state.</param>
+/// <param name="target">The node's next state, if the turn ends after this input.</param>
+/// <param name="continued">Its next state if the turn goes on. Equal to the target if the end of the turn only sends messages.</param>
 /// <param name="sent">For each receiver, the set of the messages that it is sent.</param>
 /// <param name="observation">Null if the step shows the checker nothing that depends on the history.</param>
-internal sealed class Step(int target, PerNode sent, Observation? observation)
+internal sealed class Step(int target, int continued, PerNode sent, Observation? observation)
 {
     public int Target => target;
+
+    public int Continued => continued;
 
     public PerNode Sent => sent;
 
@@ -23,12 +26,12 @@ internal sealed class Step(int target, PerNode sent, Observation? observation)
 /// <param name="id">A number that no other observation has.</param>
 /// <param name="before">The node before that step.</param>
 /// <param name="input">The input of that step.</param>
-/// <param name="mayChangeHistory">Whether the step writes to the disk, wins an election, commits as a leader, or begins a read.</param>
-internal sealed class Observation(int id, CoreNode before, Input input, bool mayChangeHistory)
+/// <param name="mayChangeHistory">Whether the step writes to the disk, wins an election, or commits as a leader.</param>
+internal sealed class Observation(int id, NodeState before, Input input, bool mayChangeHistory)
 {
     public int Id => id;
 
-    public CoreNode Before => before;
+    public NodeState Before => before;
 
     public Input Input => input;
 

@@ -10,34 +10,41 @@ namespace SimGraph.Properties.Consensus.Search.Closure;
 /// </summary>
 internal sealed class StepTable
 {
-    private readonly ClosureBounds _bounds;
+    private readonly bool _hasSingleInputs;
     private readonly StateCopy _copy = new();
     private readonly FormerLeaders _formerLeaders = new();
-    private readonly List<CoreNode> _states = [];
+    private readonly List<NodeState> _states = [];
+    private readonly List<ulong> _hashes = [];
     private readonly Dictionary<ulong, int> _stateIds = [];
     private readonly List<Input>[] _inputs = [[], [], []];
     private readonly Dictionary<ulong, int> _messageIds = [];
     private readonly List<Step?[]> _rows = [];
-    private readonly Dictionary<(int Target, PerNode Sent, Observation? Observation), Step> _steps = [];
-    private readonly Dictionary<ulong, Observation> _observations = [];
-    private readonly Step _none = new(-1, default, null);
+    private readonly Dictionary<(int Target, int Continued, PerNode Sent, Observation? Observation), Step> _steps = [];
+    private readonly Observations _observations = new();
+    private readonly Dictionary<int, int> _betweenTurns = [];
+    private readonly Step _none = new(-1, -1, default, null);
+
+    // A copy of a state that its last input has not changed, for the next input.
+    private (int State, CoreNode? Node) _spare = (-1, null);
     private int _mark;
 
     public StepTable(ClosureBounds bounds)
     {
-        _bounds = bounds;
+        _hasSingleInputs = bounds.HasSingleInputs;
         Driver = new NodeDriver(bounds);
         Histories = new Histories(Driver);
-        List<Input> events =
-            [new(InputKind.Heartbeat), new(InputKind.Write), new(InputKind.Compact), new(InputKind.Timeout), new(InputKind.Crash)];
+        List<Input> events = [new(InputKind.Heartbeat), new(InputKind.Write), new(InputKind.Timeout), new(InputKind.Crash)];
+        events.AddRange(bounds.HasSingleInputs ? [] : [new Input(InputKind.BeginLostTurn)]);
+        events.AddRange(bounds.HasReads ? [new Input(InputKind.Read)] : []);
+        events.AddRange(bounds.HasSnapshots ? [new Input(InputKind.Compact)] : []);
         for (int id = 1; id <= ClosureBounds.Nodes; id++)
         {
-            events.AddRange([new Input(InputKind.SnapshotDelivered, id), new Input(InputKind.SnapshotFailed, id)]);
+            events.Add(new Input(InputKind.Unreachable, id));
+            events.AddRange(bounds.HasSnapshots ? [new(InputKind.SnapshotDelivered, id), new(InputKind.SnapshotFailed, id)] : []);
             Intern(Driver.Started(new CoreNode(new NodeId(id))));
         }
 
         Events = events.Count;
-        events.AddRange(Enumerable.Range(0, bounds.Entries + 1).Select(static index => new Input(InputKind.Read, index)));
         Array.ForEach(_inputs, inputs => inputs.AddRange(events));
     }
 
@@ -52,16 +59,23 @@ internal sealed class StepTable
     /// <summary>The inputs below this number need no message, and no history rules them out.</summary>
     public int Events { get; }
 
-    public IReadOnlyList<CoreNode> States => _states;
+    public IReadOnlyList<NodeState> States => _states;
 
     public IReadOnlyList<Input> InputsOf(int node) => _inputs[node];
 
     /// <summary>A value that no <see cref="Step.Mark"/> has yet.</summary>
     public int NextMark() => ++_mark;
 
-    /// <summary>The input that begins a read in this history; null if none may begin.</summary>
-    public int? ReadIn(in History history) =>
-        _bounds.HasRead && history.ReadIndex is null ? Events + Histories.CommittedIndex(history) : null;
+    /// <summary>Removes the states within a turn from a set. No turn needs to overlap another, because messages stay.</summary>
+    public int BetweenTurns(int states)
+    {
+        if (!_betweenTurns.TryGetValue(states, out int rest))
+        {
+            _betweenTurns[states] = rest = Sets.Of(Sets[states].Where(state => !_states[state].IsInTurn));
+        }
+
+        return rest;
+    }
 
     /// <summary>Returns null if the input is not possible, has no effect, or leads out of the bounds.</summary>
     /// <exception cref="ProtocolViolationException">A check fails.</exception>
@@ -95,93 +109,149 @@ internal sealed class StepTable
     private static bool IsVote(ConsensusMessage message) =>
         message is { Kind: MessageKind.VoteRequest } or { Kind: MessageKind.VoteResponse, Rejected: false };
 
-    private static bool MayChangeHistory(CoreNode before, CoreNode after, Input input)
-    {
-        bool writesLog = input.Kind != InputKind.Compact
-            && (after.Snapshot != before.Snapshot || !after.Handed.SequenceEqual(before.Handed));
-        if (writesLog || after.DurableHard != before.DurableHard || input.Kind == InputKind.Read)
-        {
-            return true;
-        }
-
-        bool isElected = after.Core!.Role == ConsensusRole.Leader && before.Core!.Role != ConsensusRole.Leader;
-        bool commits = after.SeenLeadingTerm == after.Core.Term && after.Core.CommitIndex > before.Core!.CommitIndex;
-        return isElected || commits;
-    }
-
     private int Intern(CoreNode node)
     {
         ulong hash = _formerLeaders.HashOf(node);
-        if (!_stateIds.TryGetValue(hash, out int id))
-        {
-            _stateIds[hash] = id = _states.Count;
-            _states.Add(node);
-            _rows.Add([]);
-        }
+        return _stateIds.TryGetValue(hash, out int id) ? id : Add(new NodeState(node), hash, key: hash);
+    }
 
-        return id;
+    private int Add(NodeState state, ulong hash, ulong key)
+    {
+        _states.Add(state);
+        _hashes.Add(hash);
+        _rows.Add([]);
+        return _stateIds[key] = _states.Count - 1;
     }
 
     private Step? Execute(int state, int number, in History history)
     {
-        CoreNode before = _states[state];
-        Input input = _inputs[before.Id.Value - 1][number];
-        if (!Driver.IsEnabled(before, input))
+        NodeState source = _states[state];
+        Input input = _inputs[source.Node.Id.Value - 1][number];
+
+        // A crash before the Ready is taken has the same effect as a crash before the turn.
+        if (source.IsInTurn && input.Kind is InputKind.Crash or InputKind.BeginLostTurn)
         {
             return null;
         }
 
-        CoreNode node = _copy.Of(before);
-        PerNode sent = default;
-        bool votes = false;
-        ulong view = NodeHash.View(before);
-        ulong views = Append(view, input.Kind == InputKind.Read ? (ulong)number : 0);
-        void Send(ConsensusMessage message)
+        if (input.Kind == InputKind.BeginLostTurn)
         {
-            int receiver = message.To.Value - 1;
-            sent = sent.With(receiver, Sets.Union(sent[receiver], Sets.Of([Intern(message)])));
+            ulong key = Append(_hashes[state], (ulong)TurnEnd.Crash);
+            int begun = _stateIds.TryGetValue(key, out int id) ? id : Add(new(source.Node, TurnEnd.Crash, state), _hashes[state], key);
+            return StepTo(state, begun, default, null);
+        }
+
+        // An input that leaves no work but messages can as well have a turn of its own, before the lost one.
+        bool beginsLostTurn = source.End == TurnEnd.Crash && _states[source.Ended!.Value].Node == source.Node;
+        if (beginsLostTurn && (Of(source.Ended!.Value, number, history) is not { } alone || alone.Continued == alone.Target))
+        {
+            return null;
+        }
+
+        return Driver.IsEnabled(source.Node, input) ? Run(state, number, input, history) : null;
+    }
+
+    private Step? Run(int state, int number, Input input, in History history)
+    {
+        NodeState source = _states[state];
+        CoreNode node = _spare.State == state ? _spare.Node! : _copy.Of(source.Node);
+        _spare = (-1, null);
+        Driver.Begin(node, input, script: null);
+        if (!Driver.IsWithinBounds(node))
+        {
+            return null;
+        }
+
+        ulong inTurn = _formerLeaders.HashOf(node);
+        if (inTurn == _hashes[state] && OnlyRepeats(source, number, node, history))
+        {
+            CoreInternals.Outbox(node.Core!).Clear();
+            _spare = input.Kind == InputKind.Receive ? (state, node) : _spare;
+            return null;
+        }
+
+        ProtocolChecker checker = Histories.CheckerFor(history, node);
+        (PerNode sent, ulong vote) = Work(node, source.End, checker);
+        if (!Driver.IsWithinBounds(node))
+        {
+            return null;
+        }
+
+        Observation? observation = source.End == TurnEnd.Crash ? _observations.OfCrash(source, input, node)
+            : _observations.OfFlush(source, input, _states[source.Ended ?? state].Node, node, vote);
+        if (source.End == TurnEnd.Crash)
+        {
+            Driver.Restart(node, script: null);
+        }
+
+        int target = Intern(node);
+
+        // The real loop ticks after the other inputs of a turn.
+        bool goesOn = !_hasSingleInputs && input.Kind != InputKind.Timeout && inTurn != _hashes[target];
+        int continued = goesOn ? Continued(source with { Ended = target }, input, inTurn, history) : target;
+        return StepTo(target, continued, sent, observation);
+    }
+
+    /// <summary>Whether an input that has left the state as it is sends nothing, or only what it also sends after the turn.</summary>
+    private bool OnlyRepeats(NodeState source, int input, CoreNode node, in History history)
+    {
+        List<ConsensusMessage> outbox = CoreInternals.Outbox(node.Core!);
+        if (node.Promises.Check(node.Core!) is not null)
+        {
+            return false;
+        }
+
+        if (outbox.Count == 0 || source.End == TurnEnd.Crash)
+        {
+            return outbox.TrueForAll(static message => message.IsPromise);
+        }
+
+        return source.Ended is { } ended && Of(ended, input, history) is { } alone && alone.Target == ended
+            && alone.Sent == outbox.Aggregate(default(PerNode), With);
+    }
+
+    private PerNode With(PerNode sent, ConsensusMessage message)
+    {
+        int receiver = message.To.Value - 1;
+        return sent.With(receiver, Sets.Union(sent[receiver], Sets.Of([Intern(message)])));
+    }
+
+    private (PerNode Sent, ulong Vote) Work(CoreNode node, TurnEnd end, ProtocolChecker checker)
+    {
+        (PerNode sent, ulong vote) = (default, 0);
+        NodeDriver.Work(node, end, checker, message =>
+        {
+            sent = With(sent, message);
             if (IsVote(message))
             {
                 Invariant.Check(message.Term == node.DurableHard.Term, "the search may forget the votes of ended terms");
-                votes = true;
+                vote = Append(vote, NodeHash.Of(message));
             }
-        }
-
-        void Watch()
-        {
-            ulong now = NodeHash.View(node);
-            views = now == view ? views : Append(views, now);
-            view = now;
-        }
-
-        Driver.Begin(node, input, script: null);
-        if (!Driver.Work(node, Histories.CheckerFor(history, node), Send, Watch))
-        {
-            return null;
-        }
-
-        bool mayChangeHistory = MayChangeHistory(before, node, input);
-        bool learnsOfCommit = node.Core!.CommitIndex > before.Core!.CommitIndex || node.AppliedIndex > before.AppliedIndex;
-        Observation? observation = null;
-        ulong key = Append(views, votes ? 1UL : 0);
-        if ((mayChangeHistory || learnsOfCommit || votes) && !_observations.TryGetValue(key, out observation))
-        {
-            _observations[key] = observation = new Observation(_observations.Count, before, input, mayChangeHistory);
-        }
-
-        return StepTo(Intern(node), sent, observation, state);
+        });
+        return (sent, vote);
     }
 
-    private Step? StepTo(int target, PerNode sent, Observation? observation, int source)
+    /// <summary>The state in which the turn goes on. Few are new, so repeating the input for those is cheaper than copying each.</summary>
+    private int Continued(NodeState source, Input input, ulong hash, in History history)
     {
-        if (target == source && sent == default && observation is null)
+        ulong key = Append(hash, (ulong)source.End);
+        if (_stateIds.TryGetValue(key, out int id))
         {
-            return null;
+            return id;
         }
 
-        if (!_steps.TryGetValue((target, sent, observation), out Step? step))
+        CoreNode node = _copy.Of(source.Node);
+        Driver.Begin(node, input, script: null);
+        Histories.CheckerFor(history, node).OnStep(node);
+        CoreInternals.Outbox(node.Core!).Clear();
+        return Add(source with { Node = node }, hash, key);
+    }
+
+    private Step StepTo(int target, int continued, PerNode sent, Observation? observation)
+    {
+        if (!_steps.TryGetValue((target, continued, sent, observation), out Step? step))
         {
-            _steps[(target, sent, observation)] = step = new Step(target, sent, observation);
+            _steps[(target, continued, sent, observation)] = step = new Step(target, continued, sent, observation);
         }
 
         return step;

@@ -2,18 +2,21 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
+/// <summary>An input of a node. <paramref name="End"/> is null if its turn goes on.</summary>
+internal readonly record struct WitnessMove(int Node, Input Input, TurnEnd? End);
+
 /// <summary>An execution that fails a check. It is played on three new cores with one checker, so it owes nothing to the search.</summary>
 /// <param name="Violation">The message of the check.</param>
 /// <param name="Script">The execution, as commands of the data-driven tests.</param>
 internal sealed record Witness(string Violation, IReadOnlyList<string> Script)
 {
     /// <summary>Plays the moves, and leaves out each that is not needed for a violation. Returns null if they cause none.</summary>
-    public static Witness? Shortest(List<(int Node, Input Input)> moves, NodeDriver driver)
+    public static Witness? Shortest(List<WitnessMove> moves, NodeDriver driver)
     {
         Witness? witness = Play(moves, driver);
         for (int i = moves.Count - 1; i >= 0 && witness is not null; i--)
         {
-            List<(int, Input)> fewer = [.. moves[..i], .. moves[(i + 1)..]];
+            List<WitnessMove> fewer = [.. moves[..i], .. moves[(i + 1)..]];
             if (Play(fewer, driver) is { } shorter)
             {
                 (moves, witness) = (fewer, shorter);
@@ -23,7 +26,7 @@ internal sealed record Witness(string Violation, IReadOnlyList<string> Script)
         return witness;
     }
 
-    private static Witness? Play(List<(int Node, Input Input)> moves, NodeDriver driver)
+    private static Witness? Play(List<WitnessMove> moves, NodeDriver driver)
     {
         CoreNode[] nodes = [.. Enumerable.Range(1, ClosureBounds.Nodes).Select(id => driver.Started(new CoreNode(new NodeId(id))))];
         var checker = new ProtocolChecker(nodes);
@@ -31,7 +34,7 @@ internal sealed record Witness(string Violation, IReadOnlyList<string> Script)
         Dictionary<ulong, ConsensusMessage> sent = [];
         try
         {
-            foreach ((int index, Input planned) in moves)
+            foreach ((int index, Input planned, TurnEnd? end) in moves)
             {
                 CoreNode node = nodes[index];
                 Input? input = planned.Kind switch
@@ -47,10 +50,21 @@ internal sealed record Witness(string Violation, IReadOnlyList<string> Script)
                 }
 
                 driver.Begin(node, input, script);
-                script.Add($"work {node.Id}");
-                if (!driver.Work(node, checker, message => sent.TryAdd(NodeHash.Of(message), message)))
+                if (!driver.IsWithinBounds(node))
                 {
                     return null;
+                }
+
+                checker.OnStep(node);
+                if (end is not null)
+                {
+                    script.Add($"{(end == TurnEnd.Flush ? "work" : "send-early")} {node.Id}");
+                    NodeDriver.Work(node, end.Value, checker, message => sent.TryAdd(NodeHash.Of(message), message));
+                }
+
+                if (end == TurnEnd.Crash)
+                {
+                    driver.Restart(node, script);
                 }
             }
 

@@ -30,8 +30,12 @@ internal sealed class WitnessSearch(StepTable table)
         {
             for (int node = 0; node < ClosureBounds.Nodes; node++)
             {
-                int[] read = table.ReadIn(state.History) is { } input ? [input] : [];
-                int[] inputs = [.. table.Sets[state.Inboxes[node]], .. read, .. Enumerable.Range(0, table.Events)];
+                if (node != state.Mover && table.States[state.Nodes[state.Mover]].IsInTurn)
+                {
+                    continue;
+                }
+
+                int[] inputs = [.. table.Sets[state.Inboxes[node]], .. Enumerable.Range(0, table.Events)];
                 foreach (int number in inputs)
                 {
                     if (Try(state, node, number) is { } witness)
@@ -72,18 +76,21 @@ internal sealed class WitnessSearch(StepTable table)
                 History history = step.Observation is null ? state.History : table.Histories.After(state.History, step.Observation);
                 PerNode inboxes = state.Inboxes.Union(step.Sent, table.Sets);
                 Add(new State(history, state.Nodes.With(node, step.Target), inboxes, state, node, input));
+                Add(new State(history, state.Nodes.With(node, step.Continued), inboxes, state, node, input));
             }
 
             return null;
         }
         catch (Exception failure) when (NodeDriver.IsViolation(failure))
         {
-            List<(int Node, Input Input)> moves = [(node, table.InputsOf(node)[input])];
+            List<WitnessMove> moves = [new(node, table.InputsOf(node)[input], table.States[state.Nodes[node]].End)];
             for (State at = state; at.Before is not null; at = at.Before)
             {
-                moves.Insert(0, (at.Mover, table.InputsOf(at.Mover)[at.Input]));
+                TurnEnd? end = table.States[at.Nodes[at.Mover]].IsInTurn ? null : table.States[at.Before.Nodes[at.Mover]].End;
+                moves.Insert(0, new WitnessMove(at.Mover, table.InputsOf(at.Mover)[at.Input], end));
             }
 
+            moves.RemoveAll(static move => move.Input.Kind == InputKind.BeginLostTurn);
             _replays++;
             return Witness.Shortest(moves, table.Driver);
         }
