@@ -1,7 +1,7 @@
 // Checks Raft's guarantees (dissertation, figure 3.2) and the guarantees of a Ready to its owner after every step of a cluster of cores.
 
-using System.Buffers.Binary;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Consensus.Search;
 using SimGraph.Properties.Tracing;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
@@ -115,7 +115,11 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
                 : node.HandedAt(entry.Index - 1)?.Term
                 ?? (ready.Snapshot is { } s && s.Index == entry.Index - 1 ? s.Term : Committed(entry.Index - 1).Term);
             (ulong, ulong) identity = (PayloadOf(entry), previousTerm);
-            if (!_entries.TryAdd((entry.Index, entry.Term), identity))
+            if (_entries.TryAdd((entry.Index, entry.Term), identity))
+            {
+                CheckNewEntry(node, entry, previousTerm);
+            }
+            else
             {
                 Require(
                     _entries[(entry.Index, entry.Term)] == identity, node,
@@ -157,7 +161,8 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
             }
         }
 
-        if (message is { Kind: MessageKind.AppendResponse, Rejected: false } && message.Term == node.Core!.Term)
+        // A later leader may have replaced the entries in the same Ready, as it could have just after it.
+        if (message is { Kind: MessageKind.AppendResponse, Rejected: false } && message.Term == node.DurableHard.Term)
         {
             RequirePromise(
                 message.Previous.Index <= node.DurableLastIndex, node, message, "an acknowledgement of entries that are not durable");
@@ -195,32 +200,10 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
     }
 
     /// <summary>Called when a node has no more work.</summary>
-    public void OnIdle(CoreNode node) =>
+    public void OnIdle(CoreNode node)
+    {
         Require(node.Core!.Role == ConsensusRole.Leader || node.PendingReads.Count == 0, node, "a read was forgotten at a step-down");
-
-    private void CheckVoteIsKept(CoreNode node, Ready ready)
-    {
-        if (ready.Hard is { } hard && hard.Term == node.DurableHard.Term && node.DurableHard.Vote is { } vote && hard.Vote != vote)
-        {
-            Fail(
-                "a vote is withdrawn", $"n{node.Id} writes {RaftText.Of(hard)}, after it has voted for n{vote}",
-                "a node keeps its vote until its term ends.");
-        }
-    }
-
-    private void CheckMatches(CoreNode node)
-    {
-        foreach (CoreNode follower in node.Core!.Role == ConsensusRole.Leader ? nodes : [])
-        {
-            ulong acknowledged = node.Evidence.AcknowledgedBy(follower.Id);
-            if (node.Core.MatchOf(follower.Id) is { } match && match > acknowledged)
-            {
-                Fail(
-                    "a leader counts entries that a follower has not acknowledged",
-                    $"n{node.Id} counts n{follower.Id} up to entry {match}, but has its acknowledgement only up to entry {acknowledged}",
-                    "only an acknowledgement of the present term shows that a follower holds the leader's entries.");
-            }
-        }
+        CheckMembership(node);
     }
 
     private void CheckCommitIndex(CoreNode node, ConsensusCore core)
@@ -345,8 +328,16 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
         }
     }
 
-    private static ulong PayloadOf(LogEntry entry) =>
-        entry.Payload.Length == 0 ? 0 : BinaryPrimitives.ReadUInt64LittleEndian(entry.Payload.Span);
+    private static ulong PayloadOf(LogEntry entry)
+    {
+        ulong hash = (ulong)entry.Kind;
+        foreach (byte part in entry.Payload.Span)
+        {
+            hash = StateHash.Append(hash, part);
+        }
+
+        return hash;
+    }
 
     private void Require(bool condition, CoreNode node, string what)
     {
