@@ -44,7 +44,8 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                     await platform.Clock.DelayAsync(wait, stop);
                 }
 
-                await (change.Kind == ChangeKind.Return ? ReturnAsync(platform, stop) : PlayAsync(platform, administrator, change, stop));
+                await (change.Kind == ChangeKind.Return
+                    ? ReturnAsync(platform, change, stop) : PlayAsync(platform, administrator, change, stop));
             }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -116,8 +117,8 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         }
     }
 
-    /// <summary>As in a rolling restart, the next change waits until the member has caught up.</summary>
-    private async Task ReturnAsync(IPlatform platform, CancellationToken stop)
+    /// <summary>As in a rolling restart, the next change waits until the member has caught up, unless this one is mistaken.</summary>
+    private async Task ReturnAsync(IPlatform platform, PlannedChange change, CancellationToken stop)
     {
         if (Absent is not { } node)
         {
@@ -125,6 +126,11 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         }
 
         node.IsAbsent = false;
+        if (change.IsMistaken)
+        {
+            return;
+        }
+
         ulong missed = cluster.Commits.Newest;
         while (cluster.Members.Contains(node) && cluster.Commits.AppliedBy(node.Id) < missed)
         {

@@ -60,13 +60,11 @@ internal sealed class UsageDraws(Func<string, int, int> draw)
             AddIf(hasAbsence, Return);
         }
 
-        // Discovery rejects a node that has lost its start counter.
         plan = plan with
         {
             Nodes = NodesByChance[draw("maintenance.nodes", NodesByChance.Length)],
             Changes = changes,
             Maneuvers = [],
-            Finding = changes.Exists(static change => change.Kind is ReplaceDisk or MoveToNewDisk) ? null : plan.Finding,
             LateJoinAt = TimeSpan.Zero,
             ThinkTimeMax = plan.ThinkTimeMax > ThinkTimeMin ? plan.ThinkTimeMax : ThinkTimeMin,
         };
