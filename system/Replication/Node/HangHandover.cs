@@ -1,10 +1,11 @@
 // Heartbeats do not wait for the state, so followers never notice a leader whose state hangs. The leader must notice it: it has entries to
-// apply or queries to answer, and completes none. A slow or busy leader completes some, and stays.
+// apply, queries to answer or a snapshot to read, and makes no progress. A slow or busy leader makes some, and stays.
 //
 // Replicas apply the same entries, so they often stall together. A stalled node therefore declines to take over, and the leader stays.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Peers;
 
 namespace SimGraph.Replication.Node;
 
@@ -32,6 +33,11 @@ internal sealed partial class HangHandover(ReplicaParts parts, StateWorker state
         _stalledTicks = Math.Max(
             _applying.Observe(ticks, state.IsBusy, state.Applied.Position.Index),
             _querying.Observe(ticks, queries.Open.Count > 0, queries.Completed));
+        foreach (PeerSender sender in parts.Peers.Senders)
+        {
+            _stalledTicks = Math.Max(_stalledTicks, (long)(sender.SnapshotReadTime / parts.Options.TickInterval));
+        }
+
         if (_stalledTicks < _limitTicks || _core.Role != ConsensusRole.Leader)
         {
             _pauseTicks = 0;
@@ -61,6 +67,6 @@ internal sealed partial class HangHandover(ReplicaParts parts, StateWorker state
     }
 
     [LoggerMessage(EventId = 5020, Level = LogLevel.Warning,
-        Message = "Node {Node} tries to hand over: its entries or queries have made no progress for {Seconds:0} s; check its disk")]
+        Message = "Node {Node} tries to hand over: work on its state has made no progress for {Seconds:0} s; check its disk")]
     private static partial void LogHang(ILogger logger, NodeId node, double seconds);
 }
