@@ -94,7 +94,7 @@ internal sealed class StarvationDraws(string profile, Func<string, int, int> dra
         };
     }
 
-    /// <summary>Returns a plan whose only fault is that the leader's state lags. It must keep leading until that counts as a hang.</summary>
+    /// <summary>Returns a plan whose only fault is that the leader's state lags. It must lead until that counts as a hang.</summary>
     public ClusterPlan Alone(ClusterPlan plan)
     {
         TimeSpan at = plan.ElectionTimeout * 6;
