@@ -29,6 +29,7 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         "raft.snapshot-needed", "raft.snapshot-stale", "raft.stale-term-message", "raft.suffix-truncated", "raft.transfer-begun",
         "raft.transfer-timed-out", "raft.vote-request-ignored", "raft.yielded-to-priority", "raft.lease-expired",
         "raft.identities-recorded", "raft.message-of-another-incarnation", "raft.message-for-another-folder",
+        "consensus.mistaken-change-refused",
     ];
 
     IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
@@ -58,7 +59,7 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
     {
         ReactionPercent = 25 * choices.Draw("reactions", 3),
         LosesDisks = choices.Draw("lost-disks", 3) == 1,
-        ShortAppendPercent = choices.Draw("short-appends", 5) == 1 ? 20 : 0,
+        ShortAppendPercent = choices.Draw("short-appends", 5) switch { 1 => 20, 2 => 50, _ => 0 },
     };
 
     // A script must leave nothing to chance. The step Shorten has the effect of the core's only chance point.

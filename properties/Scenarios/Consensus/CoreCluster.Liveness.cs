@@ -11,13 +11,11 @@ namespace SimGraph.Properties.Consensus;
 
 internal sealed partial class CoreCluster
 {
-    private const int RecoveryTicksMax = 300;
-
     /// <summary>Under load, a tick has this many turns, so that a round trip is still much shorter than an election timeout.</summary>
     private const int BusyTurns = 6;
 
-    /// <summary>The election timeouts for which a leader must last in a partition. After four, it may yield to a higher priority.</summary>
-    private const int StableTimeouts = 3;
+    /// <summary>A leader in a partition must last this many election timeouts, which include a yield to a higher priority.</summary>
+    private const int StableTimeouts = 5;
 
     private bool Recover(CoreStep step)
     {
@@ -25,7 +23,8 @@ internal sealed partial class CoreCluster
         Array.ForEach(_jitters, jitter => jitter.Source = random);
         _trace?.AwaitsProgress = true;
         NodeSet awake = BeginRecovery(step);
-        var goal = new ProgressGoal(step.Number > 0, step.Kind == CoreStepKind.RecoverPartly ? StableTimeouts * ElectionTimeoutTicks : 0);
+        int stableTicks = step.Kind == CoreStepKind.RecoverPartly ? StableTimeouts * ElectionTimeoutTicks : 0;
+        var goal = new ProgressGoal(isBusy: step.Number > 0, stableTicks);
         for (int ticks = 0; !Pursue(goal, awake); ticks++)
         {
             while (!CouldElect(awake) && HealMore(step.Nodes.IsEmpty ? 0 : step.Nodes.First, ref awake))
@@ -33,7 +32,7 @@ internal sealed partial class CoreCluster
                 ticks = 0;
             }
 
-            if (ticks == RecoveryTicksMax)
+            if (ticks == goal.TicksMax)
             {
                 throw NoProgress(goal, awake);
             }
@@ -212,7 +211,7 @@ internal sealed partial class CoreCluster
     private ProtocolViolationException NoProgress(ProgressGoal goal, NodeSet awake) => new(
         ViolationClass.Liveness,
         "no progress",
-        $"after {RecoveryTicksMax} ticks {(goal.IsBusy ? "with constant writes" : "without load")}, {goal.Missing}, although "
+        $"after {goal.TicksMax} ticks {(goal.IsBusy ? "with constant writes" : "without load")}, {goal.Missing}, although "
             + (PossibleWinner(awake) is { } winner ? $"n{winner.Id} reaches a quorum that could elect it" : "all nodes and links work"),
         state: RaftText.Grouped(Nodes.Select((node, slot) => (node.Id, awake.Has(slot) ? node.Describe() : "stands still"))));
 }

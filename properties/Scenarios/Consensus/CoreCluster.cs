@@ -281,7 +281,8 @@ internal sealed partial class CoreCluster
         {
             if (turn == TurnsMax)
             {
-                throw new ProtocolViolationException(ViolationClass.Liveness, "endless messages", "nodes answer each other without a tick");
+                throw new ProtocolViolationException(
+                    ViolationClass.Liveness, "endless messages", "nodes answer each other without a tick");
             }
 
             if (turn > 0)

@@ -35,6 +35,17 @@ internal sealed partial class CoreSchedule
         return InFlight.StepFor(shortens ? Shorten : Draws(_lossPercent) ? Lose : Draws(_repeatPercent) ? Duplicate : Deliver, index);
     }
 
+    private IEnumerable<CoreStep> ShortenAppends()
+    {
+        for (int i = 0; i < InFlight.Count; i++)
+        {
+            while (InFlight[i].Message.Entries.Count > 0 && Draws(_plan.ShortAppendPercent))
+            {
+                yield return InFlight.StepFor(Shorten, i);
+            }
+        }
+    }
+
     /// <summary>Redraws the cut links: none, random one-way cuts, a split into two groups, or a minority that includes a leader.</summary>
     private IEnumerable<CoreStep> Recut(CoreNode node)
     {

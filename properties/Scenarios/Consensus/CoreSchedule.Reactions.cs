@@ -60,6 +60,25 @@ internal sealed partial class CoreSchedule
         }
     }
 
+    /// <summary>What a leader sends to one follower for a request arrives only after the leader has given up waiting.</summary>
+    private IEnumerable<CoreStep> DelayRequest(CoreNode leader, CoreNode follower)
+    {
+        yield return (Draws(50) ? Step(CoreStepKind.Transfer, leader, follower) : WriteOn(leader)) with { Turns = 1 };
+        int index = Enumerable.Range(0, InFlight.Count).LastOrDefault(i => InFlight[i].Message.To == follower.Id, -1);
+        if (index < 0)
+        {
+            yield break;
+        }
+
+        CoreStep hold = InFlight.StepFor(Hold, index);
+        yield return hold;
+        yield return Step(Partition, follower);
+        yield return new CoreStep(Tick, _cluster.All, Number: (ushort)_cluster.ElectionTimeoutTicks) { Turns = CoreStep.UntilQuiet };
+        yield return Step(Partition, leader);
+        yield return WithTurns(hold with { Kind = Release });
+        yield return new CoreStep(LeaseRead);
+    }
+
     /// <summary>Loses half of the messages in flight. Then one node campaigns while the old leader still believes that it leads.</summary>
     private IEnumerable<CoreStep> Usurp(CoreNode usurper)
     {

@@ -12,6 +12,9 @@ internal sealed partial class CoreSchedule
     /// <summary>A coarse action costs about as much as this many fine ones.</summary>
     public const int CoarseCost = 10;
 
+    /// <summary>After a timeout and this many turns, a node has just won its election.</summary>
+    private const byte ElectionTurns = 5;
+
     private readonly ConsensusPlan _plan;
     private readonly CoreCluster _cluster;
     private readonly CoreNode[] _nodes;
@@ -49,7 +52,7 @@ internal sealed partial class CoreSchedule
 
             foreach (CoreStep step in moves[row].Many?.Invoke(AnyNode()) ?? [])
             {
-                yield return isCoarse ? WithTurns(step) : step;
+                yield return isCoarse && !moves[row].SetsTurns ? WithTurns(step) : step;
             }
 
             if (HasReaction)
@@ -58,6 +61,11 @@ internal sealed partial class CoreSchedule
                 {
                     yield return step;
                 }
+            }
+
+            foreach (CoreStep step in isCoarse && _plan.ShortAppendPercent > 0 ? ShortenAppends() : [])
+            {
+                yield return step;
             }
 
             while (InFlight.Count > InFlightMax)
@@ -95,9 +103,10 @@ internal sealed partial class CoreSchedule
             new(Pick(0, 5, 20), Pick(0, 5, 15), node => TakeSnapshot(node)),
             new(hasLeases ? Pick(0, 1, 4) : Pick(0, 10, 40), 0, Many: node => hasLeases ? Depose(PreferLeader(node)) : Usurp(node)),
             new(hasLeases ? Pick(0, 2) : 0, Pick(8, 20), static node => Step(CoreStepKind.Timeout, node)),
-            new(Pick(0, 5, 20), Pick(0, 8, 20), Many: node => ChangeMembership(PreferLeader(node), node)),
+            new(Pick(0, 5, 20) + disks, Pick(0, 8, 20) + disks, Many: node => ChangeMembership(PreferLeader(node), node)),
             new(Pick(0, 0, 5, 15), Pick(0, 0, 5), node => Step(CoreStepKind.Transfer, PreferLeader(node), node)),
             new(Pick(0, 0, 0, 3), Pick(0, 0, 0, 3), node => Step(Handover, PreferLeader(node))),
+            new(0, Pick(0, 0, 2), Many: node => DelayRequest(PreferLeader(node), node)) { SetsTurns = true },
             new(disks, disks, node => Step(LoseDisk, node, number: _random.Next(6))),
             new(Pick(0, 0, 0, 4), Pick(0, 0, 0, 4), node => Step(CutLog, node, number: _random.Next(4))),
             new(holds, holds, _ => AnyOf(InFlight, Hold)),
@@ -106,7 +115,11 @@ internal sealed partial class CoreSchedule
         ];
     }
 
-    private CoreStep WithTurns(CoreStep step) => step with { Turns = Draws(_quietPercent) ? CoreStep.UntilQuiet : (byte)_random.Next(7) };
+    private CoreStep WithTurns(CoreStep step) => step with
+    {
+        Turns = step.Kind == CoreStepKind.Timeout && DrawsReaction() ? ElectionTurns
+            : Draws(_quietPercent) ? CoreStep.UntilQuiet : (byte)_random.Next(7),
+    };
 
     private IEnumerable<CoreStep> Recovery()
     {
@@ -184,7 +197,12 @@ internal sealed partial class CoreSchedule
         CoreNode? lost = _cluster.WithoutDisk(now);
         target = Draws(30) ? target : lost ?? Array.Find(_nodes, node => node.Predecessor is not null && !now.Contains(node.Id)) ?? target;
         yield return !now.Contains(target.Id) ? Step(Add, leader, target, _random.Next(2))
-            : Step(now.IsVoter(target.Id) || Draws(target == lost ? 80 : 12) ? Remove : Promote, leader, target, Draws(75) ? 1 : 0);
+            : Step(now.IsVoter(target.Id) || Draws(target == lost ? 80 : 12) ? Remove : Promote, leader, target, Draws(85) ? 1 : 0);
+        for (int late = 0; late < 3 && target.Predecessor is not null && AnyOf(_cluster.Network.Held, Release) is { } release; late++)
+        {
+            yield return release;
+        }
+
         _exposed = core.MembershipIndex == before ? _exposed : leader;
     }
 
@@ -209,5 +227,9 @@ internal sealed partial class CoreSchedule
     private int Pick(params ReadOnlySpan<int> values) => values[_random.Next(values.Length)];
 
     /// <summary>The weights of an action in fine and in coarse schedules, and its one step or many steps, given a random node.</summary>
-    private sealed record Move(int Fine, int Coarse, Func<CoreNode, CoreStep?>? One = null, Func<CoreNode, IEnumerable<CoreStep>>? Many = null);
+    private sealed record Move(
+        int Fine, int Coarse, Func<CoreNode, CoreStep?>? One = null, Func<CoreNode, IEnumerable<CoreStep>>? Many = null)
+    {
+        public bool SetsTurns { get; init; }
+    }
 }

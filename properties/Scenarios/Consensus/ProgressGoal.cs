@@ -12,6 +12,9 @@ internal sealed class ProgressGoal(bool isBusy, int stableTicks)
 
     public bool IsBusy => isBusy;
 
+    /// <summary>Allows for many split votes, and for several leaders that yield before one stays.</summary>
+    public int TicksMax => 300 + (10 * stableTicks);
+
     public bool IsStable => _ticksInOffice > stableTicks;
 
     /// <summary>The entry that the members must apply.</summary>

@@ -21,9 +21,10 @@ internal static class ScriptElements
         }
 
         CoreStep[] prompt = Array.ConvertAll(steps, static step => step with { Turns = CoreStep.UntilQuiet });
-        if (!prompt.SequenceEqual(steps))
+        if (Array.FindAll(steps, static step => step.Turns != CoreStep.UntilQuiet) is [var first, ..] delaying)
         {
-            yield return Element("slow messages", Delays, prompt);
+            string? only = delaying.Length == 1 ? CoreStepText.PhraseOf(first) : null;
+            yield return Element(only is null ? "slow messages" : $"slow messages after {only}", Delays, prompt);
         }
 
         PlanElement Element(string phrase, string? fault, CoreStep[] without) => new(

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using static SimGraph.Properties.Consensus.ScriptReduction;
 
 namespace SimGraph.Properties.Consensus;
 
@@ -27,7 +28,7 @@ internal sealed class ScriptPasses : IShrinkPasses
         int roundOfOriginal = loop.First.Result.Steps <= QuickSteps ? 0 : RoundsMin / 2;
         bool IsLong() => loop.Last.Result.Steps > ShortSteps;
 
-        Offer(loop, run => ScriptReduction.ScriptOf(original, run));
+        Offer(loop, run => ScriptOf(original, run));
         for (int round = 0; loop.CanContinue && round < (IsLong() ? RoundsMax : RoundsMin); round++)
         {
             if (round == roundOfOriginal && (round == 0 || IsLong()))
@@ -51,13 +52,9 @@ internal sealed class ScriptPasses : IShrinkPasses
     };
 
     private static void ReduceFirst(ShrinkLoop loop, IEnumerable<ConsensusPlan> plans) => Offer(loop, run =>
-        plans.Select(plan => ScriptReduction.ScriptOf(plan, run)).FirstOrDefault(static script => script is not null) is { } failing
+        plans.Select(plan => ScriptOf(plan, run)).FirstOrDefault(static script => script is not null) is { } failing
             ? new ScriptReduction(failing, run, () => loop.CanContinue).Reduce() : null);
 
     private static void Offer(ShrinkLoop loop, Func<Func<object, ScenarioOutcome?>, ConsensusPlan?> search) =>
-        loop.Search(run => search(run) is { } found && SizeOf(found) < SizeOf((ConsensusPlan)loop.Smallest.Plan) ? found : null);
-
-    /// <summary>One more node costs a reader about as much as three more steps.</summary>
-    private static int SizeOf(ConsensusPlan plan) =>
-        plan.Listed is { } steps ? steps.Length + (3 * (plan.Founders + plan.Spares)) : int.MaxValue;
+        loop.Search(run => search(run) is { } found && IsSmaller(found, (ConsensusPlan)loop.Smallest.Plan) ? found : null);
 }

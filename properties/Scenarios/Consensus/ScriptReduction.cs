@@ -9,7 +9,7 @@ namespace SimGraph.Properties.Consensus;
 /// <param name="canContinue">Returns false when the time is up.</param>
 internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioOutcome?> run, Func<bool> canContinue)
 {
-    /// <summary>The number of pairs is quadratic, so they are removed only from scripts up to this length.</summary>
+    /// <summary>Edits of two steps take quadratic time, so they apply only to scripts up to this length.</summary>
     private const int PairedStepsMax = 30;
 
     private CoreStep[] Steps => plan.Listed!;
@@ -17,6 +17,8 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
     /// <summary>Returns the plan with those steps as its script that had an effect before the failure; null if it does not fail.</summary>
     public static ConsensusPlan? ScriptOf(ConsensusPlan plan, Func<object, ScenarioOutcome?> run) =>
         run(plan with { RecordsSteps = true })?.Details is List<CoreStep> played ? plan with { Listed = [.. played] } : null;
+
+    public static bool IsSmaller(ConsensusPlan one, ConsensusPlan other) => SizeOf(one) < SizeOf(other);
 
     public ConsensusPlan Reduce()
     {
@@ -30,19 +32,25 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
             }
 
             ReplaceBeginning();
-            Halving.Reduce(Steps, fewer => Try([.. fewer]) ? Steps : null, canContinue);
+            RemoveSteps();
             MergeSteps();
             SimplifySteps();
             _ = plan.HasLeases && Try(plan with { HasLeases = false });
             _ = plan.LosesDisks && Try(plan with { LosesDisks = false });
-            if (ReferenceEquals(before, plan))
+            if (ReferenceEquals(before, plan) && Steps.Length <= PairedStepsMax)
             {
                 RemovePairs();
+                MoveSteps();
             }
         }
 
         return plan with { Steps = 0, ReactionPercent = 0, DriftPercent = plan.HasLeases ? plan.DriftPercent : 0 };
     }
+
+    /// <summary>Estimates the effort of a reader. A recovery is one step, but it can have many events.</summary>
+    private static int SizeOf(ConsensusPlan plan) => plan.Listed is not { } steps ? int.MaxValue
+        : (6 * (plan.Founders + plan.Spares)) + steps.Sum(static step => (step.IsRecovery ? 6 : 2)
+            + (CoreStepText.FaultOf(step.Kind) is null ? 0 : 2) + (step.Turns == CoreStep.UntilQuiet ? 0 : 1));
 
     private static IEnumerable<CoreStep> Simpler(CoreStep step)
     {
@@ -67,7 +75,8 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
     {
         for (int slot = plan.Founders + plan.Spares - 1; slot >= 0; slot--)
         {
-            ConsensusPlan fewer = slot < plan.Founders ? plan with { Founders = plan.Founders - 1 } : plan with { Spares = plan.Spares - 1 };
+            ConsensusPlan fewer =
+                slot < plan.Founders ? plan with { Founders = plan.Founders - 1 } : plan with { Spares = plan.Spares - 1 };
             CoreStep[] steps =
                 [.. Steps.Select(step => step with { Nodes = step.Nodes.WithoutSlot(slot), Peers = step.Peers.WithoutSlot(slot) })];
             _ = fewer.Founders > 0 && Try(fewer with { Listed = steps });
@@ -112,7 +121,8 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
         CoreStep[] merged = Steps[index..(index + count)];
         NodeSet nodes = merged.Aggregate(default(NodeSet), static (all, step) => all | step.Nodes);
         double ticks = merged.Sum(static step => step.Kind == CoreStepKind.Tick ? step.Number + 1 : 1.0 / CoreCluster.MomentsPerTick);
-        return TryReplace(index, count, merged[^1] with { Kind = CoreStepKind.Tick, Nodes = nodes, Number = (ushort)(Math.Ceiling(ticks) - 1) });
+        var longer = new CoreStep(CoreStepKind.Tick, nodes, Number: (ushort)(Math.Ceiling(ticks) - 1)) { Turns = merged[^1].Turns };
+        return TryReplace(index, count, longer);
     }
 
     private bool TryTimeout(int index, int slot) => TryReplace(index, 1, Steps[index] with
@@ -133,7 +143,7 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
     /// <summary>Some steps undo each other, such as a crash and a start.</summary>
     private void RemovePairs()
     {
-        for (int first = 0; first < Steps.Length && Steps.Length <= PairedStepsMax; first++)
+        for (int first = 0; first < Steps.Length; first++)
         {
             for (int second = first + 1; second < Steps.Length; second++)
             {
@@ -141,6 +151,39 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
             }
         }
     }
+
+    /// <summary>A step may make others unnecessary if it comes earlier, or happens on another node.</summary>
+    private void MoveSteps()
+    {
+        for (int i = 0; i < Steps.Length; i++)
+        {
+            (ConsensusPlan before, CoreStep step) = (plan, Steps[i]);
+            List<CoreStep[]> variants = i == 0 ? [] : [[.. Steps[..(i - 1)], step, Steps[i - 1], .. Steps[(i + 1)..]]];
+            for (int slot = 0; slot < plan.Founders + plan.Spares && !step.Nodes.IsEmpty; slot++)
+            {
+                variants.Add([.. Steps[..i], step with { Nodes = NodeSet.Of(slot) }, .. Steps[(i + 1)..]]);
+            }
+
+            foreach (CoreStep[] variant in variants)
+            {
+                if (!Try(variant))
+                {
+                    continue;
+                }
+
+                SimplifySteps();
+                RemoveSteps();
+                if (IsSmaller(plan, before))
+                {
+                    return;
+                }
+
+                plan = before;
+            }
+        }
+    }
+
+    private void RemoveSteps() => Halving.Reduce(Steps, fewer => Try([.. fewer]) ? Steps : null, canContinue);
 
     private bool TryReplace(int index, int count, CoreStep step) => Try([.. Steps[..index], step, .. Steps[(index + count)..]]);
 
