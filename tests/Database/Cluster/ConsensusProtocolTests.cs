@@ -60,7 +60,8 @@ public sealed class ConsensusProtocolTests
         Assert.True(stale > 0, "no stale read was found, so the check may be unable to find one");
     }
 
-    private static ConsensusPlan PlanOf(int seed) => new(seed, Founders: 1 + (seed % 7), StepsPerSchedule, HasLeases: true, DriftPercent: 0);
+    private static ConsensusPlan PlanOf(int seed) =>
+        new(seed, Founders: 1 + (seed % 7), StepsPerSchedule, HasLeases: true, DriftPercent: 0);
 
     private static CoreCluster ClusterOf(int seed, CoreClocks clocks) => new(PlanOf(seed), new CountingProbes(static () => false), clocks);
 

@@ -59,8 +59,8 @@ public sealed class ConsensusScriptTests
     [InlineData("3 n1")]
     [InlineData("Crash n0")]
     [InlineData("Crash n1 soon")]
-    public void A_malformed_step_is_named(string line) =>
-        Assert.Contains($"\"{line}\"", Assert.Throws<FormatException>(() => Lagging with { Script = [line] }).Message, StringComparison.Ordinal);
+    public void A_malformed_step_is_named(string line) => Assert.Contains(
+        $"\"{line}\"", Assert.Throws<FormatException>(() => Lagging with { Script = [line] }).Message, StringComparison.Ordinal);
 
     [Fact]
     public void A_run_stops_or_breaks_at_any_step()
@@ -101,7 +101,7 @@ public sealed class ConsensusScriptTests
 
         Assert.True(report.WasShrunk);
         Assert.InRange(report.Outcome.Result.Steps, 1, 10);
-        Assert.InRange(report.Run!.Events.Where(static one => one.Kind == TraceKind.Role).DistinctBy(static one => one.Machine).Count(), 2, 3);
+        Assert.InRange(report.Run!.Events.Count(static one => one is { Kind: TraceKind.Boot, First: 1, Machine: ['n', _] }), 2, 3);
     }
 
     private static CauseReport CauseOf(ConsensusPlan plan) =>

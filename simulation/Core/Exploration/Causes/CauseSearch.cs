@@ -80,7 +80,8 @@ public sealed class CauseSearch
         _stepsMax = Math.Max(StepsLeast, outcome.Result.Steps * StepsFactor);
         _unvaried = new UnvariedFaults(outcome.Result, log.Events);
         _failsWithoutFaults = outcome.Result.Faults.Count == 0;
-        IEnumerable<PlanElement>? script = _scenario is IScriptedScenario own && own.HasScript(_case.Plan) ? own.ElementsOf(_case.Plan) : null;
+        IEnumerable<PlanElement>? script =
+            _scenario is IScriptedScenario own && own.HasScript(_case.Plan) ? own.ElementsOf(_case.Plan) : null;
         long? sealing = null;
         if (script is null)
         {

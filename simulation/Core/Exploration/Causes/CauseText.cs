@@ -125,8 +125,7 @@ public static class CauseText
         string options = needed.Length == 0 ? string.Empty
             : $", {(report.Unvaried is [] ? "but" : "and")} it needs "
                 + $"{string.Join(" and ", needed.Take(PhrasesMax).Select(static need => need.Subject))}";
-        string advice = report.Unvaried is [] ? Decision(report, run, context) : ": list the faults in the scenario's plan to test that";
-        return $"{start}{options}{advice}.";
+        return $"{start}{options}{Decision(report, run, context)}.";
     }
 
     private static string Decision(CauseReport report, RecordedRun run, FaultContext context)
@@ -135,6 +134,12 @@ public static class CauseText
         bool isOrder = Array.Exists(
             ["schedule", "network.", "disk.", "hosted.switch", "hosted.stall", "hosted.timer", "hosted.pool", "native."],
             prefix => site.StartsWith(prefix, StringComparison.Ordinal));
+        if (report.Unvaried.Count > 0 && !isOrder)
+        {
+            // Another random value may avoid the failure only because it shifts those faults.
+            return ": list the faults in the scenario's plan to test that";
+        }
+
         long number = report.Sealed?.Event?.Number ?? (run.Story.DecidingEvent > 0 ? run.Story.DecidingEvent : run.Events.Count);
         long end = run.Events.FirstOrDefault(static happened => happened.Kind == TraceKind.Violation)?.Number ?? long.MaxValue;
         string place = run.Story.Lines.LastOrDefault(line => line.Event <= number && line.Event < end) is { } near

@@ -39,7 +39,8 @@ internal static class ScriptCauseText
             return "The search ended before it found a cause: shrink the run first, or allow more time.";
         }
 
-        string[] faults = [.. report.Needs.Where(static need => need is { IsNeeded: true, Fault: not null }).Select(static need => need.Subject)];
+        string[] faults =
+            [.. report.Needs.Where(static need => need is { IsNeeded: true, Fault: not null }).Select(static need => need.Subject)];
         string start = faults.Length switch
         {
             0 => report.FailsWithoutFaults ? "The failure needs only these operations" : "The failure needs no particular fault",

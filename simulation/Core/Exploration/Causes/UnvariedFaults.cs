@@ -17,7 +17,7 @@ internal sealed class UnvariedFaults
         _counted = [.. result.Faults.Keys.Order(StringComparer.Ordinal)];
 
         // A scenario that crashes a machine itself need not count that.
-        IEnumerable<TraceKind> kinds = events.Select(static happened => happened.Kind).TakeWhile(static kind => kind != TraceKind.Violation);
+        IEnumerable<TraceKind> kinds = events.Select(static one => one.Kind).TakeWhile(static kind => kind != TraceKind.Violation);
         _uncounted = [.. kinds.Intersect([TraceKind.Crash, TraceKind.PowerLoss, TraceKind.Pause, TraceKind.Wipe])];
     }
 

@@ -115,7 +115,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
 
     /// <summary>For runs that cost less than the start of a thread: executes a whole search on one, and accepts its result.</summary>
     /// <param name="search">
-    /// Returns a smaller plan, or null. Its argument runs a plan, and returns the outcome if that fails in the same way before the time is up.
+    /// Returns a smaller plan, or null. Its argument runs a plan, and returns the outcome if that fails in the same way in time.
     /// </param>
     public void Search(Func<Func<object, ScenarioOutcome?>, object?> search)
     {
@@ -125,7 +125,8 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
             return SameFailure.TryRun(scenario, RequestOf(Smallest), plan) is { } outcome && IsSame(outcome) ? outcome : null;
         }
 
-        (object?, ScenarioOutcome?) Find() => search(plan => CanContinue ? RunPlan(plan) : null) is { } best ? (best, RunPlan(best)) : default;
+        (object?, ScenarioOutcome?) Find() =>
+            search(plan => CanContinue ? RunPlan(plan) : null) is { } best ? (best, RunPlan(best)) : default;
 
         TimeSpan left = _deadline - Min(_deadline, _clock.Elapsed);
         if (ParallelRunner.Run<(object?, ScenarioOutcome?)>([Find], jobs: 1, left, static (_, _) => default)[0] is ({ } found, { } last))
