@@ -73,6 +73,7 @@ internal sealed class NodeFixture
         Observer = null,
         Discovery = null,
         Ticks = null!,
+        Stop = null!,
         Log = null!,
         Flusher = null!,
         Files = null!,
