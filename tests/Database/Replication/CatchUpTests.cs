@@ -47,6 +47,16 @@ public sealed class CatchUpTests
     });
 
     [Fact]
+    public void A_leader_hands_over_when_a_read_of_its_snapshot_hangs() => RunWithLaggard(async (cluster, leader) =>
+    {
+        cluster.Machines[leader].Disk.StallFor(Patience * 2, "state");
+        cluster.Boot(3);
+        await cluster.DelayAsync(Patience);
+        Assert.True(cluster.Nodes[3].Status.AppliedIndex > 5 * FlushEntries);
+        await cluster.DelayAsync(Patience);
+    });
+
+    [Fact]
     public void A_new_node_follows_a_leader_that_moves_before_it_has_sent_the_membership()
     {
         NetworkAddress address = SimulatedCluster.AddressOf(1);
