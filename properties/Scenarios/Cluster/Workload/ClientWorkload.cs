@@ -145,6 +145,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     {
         while (true)
         {
+            stop.ThrowIfCancellationRequested();
             if (await WriteAsync(command, action: null, stop) is { Outcome: { } outcome })
             {
                 return outcome;
