@@ -33,7 +33,7 @@ public sealed class ClusterLivenessTests
             Outage = new PlannedOutage(new LastingFaults { Kinds = [MachineFaultKind.PowerLoss] }, FaultTarget.Leader, 0, Operations: 2),
         });
 
-        Assert.Equal(2, result.Counters["cluster.elections"]);
+        Assert.True(result.Probes[ClusterProbes.ServedByMajority].Hits > 0);
     }
 
     // Nodes 1 and 2 are cut from the quorum of nodes 3 to 5, except that the leader, node 1, still keeps node 5 from voting.
@@ -48,7 +48,8 @@ public sealed class ClusterLivenessTests
             Outage = new PlannedOutage(new LastingFaults(), FaultTarget.Leader, 0, Operations: 2) { CutLinks = 0b1111_0111 },
         });
 
-        Assert.InRange(result.Counters["cluster.elections"], 2, 3);
+        Assert.True(result.Probes["raft.leader-stepped-down-without-quorum"].Hits > 0);
+        Assert.True(result.Probes[ClusterProbes.ServedByMajority].Hits > 0);
     }
 
     private static RunResult Run(ClusterPlan plan)
