@@ -35,10 +35,18 @@ internal static partial class ReplicationLog
         EventId = 5008, Level = LogLevel.Information, Message = "Node {Node} follows the membership of entry {Index}: {Membership}")]
     public static partial void MembershipChanged(ILogger logger, NodeId node, Membership membership, ulong index);
 
-    [LoggerMessage(EventId = 5020, Level = LogLevel.Warning,
-        Message = "Node {Node} may have lost its last entries of term {Term}. Until a leader has repaired its log, its vote counts only if "
-            + "all voters agree. If no leader is elected because a voter is gone for good, see --accept-cut-log")]
+    [LoggerMessage(EventId = 5009, Level = LogLevel.Warning,
+        Message = "Node {Node} may have lost its last entries of term {Term}, and only other voters can restore them. Until a leader has "
+            + "reached it, its vote counts only if all voters agree. If a voter is gone for good, see --accept-cut-log")]
     public static partial void VoteIsUncertain(ILogger logger, NodeId node, ulong term);
+
+    [LoggerMessage(EventId = 5010, Level = LogLevel.Warning,
+        Message = "Node {Node} votes as usual because of --accept-cut-log, although it may have lost its last entries of term {Term}")]
+    public static partial void CutAccepted(ILogger logger, NodeId node, ulong term);
+
+    [LoggerMessage(EventId = 5011, Level = LogLevel.Warning,
+        Message = "--accept-cut-log {Term} has no effect, because the last cut of the log of node {Node} was not in that term")]
+    public static partial void NoCutToAccept(ILogger logger, NodeId node, ulong term);
 
     [LoggerMessage(EventId = 5101, Level = LogLevel.Information, Message = "Connected to node {Peer} at {Address}")]
     public static partial void PeerConnected(ILogger logger, NodeId peer, NetworkAddress address);

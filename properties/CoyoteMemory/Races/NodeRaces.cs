@@ -79,7 +79,7 @@ public sealed class NodeRaces
         Task loop = Task.Run(() =>
         {
             guard.Join(new ClusterUid(7, IsOriginal: false));
-            guard.Follow(members, index: 5);
+            guard.Follow(members, index: 5, commitIndex: 5);
         });
         await Race.RepeatDuringAsync(loop, () =>
         {

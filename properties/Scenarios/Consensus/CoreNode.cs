@@ -182,7 +182,7 @@ internal sealed class CoreNode(NodeId id)
             _disk.RemoveAt(_disk.Count - 1);
         }
 
-        Cut = new TailCut(Math.Max(Cut.Term, Recoverable().Last.Term), IsAfterState: true);
+        Cut = new TailCut(Math.Max(Cut.Term, Recoverable().Last.Term), NeedsNewTerm: true);
     }
 
     /// <summary>Whether its vote for a candidate whose log ends at this position counts without the votes of all others.</summary>
@@ -265,7 +265,7 @@ internal sealed class CoreNode(NodeId id)
         if (ready.Hard is { } hard && parts-- > 0)
         {
             DurableHard = hard;
-            Cut = Cut with { IsAfterState = false };
+            Cut = Cut with { NeedsNewTerm = false };
         }
 
         if (ready.Snapshot is { } start && parts-- > 0)

@@ -26,7 +26,7 @@ public sealed partial class ConsensusCore
     private void RestoreCut(TailCut cut)
     {
         _cutTerm = cut.Term;
-        if (cut.IsAfterState && Term > 0)
+        if (cut.NeedsNewTerm && Term > 0)
         {
             _probes.Reachable("raft.term-begun-after-cut");
             _hard = new HardState(Term + 1, null);
@@ -35,7 +35,7 @@ public sealed partial class ConsensusCore
     }
 
     /// <summary>Whether a voter with this <see cref="UncertainTerm"/> may have lost a committed entry that this candidate lacks.</summary>
-    private bool IsUncertain(ulong voterTerm) => voterTerm > _ledTerm && voterTerm >= _log.Last.Term;
+    private bool IsUncertain(ulong cutTerm) => cutTerm > _ledTerm && cutTerm >= _log.Last.Term;
 
     /// <summary>
     /// A leader whose term ends only because of a follower's cut campaigns at once, as in a transfer to itself. Otherwise each torn write

@@ -78,6 +78,11 @@ internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAu
             writer.WriteNumber("committed", status.CommitIndex);
             writer.WriteNumber("applied", status.AppliedIndex);
             writer.WriteNumber("durable", status.Durable.Index);
+            if (status.UncertainTerm > 0)
+            {
+                writer.WriteNumber("uncertain-term", status.UncertainTerm);
+            }
+
             writer.WriteNumber("nodes", node.Graph?.NodeCount ?? 0);
             writer.WriteNumber("edges", node.Graph?.EdgeCount ?? 0);
             writer.WriteStartArray("followers");

@@ -32,7 +32,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
     }
 
     /// <summary>Records a new membership.</summary>
-    public void Follow(Membership membership, ulong index, ulong commitIndex = ulong.MaxValue)
+    public void Follow(Membership membership, ulong index, ulong commitIndex)
     {
         lock (_gate)
         {
@@ -63,7 +63,8 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
 
         lock (_gate)
         {
-            // A folder that a newer membership records may be the right one by now. Only committed indexes of two logs compare.
+            // A folder that a newer membership records may be the right one by now.
+            // An uncommitted membership may be replaced, so its index proves nothing.
             return _membership.Find(peer) is { Incarnation: not 0 } member && member.Incarnation != claim.Incarnation
                 && claim.RecordedAt <= _committedIndex
                 ? $"the data folder of node {peer.Value} is not the one that the cluster knows: its disk was wiped, or another folder has "

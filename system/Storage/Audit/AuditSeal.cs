@@ -35,7 +35,7 @@ internal static class AuditSeal
         return loss with
         {
             Reason = $"{loss.Reason}, and '{Name}' shows that events {next} to {seal.Sequence - 1} were durable; restore them, or delete "
-                + "that file to continue without them",
+                + $"'{Name}' to continue without them",
         };
     }
 }

@@ -24,7 +24,7 @@ internal readonly record struct DurableMark(ulong Sequence, long Offset, ulong O
         byte[] bytes = new byte[Bytes];
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, Magic);
         BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(8), Version);
-        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(12), Cut.IsAfterState ? 1u : 0u);
+        BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(12), Cut.NeedsNewTerm ? 1u : 0u);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(16), Sequence);
         BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(24), Offset);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes.AsSpan(32), Oldest);

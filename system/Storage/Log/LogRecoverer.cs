@@ -125,7 +125,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
         if (marks.WasDamaged || _last?.Scan.Damage is not null)
         {
             ulong lastTerm = _replay.Entries.Count > 0 ? _replay.Entries[^1].Term : _replay.Start.Term;
-            var cut = new TailCut(Math.Max(marks.Mark.Cut.Term, lastTerm), IsAfterState: true);
+            var cut = new TailCut(Math.Max(marks.Mark.Cut.Term, lastTerm), NeedsNewTerm: true);
             await marks.WriteAsync(marks.Mark with { Cut = cut }, cancellationToken);
         }
     }

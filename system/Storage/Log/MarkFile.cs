@@ -19,7 +19,7 @@ internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
     /// <summary>The mark that was read or written last; the default if the file is missing or damaged.</summary>
     public DurableMark Mark { get; private set; }
 
-    /// <summary>Whether <see cref="ReadAsync"/> has found bytes that are not a mark.</summary>
+    /// <summary>Whether <see cref="ReadAsync"/> has found a file without a valid mark.</summary>
     public bool WasDamaged { get; private set; }
 
     /// <summary>Reads the file, which must exist.</summary>
@@ -30,7 +30,7 @@ internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
         int count = await _file.ReadAsync(0, bytes, cancellationToken);
         DurableMark? mark = DurableMark.TryDecode(bytes.AsSpan(0, count), Path);
         Mark = mark ?? default;
-        WasDamaged = mark is null && count > 0;
+        WasDamaged = mark is null;
     }
 
     /// <summary>Makes the mark durable, and creates the file if necessary.</summary>

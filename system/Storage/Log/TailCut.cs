@@ -5,5 +5,5 @@ namespace SimGraph.Storage.Log;
 /// been acknowledged and then damaged. Only entries of the kind <see cref="LogEntryKind.Command"/> can be lost in this way.
 /// </summary>
 /// <param name="Term">The highest term in which the log has ended after a cut; 0 if it was never cut after an entry.</param>
-/// <param name="IsAfterState">True from a cut until the next <see cref="LogBatch.State"/> is appended.</param>
-public readonly record struct TailCut(ulong Term, bool IsAfterState);
+/// <param name="NeedsNewTerm">True from a cut until the next <see cref="LogBatch.State"/> is appended.</param>
+public readonly record struct TailCut(ulong Term, bool NeedsNewTerm);

@@ -15,7 +15,7 @@ public sealed class FolderGuardTests
     {
         var peer = new NodeId(2);
         var guard = new FolderGuard(new NodeId(1), "c", incarnation: 10, cluster: default);
-        guard.Follow(new Membership([new Member(peer, "n2:1", 0) { Incarnation = 20 }], []), index: 5);
+        guard.Follow(new Membership([new Member(peer, "n2:1", 0) { Incarnation = 20 }], []), index: 5, commitIndex: 5);
         Assert.Equal(isRefused, guard.Refuse(peer, new FolderClaim(default, Incarnation: 21, recordedAt, PredatesUid: false)) is not null);
         Assert.Null(guard.Refuse(peer, new FolderClaim(default, Incarnation: 20, recordedAt, PredatesUid: false)));
     }

@@ -108,7 +108,7 @@ public sealed partial class WriteAheadLogDamageTests
                         await using OpenedLog log = await OpenedLog.OpenAsync(damaged, options);
                         Assert.Contains(LogModel.Of(log.Recovered).Describe(), lastBatch);
                         Assert.True(log.Recovered.BytesCut > 0);
-                        Assert.True(log.Recovered.Cut.IsAfterState);
+                        Assert.True(log.Recovered.Cut.NeedsNewTerm);
                         cuts++;
                     }
                     else

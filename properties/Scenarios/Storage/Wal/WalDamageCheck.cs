@@ -36,7 +36,7 @@ internal sealed class WalDamageCheck(IPlatform platform, WriteAheadLogOptions op
         }
     }
 
-    private bool IsReportedCut(LogRecovery recovered) => recovered.Cut.IsAfterState && expected.Past.Exists(WalModel.Of(recovered).Holds);
+    private bool IsReportedCut(LogRecovery recovered) => recovered.Cut.NeedsNewTerm && expected.Past.Exists(WalModel.Of(recovered).Holds);
 
     private void RequireEverything(LogRecovery recovered)
     {

@@ -65,7 +65,7 @@ public sealed class LogMarkTests
             disk.DieAt = disk.Calls + call;
             hasCrashed = await Record.ExceptionAsync(async () => await (await OpenedLog.OpenAsync(disk)).DisposeAsync()) is not null;
             await using OpenedLog log = await OpenedLog.OpenAsync(disk.LosePower(() => false));
-            Assert.Equal(new TailCut(3, IsAfterState: true), log.Recovered.Cut);
+            Assert.Equal(new TailCut(3, NeedsNewTerm: true), log.Recovered.Cut);
         }
     }
 
@@ -80,7 +80,7 @@ public sealed class LogMarkTests
 
         await using (OpenedLog log = await OpenedLog.OpenAsync(disk))
         {
-            Assert.Equal(new TailCut(3, IsAfterState: false), log.Recovered.Cut);
+            Assert.Equal(new TailCut(3, NeedsNewTerm: false), log.Recovered.Cut);
         }
 
         disk.Put(LogSample.Mark, new byte[DurableMark.Bytes]);
@@ -91,7 +91,7 @@ public sealed class LogMarkTests
     [Fact]
     public void The_mark_has_the_documented_layout() => Assert.StartsWith(
         "53494D47524D524B" + "01000000" + "01000000" + "0200000000000000" + "0300000000000000" + "0100000000000000" + "0400000000000000",
-        Convert.ToHexString(new DurableMark(2, 3, 1, new TailCut(4, IsAfterState: true)).Encode()), StringComparison.Ordinal);
+        Convert.ToHexString(new DurableMark(2, 3, 1, new TailCut(4, NeedsNewTerm: true)).Encode()), StringComparison.Ordinal);
 
     private static async Task<MemoryDisk> DamageAfterPowerLossAsync(LogBatch last)
     {
