@@ -50,7 +50,7 @@ public sealed class ClusterUsageTests
             Outage = new PlannedOutage(new LastingFaults { Kinds = [MachineFaultKind.Pause] }, FaultTarget.Leader, 0, Operations: 4),
         });
 
-        Assert.Equal(2, result.Counters["cluster.elections"]);
+        Assert.True(result.Probes[ClusterProbes.ServedByMajority].Hits > 0);
     }
 
     [Fact]

@@ -37,7 +37,7 @@ internal sealed class HealthyMajority
 
     public IReadOnlyList<Machine> Faulty => [.. _faulty.Select(static node => node.Machine)];
 
-    /// <summary>A late change of the membership may take the quorum away, and a slow leader gives its followers no reason to vote.</summary>
+    /// <summary>A late change of the membership may take the quorum away, and a slow leader gives followers no reason to vote.</summary>
     public bool MustProgress => HasQuorum && !(_outage is { MayKeepLeader: true } && Leader is { } leader && _faulty.Contains(leader));
 
     /// <summary>The members that must catch up. One with a new or damaged disk, or an unknown address needs the operator first.</summary>
