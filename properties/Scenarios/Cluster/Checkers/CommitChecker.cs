@@ -1,7 +1,7 @@
 // Checks that committed entries are never lost or changed (Raft: state machine safety and leader completeness), that every node applies
 // them in order without gaps, and that replicas with the same applied prefix have the same state. The first node that commits an index
-// defines its entry, and all others are compared with it. At that moment a quorum must hold the entry on disk. The quorum may be of any
-// membership that a node follows, or of the newest committed one, which the leader may have left since it counted.
+// defines its entry, and all others are compared with it. At that moment a quorum must hold the entry on disk. The quorum is of the newest
+// committed membership, which the leader may have left since it counted, or of a later one that a node follows.
 
 using System.IO.Hashing;
 using SimGraph.Cluster.Consensus;
@@ -190,7 +190,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
     {
         var position = new LogPosition(entry.Index, entry.Term);
         if (!(Membership is { } committed && IsHeldByQuorum(committed, position))
-            && !memberships.All.Any(followed => IsHeldByQuorum(followed.Membership, position)))
+            && !memberships.All.Any(followed => followed.Index >= MembershipIndex && IsHeldByQuorum(followed.Membership, position)))
         {
             world.Fail(
                 ViolationClass.Safety, "commit.not-on-a-quorum-of-disks", RaftText.NoQuorum(node, position, TermsAt(node, position)),
