@@ -83,7 +83,7 @@ internal sealed class CoreNetwork(CoreNode[] nodes, ProtocolChecker checker, Cor
 
                 return true;
             case CoreStepKind.Shorten when packet.Message.Entries.Count > 0:
-                trace?.Fault(step, HeadlineRank.Notable);
+                trace?.Fault(step);
                 list[index] = (WithoutLastEntry(packet.Message), packet.SenderFolder);
                 trace?.Send(list[index].Message);
                 return true;
