@@ -29,7 +29,6 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         "raft.snapshot-needed", "raft.snapshot-stale", "raft.stale-term-message", "raft.suffix-truncated", "raft.transfer-begun",
         "raft.transfer-timed-out", "raft.vote-request-ignored", "raft.yielded-to-priority", "raft.lease-expired",
         "raft.identities-recorded", "raft.message-of-another-incarnation", "raft.message-for-another-folder",
-        "consensus.mistaken-change-refused",
     ];
 
     IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;

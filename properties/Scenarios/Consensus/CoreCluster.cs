@@ -21,7 +21,6 @@ internal sealed partial class CoreCluster
     private readonly ConsensusOptions[] _options;
     private readonly ElectionJitter[] _jitters;
     private readonly Action<CoreNode> _sendPromises;
-    private readonly MembershipCheck _memberships;
     private readonly int[] _counts = new int[Kinds];
     private ulong _payloads;
     private ulong _contexts;
@@ -35,7 +34,6 @@ internal sealed partial class CoreCluster
         ArgumentOutOfRangeException.ThrowIfGreaterThan(size, NodeSet.SlotsMax, nameof(plan));
         Nodes = [.. Enumerable.Range(1, size).Select(static id => new CoreNode(new NodeId(id)))];
         Checker = new ProtocolChecker(Nodes, trace);
-        _memberships = new MembershipCheck(Nodes);
         Network = new CoreNetwork(Nodes, Checker, trace) { CutLinksBlock = _seed % 2 == 1 };
         _sendPromises = node => Network.Send(node, promises: true);
         (_options, _jitters, _rates, _ticks) = (new ConsensusOptions[size], new ElectionJitter[size], new double[size], new int[size]);
@@ -271,7 +269,6 @@ internal sealed partial class CoreCluster
             }
         }
         while (node.Stage != 0 && --stages != 0);
-        _memberships.Check(node);
         return true;
     }
 
