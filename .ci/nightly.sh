@@ -28,9 +28,10 @@ part_planted() {
 }
 
 part_states() {
-    step "three entries" "${simgraph[@]}" states --terms 3 --entries 3
-    step "a read with snapshots" "${simgraph[@]}" states --terms 2 --entries 2 --reads 1 --snapshots
-    step "three terms with snapshots" "${simgraph[@]}" states --terms 3 --entries 2 --snapshots
+    step "three entries" "${simgraph[@]}" states --terms 3 --entries 3 --single-inputs
+    step "reads with snapshots" "${simgraph[@]}" states --terms 2 --entries 2 --reads 2 --snapshots --single-inputs
+    step "three terms with snapshots" "${simgraph[@]}" states --terms 3 --entries 2 --snapshots --single-inputs
+    # This first searches the unchanged core with the bounds of each defect: three terms, and two terms with reads or snapshots.
     step "the search finds planted defects" "${mutants[@]}" --states
 }
 
