@@ -129,7 +129,8 @@ internal static class NodeHash
         Expression hash = owner.Type.Name != "FollowerProgress" ? Constant(1UL) : Call(
             typeof(NodeHash), nameof(OfRing), null, Field(owner, "_inflight"), Field(owner, "_inflightHead"),
             Property(owner, "InflightCount"));
-        foreach (FieldInfo field in owner.Type.GetFields(Instance).ExceptBy([.. Timers, .. Passive, .. OfCutLogs], static field => field.Name))
+        string[] omitted = [.. Timers, .. Passive, .. OfCutLogs];
+        foreach (FieldInfo field in owner.Type.GetFields(Instance).ExceptBy(omitted, static field => field.Name))
         {
             Expression part = Condition(Matters(owner, field), OfValue(Field(owner, field)), Constant(0UL));
             hash = Call(typeof(StateHash), nameof(Append), null, hash, part);
