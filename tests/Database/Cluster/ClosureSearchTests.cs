@@ -9,13 +9,16 @@ namespace SimGraph.Tests.Cluster;
 
 public sealed class ClosureSearchTests
 {
-    [Fact, Slow]
-    public void Two_terms_and_two_entries_raise_no_alarm()
+    [Theory, Slow]
+    [InlineData(2, false, 5_000)]
+    [InlineData(3, true, 20_000)]
+    public void Two_entries_raise_no_alarm(int terms, bool hasSingleInputs, int historiesMin)
     {
-        ClosureResult result = Run(new ClosureSearch(new ClosureBounds(Terms: 2, Entries: 2), int.MaxValue));
+        var bounds = new ClosureBounds(terms, Entries: 2) { HasSingleInputs = hasSingleInputs };
+        ClosureResult result = Run(new ClosureSearch(bounds, int.MaxValue));
         Assert.Null(result.Alarm);
         Assert.True(result.IsComplete);
-        Assert.InRange(result.Histories, 5_000, 50_000);
+        Assert.InRange(result.Histories, historiesMin, 10 * historiesMin);
     }
 
     [Fact, Slow]
