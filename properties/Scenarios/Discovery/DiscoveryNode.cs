@@ -12,7 +12,7 @@ namespace SimGraph.Properties.Discovery;
 /// <summary>A node under test, or a clone of one.</summary>
 internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine machine, DiscoveryPlan plan, NodeId id)
 {
-    /// <summary>The port of seed nodes. Other nodes use a new port at every boot.</summary>
+    /// <summary>The port of seed nodes. In most runs, other nodes use a new port at every boot.</summary>
     public const int SeedPort = 9200;
 
     /// <summary>The DNS name of the first node.</summary>
@@ -47,6 +47,8 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     public DiscoveryService? Service { get; private set; }
 
     public DiscoveryWatch? Watch { get; private set; }
+
+    private int PortOffset => plan.KeepsAddresses ? 0 : _boots;
 
     public void Boot()
     {
@@ -172,8 +174,8 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     {
         Self = Id,
         ClusterId = ClusterId,
-        Address = new NetworkAddress(machine.Name, 7000 + _boots),
-        ListenAddress = new NetworkAddress(machine.Name, IsSeed ? SeedPort : SeedPort + _boots),
+        Address = new NetworkAddress(machine.Name, 7000 + PortOffset),
+        ListenAddress = new NetworkAddress(machine.Name, IsSeed ? SeedPort : SeedPort + PortOffset),
         Table = plan.Table,
         ConnectionsMax = plan.HasFewConnections ? plan.Nodes + 1 : ConnectionsMax,
     };

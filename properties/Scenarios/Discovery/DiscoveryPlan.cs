@@ -66,6 +66,9 @@ public sealed record DiscoveryPlan
     /// <summary>Whether fenced nodes must recover by themselves. Otherwise an operator restarts them, and renames wiped ones.</summary>
     public bool IsUnattended { get; init; }
 
+    /// <summary>Whether nodes keep their ports at a restart. A wiped node may then look like its former process.</summary>
+    public bool KeepsAddresses { get; init; }
+
     internal int MembersMax => HasFullTables ? Nodes : new MemberTableOptions().MembersMax;
 
     internal MemberTableOptions Table =>

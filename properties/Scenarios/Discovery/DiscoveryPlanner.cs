@@ -66,6 +66,7 @@ public sealed class DiscoveryPlanner
         Faults = DrawScript(plan),
         NameIsOutdatedFor = plan.UsesNames && Draw("outdated-name", 3) == 1
             ? plan.SafetyTime * Draw("outdated-name.percent", 100) / 100 : TimeSpan.Zero,
+        KeepsAddresses = Draw("keeps-addresses", 3) == 1,
     };
 
     private List<DiscoveryFault> DrawScript(DiscoveryPlan plan)

@@ -184,8 +184,7 @@ internal sealed class DiscoveryRun : PhasedRun
         foreach (DiscoveryNode node in _nodes)
         {
             ObservedMember? seen = members.Find(node.Id);
-            if (node.Service?.Own is not { } own || seen is not { IsHealthy: true } || !seen.Record.IsSameProcess(own)
-                || seen.Record.Role != own.Role)
+            if (node.Service?.Own is not { } own || seen is not { IsHealthy: true } || seen.Record != own)
             {
                 return $"sees {node.Machine.Name} as {seen?.ToString() ?? "unknown"}, which is {node.Service?.Own}";
             }

@@ -83,6 +83,11 @@ internal sealed class SharedMemberTable(MemberTable table, TimeProvider clock, i
             {
                 others = [.. others, holder.Record];
             }
+            else if (request.Announced is { } asker && table.Find(asker.Node) is { } kept && kept.IsSameProcess(asker) && kept != asker)
+            {
+                // Only the asker can tell whether this record is its own, or that of a process before the loss of its disk.
+                others = [.. others, kept];
+            }
 
             answer = new DiscoveryAnswer(
                 DiscoveryRequest.CurrentVersion, (DiscoveryVerdict)admission.Verdict, admission.KnownEpoch,
