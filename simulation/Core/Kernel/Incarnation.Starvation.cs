@@ -62,6 +62,9 @@ public sealed partial class Incarnation
         return false;
     }
 
+    /// <summary>Time that is added here extends the limit of each stop in progress, for a fault that begins during the stop.</summary>
+    internal TimeSpan StopExtension { get; set; }
+
     /// <summary>Called when the process begins to stop. Returns the time after which none of its tasks is starved.</summary>
     internal TimeSpan EndStarvationForStop()
     {

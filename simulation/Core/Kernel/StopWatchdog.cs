@@ -10,6 +10,7 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
     private readonly TimeSpan _timeout;
     private readonly long _startedAt;
     private readonly long _pausedBefore;
+    private readonly TimeSpan _extensionBefore;
 
     public StopWatchdog(World world, Incarnation process, TimeSpan timeout)
     {
@@ -18,6 +19,7 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
         _timeout = timeout;
         _startedAt = world.Scheduler.NowTicks;
         _pausedBefore = process.Machine.PausedTicks;
+        _extensionBefore = process.StopExtension;
         world.Scheduler.Schedule(this, timeout.Ticks);
     }
 
@@ -31,7 +33,8 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
         }
 
         long paused = _process.Machine.PausedTicks - _pausedBefore;
-        long remaining = _timeout.Ticks - (_world.Scheduler.NowTicks - _startedAt - paused);
+        TimeSpan timeout = _timeout + (_process.StopExtension - _extensionBefore);
+        long remaining = timeout.Ticks - (_world.Scheduler.NowTicks - _startedAt - paused);
         if (remaining > 0 || _process.Machine.IsPaused)
         {
             _world.Scheduler.Schedule(this, Math.Max(remaining, TimeSpan.TicksPerSecond));
@@ -39,7 +42,7 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
         else
         {
             string machine = _process.Machine.Name;
-            string statement = $"did not stop within {_timeout.TotalSeconds:0.###} virtual seconds";
+            string statement = $"did not stop within {timeout.TotalSeconds:0.###} virtual seconds";
             _world.Fail(new Violation(ViolationClass.Leak, "leak.stop-too-slow", statement) { Machine = machine }
                 .WithSubject(machine).With(SectionKind.Tasks, $"alive: {Machine.Describe(_process.Ledger)}"));
         }

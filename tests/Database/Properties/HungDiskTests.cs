@@ -12,7 +12,7 @@ public sealed class HungDiskTests
     /// The second power loss releases a node that is stopping on a hung disk. A second hung-disk fault then hits that node.
     /// </summary>
     [Fact]
-    public void A_stop_on_a_hung_disk_is_not_made_late_by_a_second_hang()
+    public void A_stop_on_a_hung_disk_completes_after_a_second_hang()
     {
         var plan = new ClusterPlan
         {
@@ -29,7 +29,7 @@ public sealed class HungDiskTests
         };
         RunResult result = new ClusterScenario().Run(new WorldOptions { Seed = 1 }, plan).Result;
         Assert.Null(result.Violation);
-        Assert.Equal(1, result.Counters["cluster.hangs-spared"]);
+        Assert.Equal(1, result.Counters["cluster.hangs-during-stops"]);
     }
 
     private static PlannedFault Fault(int atMilliseconds, MachineFaultKind kind, int durationMilliseconds = 0, int amount = 0) =>

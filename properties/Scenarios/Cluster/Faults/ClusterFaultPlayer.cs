@@ -21,14 +21,13 @@ internal sealed class ClusterFaultPlayer(World world, IPlatform harness, Cluster
         node.DiskMayFail |= fault.Kind is DiskFull or FailedFlush or FailedDiskCall or FailingDevice;
         switch (fault.Kind)
         {
+            case StopOnHungDisk when node.IsStopping:
+                World.Count("cluster.hangs-during-stops");
+                break;
             case Stop or StopOnHungDisk or StopWhileStarting when node.ClockCrawls || node.IsHeldDown:
             case DnsFailure when !plan.Network.ResolvesNames:
             case Suspend when !node.Machine.IsOn || node.Machine.IsPaused:
             case StartTwice when node.IsGone:
-                return Task.CompletedTask;
-            case StopOnHungDisk when node.IsStopping:
-                // The timeout of the stop in progress does not allow for another hang.
-                World.Count("cluster.hangs-spared");
                 return Task.CompletedTask;
             case StartTwice:
                 node.StartAgain();
