@@ -10,36 +10,42 @@ namespace SimGraph.Properties.Cluster;
 
 /// <summary>
 /// Sends the operator's commands and checks their answers. The reported membership must be committed, must not be older than the one that
-/// was committed at the time of the request, and must show the effect of the command.
+/// was committed at the time of the request, and must show the effect of the command. After a successful change, the
+/// members must stay as they are until the next command.
 /// </summary>
 internal sealed class CheckedAdministrator(World world, IPlatform platform, ClusterPlan plan, ClusterUnderTest cluster, KeptQuorum quorum)
 {
     private static readonly NodeId Unknown = new(99);
     private readonly ClusterAdministrator _client = new(platform, cluster.Client);
+    private Membership? _settled;
 
-    /// <summary>The removals of which an attempt may have timed out. Such an attempt can still reach a leader much later.</summary>
-    public int LateRemovals { get; private set; }
+    /// <summary>True from the start of a change until one succeeds. Meanwhile, an attempt that has timed out may take effect.</summary>
+    public bool HasOpenChange { get; private set; }
 
-    public Task StopAsync() => _client.StopAsync();
+    public Task StopAsync()
+    {
+        CheckNoLateChange();
+        return _client.StopAsync();
+    }
 
     public Task<Membership> DescribeAsync(CancellationToken stop) =>
         CheckAsync(_client.DescribeAsync(stop), "the members", static _ => true);
 
-    public Task<Membership> AddAsync(ClusterNode node, CancellationToken stop) => CheckAsync(
+    public Task<Membership> AddAsync(ClusterNode node, CancellationToken stop) => ChangeAsync(
         _client.AddLearnerAsync(node.Id, node.Address, PriorityOf(node), stop), $"the addition of n{node.Id}",
         members => members.Find(node.Id)?.Priority == PriorityOf(node));
 
-    public Task<Membership> PromoteAsync(NodeId node, CancellationToken stop) => CheckAsync(
+    public Task<Membership> PromoteAsync(NodeId node, CancellationToken stop) => ChangeAsync(
         quorum.WatchAsync(node, isForced: false, _client.PromoteAsync(node, stop)), $"the promotion of n{node}",
         members => members.IsVoter(node));
 
     public Task<Membership> RemoveAsync(NodeId node, CancellationToken stop) => RemoveAsync(node, force: false, stop);
 
-    public Task<Membership> RemoveAsync(NodeId node, bool force, CancellationToken stop) => CountIfLateAsync(CheckAsync(
+    public Task<Membership> RemoveAsync(NodeId node, bool force, CancellationToken stop) => ChangeAsync(
         quorum.WatchAsync(node, force, _client.RemoveAsync(node, force, stop)), $"the removal of n{node}",
-        members => !members.Contains(node)));
+        members => !members.Contains(node));
 
-    public Task<Membership> MoveAsync(NodeId node, NetworkAddress address, CancellationToken stop) => CheckAsync(
+    public Task<Membership> MoveAsync(NodeId node, NetworkAddress address, CancellationToken stop) => ChangeAsync(
         _client.MoveAsync(node, address, stop), $"the move of n{node} to {address}",
         members => members.Find(node)?.Address == address.ToString());
 
@@ -48,14 +54,13 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
     {
         string address = node.Address.ToString();
         bool isKnown = before.Find(node.Id)?.Address == address;
-        bool mayBeAddedLate = LateRemovals > 0;
         Task<ClusterDescription> answer =
             _client.ReplaceAsync(node.Id, isKnown ? null : node.Address, isKnown ? null : PriorityOf(node), stop);
-        return CountIfLateAsync(CheckAsync(
+        return ChangeAsync(
             quorum.WatchAsync(node.Id, isForced: false, answer),
             $"the replacement of n{node.Id} at {address}",
             members => members.IsVoter(node.Id) && members.Find(node.Id) is { } member && member.Incarnation != node.LostFolder
-                && member.Priority == PriorityOf(node) && (mayBeAddedLate || member.Address == address)));
+                && member.Priority == PriorityOf(node) && member.Address == address);
     }
 
     public Task TransferAsync(NodeId node, CancellationToken stop) => _client.TransferLeadershipAsync(node, stop);
@@ -73,15 +78,30 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
         world.Fail(ViolationClass.Safety, "membership.not-refused", $"a command about n{Unknown} succeeded, which has never been a member");
     }
 
+    /// <summary>Only the identities of data folders may be added to the membership without a command.</summary>
+    private void CheckNoLateChange()
+    {
+        if (!HasOpenChange && _settled is { } settled && cluster.Commits.Membership is { } now && Outline(now) != Outline(settled))
+        {
+            world.Fail(
+                ViolationClass.Safety, "membership.late-change",
+                $"the operator's last command left '{Outline(settled)}', and an earlier request then made it '{Outline(now)}'");
+        }
+
+        static string Outline(Membership members) =>
+            $"{members} at {string.Join(' ', members.Voters.Concat(members.Learners).Select(static member => member.Address))}";
+    }
+
     private byte PriorityOf(ClusterNode node) => ClusterUnderTest.PriorityOf(plan, node.Id);
 
-    private async Task<Membership> CountIfLateAsync(Task<Membership> removal)
+    private async Task<Membership> ChangeAsync(Task<ClusterDescription> request, string subject, Func<Membership, bool> showsEffect)
     {
-        TimeSpan start = world.Now;
-        LateRemovals++;
-        Membership members = await removal;
-        LateRemovals -= world.Now - start < cluster.Client.RequestLimit ? 1 : 0;
-        return members;
+        CheckNoLateChange();
+        HasOpenChange = true;
+        _settled = await CheckAsync(request, subject, showsEffect);
+        HasOpenChange = false;
+        quorum.CloseRequests();
+        return _settled;
     }
 
     private async Task<Membership> CheckAsync(Task<ClusterDescription> request, string subject, Func<Membership, bool> showsEffect)

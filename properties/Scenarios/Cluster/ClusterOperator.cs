@@ -7,6 +7,7 @@ using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -155,9 +156,14 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             {
                 await RenewAsync(administrator, members, renewed, change, stop);
             }
+            else if (Moving is null && change is { Kind: ChangeKind.Move, IsMistaken: true })
+            {
+                await MoveToWrongAddressAsync(administrator, members, change, stop);
+                return;
+            }
             else if (Moving is null)
             {
-                await ChangeAsync(platform, administrator, members, change, stop);
+                await ChangeAsync(platform, administrator, await SettleAsync(administrator, members, change, stop), change, stop);
             }
 
             await ReportMoveAsync(platform, administrator, stop);
@@ -179,10 +185,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         Member chosen = Array.Find(choices, voter => change.IsFollowUp && voter.Id == _previous)
             ?? choices[change.Ordinal % choices.Length];
         ClusterNode node = NodeOf(chosen);
-
-        // A late removal may take away another voter while this one is lost.
-        bool isDispensable = present.Length - 1 > members.Voters.Length / 2
-            && members.Voters.Length >= 3 + Math.Min(administrator.LateRemovals, 2);
+        bool isDispensable = present.Length - 1 > members.Voters.Length / 2;
         switch (change.Kind)
         {
             case ChangeKind.Grow:
@@ -254,6 +257,26 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         }
     }
 
+    /// <summary>Names a port on which nothing listens, or the address of another node. The next change corrects it.</summary>
+    private async Task MoveToWrongAddressAsync(
+        CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
+    {
+        Member chosen = members.Voters[change.Ordinal % members.Voters.Length];
+        ClusterNode node = NodeOf(chosen);
+        ClusterNode other = cluster.Nodes[chosen.Id.Value % cluster.Nodes.Count];
+        node.HasUnreportedMove = true;
+        await administrator.MoveAsync(node.Id, change.Ordinal % 2 == 0 ? node.Address with { Port = 1 } : other.Address, stop);
+        Done("moved to a wrong address", chosen);
+    }
+
+    /// <summary>Before it takes a machine away, the operator must know the voters. A change without effect cancels open requests.</summary>
+    private static async Task<Membership> SettleAsync(
+        CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
+    {
+        bool takesMachine = change.Kind is ChangeKind.Replace or ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk or ChangeKind.Leave;
+        return takesMachine && administrator.HasOpenChange ? await administrator.PromoteAsync(members.Voters[0].Id, stop) : members;
+    }
+
     private void CrashIf(bool condition, Member member)
     {
         if (condition)
@@ -262,12 +285,13 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         }
     }
 
-    /// <summary>A node never moves back, so a late request is harmless. With discovery, nodes move by themselves.</summary>
+    /// <summary>A node alternates between two ports. With discovery, nodes move by themselves.</summary>
     private void MoveIf(bool condition, ClusterNode node)
     {
         if (condition && node.Relocate is null)
         {
-            node.MoveTo(node.Address with { Port = ClusterUnderTest.MovedPort });
+            NetworkAddress first = ClusterUnderTest.AddressOf(node.Id.Value);
+            node.MoveTo(node.Address == first ? first with { Port = ClusterUnderTest.MovedPort } : first);
         }
 
         node.HasUnreportedMove |= condition;

@@ -29,6 +29,7 @@ internal static class ClientText
         ResponseStatus.OutcomeUnknown => $"outcome unknown{Hint(response)}",
         ResponseStatus.Busy => $"busy: {Reason(response)}",
         ResponseStatus.Stopping => $"stopping: {Reason(response)}",
+        ResponseStatus.Outdated => "ask again with the current ticket",
         ResponseStatus.Invalid => $"invalid: {Reason(response)}",
         _ => $"refused: {Reason(response)}",
     };

@@ -8,6 +8,9 @@ public readonly record struct MembershipChange(MembershipChangeKind Kind, Member
     /// <summary>Whether to make the change even if the voters that answer are no quorum afterwards.</summary>
     public bool IsForced { get; init; }
 
+    /// <summary>For a promotion, the entry that one append must bring the learner to; null for the current commit index.</summary>
+    public ulong? CatchUpIndex { get; init; }
+
     /// <summary>Adds a node as a learner.</summary>
     public static MembershipChange Add(Member member) => new(MembershipChangeKind.AddLearner, member);
 

@@ -22,6 +22,9 @@ internal sealed class Attempts(TimeSpan startedAt)
     /// <summary>True once an attempt may have reached the log and its outcome is unknown.</summary>
     public bool MayBeApplied { get; set; }
 
+    /// <summary>True if a node has rejected the request as invalid, as it does with a format that it does not know.</summary>
+    public bool WasInvalid { get; set; }
+
     /// <summary>The latest failure; null until an attempt has failed.</summary>
     public string? LastFailure { get; set; }
 

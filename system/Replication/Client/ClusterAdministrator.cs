@@ -4,6 +4,8 @@
 // A change is refused if the voters that answer would be no quorum afterwards. If it is forced, the cluster serves nothing until enough of
 // the silent voters return.
 //
+// A change that has timed out may still take effect, but not after a later one has succeeded: see ChangeTicket.
+//
 // Concurrency model: operations run one at a time. The class starts no tasks.
 
 using SimGraph.Cluster.Consensus;
@@ -125,11 +127,8 @@ public sealed class ClusterAdministrator
                     : $"the membership does not hold the address of node {node}: give it");
         }
 
-        if (former is not null)
-        {
-            await RequestAsync(startedAt, Changing(AdministrationKind.Remove, node, force), cancellationToken);
-        }
-
+        // A non-member is removed too, because the addition of an interrupted call may still be on its way.
+        await RequestAsync(startedAt, Changing(AdministrationKind.Remove, node, force), cancellationToken);
         await RequestAsync(startedAt, Adding(node, target, priority ?? former?.Priority ?? 0), cancellationToken);
         return await RequestAsync(startedAt, Changing(AdministrationKind.Promote, node, force), cancellationToken);
     }
@@ -146,10 +145,10 @@ public sealed class ClusterAdministrator
     private static AdministrationRequest Describing => new(AdministrationKind.Describe, 0);
 
     private static AdministrationRequest Adding(NodeId node, string address, byte priority) =>
-        new(AdministrationKind.AddLearner, node.Value, priority, address);
+        new(AdministrationKind.AddLearner, node.Value, priority, address) { Ticket = default(ChangeTicket) };
 
     private static AdministrationRequest Changing(AdministrationKind kind, NodeId node, bool force) =>
-        new(kind, node.Value) { IsForced = force };
+        new(kind, node.Value) { IsForced = force, Ticket = default(ChangeTicket) };
 
     private TimeSpan Begin() => _platform.Clock.Elapsed();
 
@@ -159,7 +158,7 @@ public sealed class ClusterAdministrator
         return _turns.RunAsync(
             async token =>
             {
-                ClientResponse response = await _caller.CallAsync(RequestKind.Administration, request.Encode(), attempts, token);
+                ClientResponse response = await CallAsync(request, attempts, token);
                 AdministrationAnswer answer = AdministrationAnswer.Decode(response.Body.Span);
 
                 // Only a leader that a quorum has confirmed answers a Describe request.
@@ -167,5 +166,28 @@ public sealed class ClusterAdministrator
                 return new ClusterDescription(answer.Index, answer.Membership) { Leader = leader > 0 ? new NodeId(leader) : null };
             },
             cancellationToken);
+    }
+
+    /// <summary>Repeats the request with each ticket that a leader returns, and without a ticket if a node is too old for it.</summary>
+    private async Task<ClientResponse> CallAsync(AdministrationRequest request, Attempts attempts, CancellationToken token)
+    {
+        while (true)
+        {
+            try
+            {
+                ClientResponse response = await _caller.CallAsync(RequestKind.Administration, request.Encode(), attempts, token);
+                if (response.Status != ResponseStatus.Outdated)
+                {
+                    return response;
+                }
+
+                attempts.LastFailure ??= "the leader asked for the request again";
+                request = request with { Ticket = ChangeTicket.Decode(response.Body.Span) };
+            }
+            catch (RequestRefusedException) when (attempts.WasInvalid && request.Ticket is not null)
+            {
+                request = request with { Ticket = null };
+            }
+        }
     }
 }

@@ -220,6 +220,7 @@ internal sealed class ClusterCaller
         switch (response.Status)
         {
             case ResponseStatus.Done:
+            case ResponseStatus.Outdated when kind is RequestKind.Administration:
             case ResponseStatus.Accepted when kind is RequestKind.DefaultCommand or RequestKind.AsynchronousCommand:
                 return response;
             case ResponseStatus.Accepted:
@@ -227,6 +228,7 @@ internal sealed class ClusterCaller
                 throw new ProtocolException($"{address} only accepted a request of kind {(byte)kind}");
             case ResponseStatus.Invalid:
             case ResponseStatus.Refused:
+                attempts.WasInvalid = response.Status == ResponseStatus.Invalid;
                 throw new RequestRefusedException($"{address} refused the request: {Encoding.UTF8.GetString(response.Body.Span)}");
             case ResponseStatus.Busy:
                 attempts.LastFailure = $"{address}: {Encoding.UTF8.GetString(response.Body.Span)}";

@@ -6,7 +6,8 @@
 // quorum has confirmed that this node still leads. An operator may shut down a machine based on it.
 //
 // Before the voters change, the leader appends an empty entry, and waits until a quorum of the future voters holds it. Recent heartbeats
-// would not do: an operator often sends the command just after a node has failed.
+// would not do: an operator often sends the command just after a node has failed. A promotion likewise waits for a learner that
+// answers, because under steady writes it may lag at every single moment although it keeps up.
 
 using System.Text;
 using SimGraph.Cluster.Consensus;
@@ -24,6 +25,7 @@ internal sealed partial class ClientRequestHandler
 
     private PendingTransfer? _transfer;
     private PendingChange? _change;
+    private ulong _decisions;
 
     /// <summary>Begins the requested operation, or replies with the reason why it cannot.</summary>
     public void Administer(in ReplicaEvent input)
@@ -46,6 +48,13 @@ internal sealed partial class ClientRequestHandler
             return;
         }
 
+        var ticket = new ChangeTicket(core.Term, _decisions);
+        if (request.Ticket is { } shown && shown != ticket)
+        {
+            Reply(input, ResponseStatus.Outdated, ticket.Encode());
+            return;
+        }
+
         var node = new NodeId(request.Node);
         switch (request.Kind)
         {
@@ -63,7 +72,7 @@ internal sealed partial class ClientRequestHandler
                 Change(input, MembershipChange.Move(node, request.Address) with { IsForced = skipsCheck });
                 break;
             case AdministrationKind.Promote:
-                Change(input, MembershipChange.Promote(node) with { IsForced = request.IsForced });
+                Change(input, MembershipChange.Promote(node) with { IsForced = request.IsForced, CatchUpIndex = core.CommitIndex });
                 break;
             case AdministrationKind.Remove:
                 Change(input, MembershipChange.Remove(node) with { IsForced = request.IsForced });
@@ -84,7 +93,7 @@ internal sealed partial class ClientRequestHandler
 
         MembershipDecision decision = core.Term == waiting.Entry.Term
             ? core.PreviewChange(waiting.Change, waiting.Entry.Index) : MembershipDecision.NotLeader;
-        if (decision != MembershipDecision.QuorumUnconfirmed || clock.Elapsed() >= waiting.Deadline)
+        if (!IsWorthWaiting(waiting.Change, decision) || clock.Elapsed() >= waiting.Deadline)
         {
             _change = null;
             Conclude(waiting.Request, waiting.Change, decision);
@@ -133,13 +142,26 @@ internal sealed partial class ClientRequestHandler
     private bool IsKnownAt(NodeId node, NetworkAddress address) =>
         node == options.Self ? address == options.Address : address == peers.ClaimedBy(node) || address == peers.AddressForClients(node);
 
+    private bool IsWorthWaiting(in MembershipChange change, MembershipDecision decision) =>
+        decision == MembershipDecision.QuorumUnconfirmed
+            || (decision == MembershipDecision.NotCaughtUp && core.MatchOf(change.Member.Id) > 0 && !core.IsSilent(change.Member.Id));
+
     private void Change(in ReplicaEvent input, in MembershipChange change)
     {
+        // A slow learner must not delay an urgent change. Promotions do not displace each other, or none of them might finish.
+        if (_change is { Change.Kind: MembershipChangeKind.Promote } promotion && change.Kind != MembershipChangeKind.Promote)
+        {
+            _change = null;
+            Reply(promotion.Request, ResponseStatus.Busy, InProgressText);
+        }
+
         MembershipDecision decision = _change is null && !core.IsHandingOver
             ? core.PreviewChange(change, core.Last.Index + 1) : MembershipDecision.NotYet;
-        if (decision == MembershipDecision.QuorumUnconfirmed && core.TryPropose(LogEntryKind.NoOperation, default, out LogPosition entry))
+        if (IsWorthWaiting(change, decision) && core.TryPropose(LogEntryKind.NoOperation, default, out LogPosition entry))
         {
-            _change = new PendingChange(input, change, entry, clock.Elapsed() + options.ElectionTimeout);
+            // A learner may lag for long, and the client should learn that before its attempt times out.
+            TimeSpan patience = decision == MembershipDecision.NotCaughtUp ? options.ElectionTimeout / 2 : options.ElectionTimeout;
+            _change = new PendingChange(input, change, entry, clock.Elapsed() + patience);
         }
         else
         {
@@ -149,6 +171,9 @@ internal sealed partial class ClientRequestHandler
 
     private void Conclude(in ReplicaEvent input, in MembershipChange change, MembershipDecision preview)
     {
+        bool isPostponed = preview is MembershipDecision.NotLeader or MembershipDecision.NotYet or MembershipDecision.NotCaughtUp
+            or MembershipDecision.QuorumUnconfirmed;
+        _decisions += isPostponed ? 0UL : 1UL;
         LogPosition position = default;
         switch (preview == MembershipDecision.Begun ? core.TryChangeMembership(change, out position) : preview)
         {

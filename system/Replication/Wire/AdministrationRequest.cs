@@ -1,11 +1,10 @@
-using System.Text;
 using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Replication.Wire;
 
 /// <summary>
-/// Body of a client request of kind Administration: kind u8, node i32, priority u8, address text. A forced change adds 128 to its kind, so
-/// an older node rejects it as invalid.
+/// Body of a client request of kind Administration: kind u8, node i32, priority u8, address text, and optionally a ticket. A forced
+/// change adds 128 to its kind. An older node rejects both as invalid.
 /// </summary>
 /// <param name="Kind">The requested operation.</param>
 /// <param name="Node">The affected node; 0 for Describe.</param>
@@ -18,6 +17,9 @@ internal readonly record struct AdministrationRequest(AdministrationKind Kind, i
     /// <inheritdoc cref="MembershipChange.IsForced"/>
     public bool IsForced { get; init; }
 
+    /// <summary>Null in the requests of older clients, which a leader accepts however late they are.</summary>
+    public ChangeTicket? Ticket { get; init; }
+
     /// <exception cref="ProtocolException">Not an administration request.</exception>
     public static AdministrationRequest Decode(ReadOnlySpan<byte> body)
     {
@@ -27,24 +29,27 @@ internal readonly record struct AdministrationRequest(AdministrationKind Kind, i
         int node = reader.ReadInt32();
         byte priority = reader.ReadByte();
         string address = reader.ReadText(Membership.AddressBytesMax);
-        reader.End();
+        ChangeTicket? ticket = reader.Remaining > 0 ? ChangeTicket.Decode(reader.ReadRest()) : null;
         if (kind > (byte)AdministrationKind.Move || (kind == (byte)AdministrationKind.Describe ? node != 0 : node < 1))
         {
             throw new ProtocolException($"administration request: kind {first} of node {node}; nodes are numbered from 1");
         }
 
-        return new AdministrationRequest((AdministrationKind)kind, node, priority, address) { IsForced = first >= ForcedFlag };
+        return new AdministrationRequest((AdministrationKind)kind, node, priority, address)
+        {
+            IsForced = first >= ForcedFlag,
+            Ticket = ticket,
+        };
     }
 
     public byte[] Encode()
     {
-        byte[] bytes = new byte[sizeof(byte) + sizeof(int) + sizeof(byte) + sizeof(ushort) + Encoding.UTF8.GetByteCount(Address)];
         var writer = new FrameWriter();
         writer.WriteByte((byte)((byte)Kind | (IsForced ? ForcedFlag : 0)));
         writer.WriteInt32(Node);
         writer.WriteByte(Priority);
         writer.WriteText(Address);
-        writer.Written.CopyTo(bytes);
-        return bytes;
+        writer.WriteBytes(Ticket?.Encode() ?? []);
+        return writer.Written.ToArray();
     }
 }

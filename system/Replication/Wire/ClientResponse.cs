@@ -19,7 +19,7 @@ internal readonly record struct ClientResponse(ulong Id, ResponseStatus Status, 
         var reader = new WireReader(payload, "client response");
         ulong id = reader.ReadUInt64();
         byte status = reader.ReadByte();
-        if (status is < (byte)ResponseStatus.Done or > (byte)ResponseStatus.Accepted)
+        if (status is < (byte)ResponseStatus.Done or > (byte)ResponseStatus.Outdated)
         {
             throw new ProtocolException($"client response: unknown status {status}");
         }

@@ -32,4 +32,7 @@ internal enum ResponseStatus : byte
     /// asynchronous acknowledgement.
     /// </summary>
     Accepted = 8,
+
+    /// <summary>The request's <see cref="ChangeTicket"/> is outdated; nothing was done. The body is the current one.</summary>
+    Outdated = 9,
 }

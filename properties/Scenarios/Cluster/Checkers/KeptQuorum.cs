@@ -11,7 +11,7 @@ internal sealed class KeptQuorum
 {
     private readonly World _world;
     private readonly ClusterUnderTest _cluster;
-    private readonly List<Request> _open = [];
+    private readonly List<Request> _requests = [];
 
     public KeptQuorum(World world, ClusterUnderTest cluster)
     {
@@ -22,24 +22,26 @@ internal sealed class KeptQuorum
         }
     }
 
-    /// <summary>Watches a request that has just begun. If an attempt may have timed out, it can still reach a leader much later.</summary>
-    public async Task<T> WatchAsync<T>(NodeId subject, bool isForced, Task<T> answer)
+    /// <summary>Watches a request that has just begun.</summary>
+    public Task<T> WatchAsync<T>(NodeId subject, bool isForced, Task<T> answer)
     {
-        var request = new Request(
-            subject, _world.Now, isForced ? [] : [.. _cluster.Nodes.Select(static node => new Condition(node))]);
-        _open.Add(request);
-        T result = await answer;
-        if (_world.Now - request.SentAt < _cluster.Client.RequestLimit)
-        {
-            _open.Remove(request);
-        }
-
-        return result;
+        _requests.Add(new Request(subject, isForced ? [] : [.. _cluster.Nodes.Select(static node => new Condition(node))]));
+        return answer;
     }
+
+    /// <summary>After a change has succeeded, only a deposed leader can still begin an earlier request.</summary>
+    public void CloseRequests()
+    {
+        ulong term = _cluster.Nodes.Max(TermOf);
+        _requests.ForEach(request => request.ClosedInTerm = Math.Min(request.ClosedInTerm, term));
+    }
+
+    private static ulong TermOf(ClusterNode node) => node.Replica?.Status.Term ?? 0;
 
     private void Check(ClusterNode leader, Membership before, Membership after)
     {
-        Request[] causes = [.. _open.Where(request => before.IsVoter(request.Subject) != after.IsVoter(request.Subject))];
+        Request[] causes = [.. _requests.Where(request =>
+            TermOf(leader) < request.ClosedInTerm && before.IsVoter(request.Subject) != after.IsVoter(request.Subject))];
         Member[] down = [.. after.Voters.Where(voter => causes.All(request => request.Nodes.Any(node => node.IsStillDown(voter))))];
         if (causes.Length > 0 && after.Voters.Length - down.Length < Quorum.Size(after.Voters.Length))
         {
@@ -51,7 +53,10 @@ internal sealed class KeptQuorum
         }
     }
 
-    private sealed record Request(NodeId Subject, TimeSpan SentAt, Condition[] Nodes);
+    private sealed record Request(NodeId Subject, Condition[] Nodes)
+    {
+        public ulong ClosedInTerm { get; set; } = ulong.MaxValue;
+    }
 
     /// <summary>The state of a node at the time of a request.</summary>
     private sealed class Condition(ClusterNode node)

@@ -13,7 +13,8 @@ public sealed record PlannedChange(TimeSpan At, ChangeKind Kind, int Ordinal)
 
     /// <summary>
     /// Whether the operator risks the quorum. It removes or replaces a healthy voter instead of a lost one, removes a voter just after
-    /// another has crashed, promotes a learner that has just crashed, or does not wait for a member that returns.
+    /// another has crashed, promotes a learner that has just crashed, moves a voter to a wrong address, or does not wait for a member that
+    /// returns.
     /// </summary>
     public bool IsMistaken { get; init; }
 
