@@ -8,20 +8,18 @@ namespace SimGraph.Server;
 internal sealed class MemberPromoteCommand : Command
 {
     private readonly Option<int> _id = new("--id") { Description = "Number of the learner.", Required = true };
-    private readonly ForceOption _force = new();
 
     public MemberPromoteCommand()
         : base("promote", "Give a learner a vote, as soon as it has caught up.")
     {
         Options.Add(_id);
-        Options.Add(_force);
         new MemberConnection("10m").AddTo(this, RunAsync);
     }
 
     private async Task RunAsync(ParseResult parsed, ClusterAdministrator administrator, CancellationToken cancellationToken)
     {
         NodeId node = NodeArguments.ReadId(parsed, _id);
-        await administrator.PromoteAsync(node, parsed.GetValue(_force), cancellationToken);
+        await administrator.PromoteAsync(node, cancellationToken);
         Console.WriteLine($"node {node} is a voter");
     }
 }

@@ -25,6 +25,9 @@ internal sealed class Attempts(TimeSpan startedAt)
     /// <summary>True if a node has rejected the request as invalid, as it does with a format that it does not know.</summary>
     public bool WasInvalid { get; set; }
 
+    /// <summary>The latest answer of a busy node. It often explains a timeout better than the last, shortened attempt does.</summary>
+    public string? LastBusy { get; set; }
+
     /// <summary>The latest failure; null until an attempt has failed.</summary>
     public string? LastFailure { get; set; }
 

@@ -68,17 +68,10 @@ public sealed class ClusterAdministrator
         RequestAsync(Begin(), Changing(AdministrationKind.Move, node, force) with { Address = address.ToString() }, cancellationToken);
 
     /// <summary>Makes a learner a voter as soon as it has caught up. Returns when the change is committed.</summary>
-    /// <exception cref="RequestRefusedException">The node is not a member, or the change would lose the quorum.</exception>
+    /// <exception cref="RequestRefusedException">The node is not a member.</exception>
     /// <exception cref="TimeoutException">The change did not complete in time, but may still take effect.</exception>
     public Task<ClusterDescription> PromoteAsync(NodeId node, CancellationToken cancellationToken) =>
-        PromoteAsync(node, force: false, cancellationToken);
-
-    /// <summary>
-    /// Acts as <see cref="PromoteAsync(NodeId, CancellationToken)"/>.
-    /// With <paramref name="force"/>, the change is made even if it loses the quorum.
-    /// </summary>
-    public Task<ClusterDescription> PromoteAsync(NodeId node, bool force, CancellationToken cancellationToken) =>
-        RequestAsync(Begin(), Changing(AdministrationKind.Promote, node, force), cancellationToken);
+        RequestAsync(Begin(), Changing(AdministrationKind.Promote, node, force: false), cancellationToken);
 
     /// <summary>Removes a member, even the leader. Returns when the change is committed; the node's process may then be stopped.</summary>
     /// <exception cref="RequestRefusedException">The node is the only voter, or the change would lose the quorum.</exception>
@@ -130,7 +123,7 @@ public sealed class ClusterAdministrator
         // A non-member is removed too, because the addition of an interrupted call may still be on its way.
         await RequestAsync(startedAt, Changing(AdministrationKind.Remove, node, force), cancellationToken);
         await RequestAsync(startedAt, Adding(node, target, priority ?? former?.Priority ?? 0), cancellationToken);
-        return await RequestAsync(startedAt, Changing(AdministrationKind.Promote, node, force), cancellationToken);
+        return await RequestAsync(startedAt, Changing(AdministrationKind.Promote, node, force: false), cancellationToken);
     }
 
     /// <summary>Transfers the leadership to another voter. Returns once that voter is seen to lead.</summary>

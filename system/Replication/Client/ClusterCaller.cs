@@ -183,7 +183,8 @@ internal sealed class ClusterCaller
         }
         else
         {
-            attempts.LastFailure = $"{_connection?.Address.ToString() ?? "a member"} did not answer in time";
+            attempts.LastFailure = $"{_connection?.Address.ToString() ?? "a member"} did not answer in time"
+                + (attempts.LastBusy is { } busy ? $"; earlier, {busy}" : string.Empty);
         }
 
         return default;
@@ -231,7 +232,7 @@ internal sealed class ClusterCaller
                 attempts.WasInvalid = response.Status == ResponseStatus.Invalid;
                 throw new RequestRefusedException($"{address} refused the request: {Encoding.UTF8.GetString(response.Body.Span)}");
             case ResponseStatus.Busy:
-                attempts.LastFailure = $"{address}: {Encoding.UTF8.GetString(response.Body.Span)}";
+                attempts.LastFailure = attempts.LastBusy = $"{address}: {Encoding.UTF8.GetString(response.Body.Span)}";
                 return null;
             case ResponseStatus.OutcomeUnknown:
                 attempts.MayBeApplied = true;

@@ -72,7 +72,7 @@ internal sealed partial class ClientRequestHandler
                 Change(input, MembershipChange.Move(node, request.Address) with { IsForced = skipsCheck });
                 break;
             case AdministrationKind.Promote:
-                Change(input, MembershipChange.Promote(node) with { IsForced = request.IsForced, CatchUpIndex = core.CommitIndex });
+                Change(input, MembershipChange.Promote(node) with { CatchUpIndex = core.CommitIndex });
                 break;
             case AdministrationKind.Remove:
                 Change(input, MembershipChange.Remove(node) with { IsForced = request.IsForced });
@@ -215,13 +215,15 @@ internal sealed partial class ClientRequestHandler
         NodeId subject = change.Member.Id;
         IEnumerable<string> reasons = core.Membership.Voters.Where(voter => voter.Id != subject && core.IsSilent(voter.Id))
             .Select(static voter => $"node {voter.Id} does not answer");
+        string remedy = "Start, replace or remove such a node first";
         if (change.Kind == MembershipChangeKind.Move)
         {
             reasons = reasons.Append($"node {subject} has not been seen at {change.Member.Address}");
+            remedy = "Check the address, and start the node there first";
         }
 
-        return $"this change of node {subject} would lose the quorum: {string.Join(", ", reasons)}. Start, replace or remove such a node "
-            + "first. With --force, the cluster may serve nothing until that node returns";
+        return $"this change of node {subject} would lose the quorum: {string.Join(", ", reasons)}. {remedy}. "
+            + "With --force, the cluster may serve nothing until that node returns";
     }
 
     private void Transfer(in ReplicaEvent input, NodeId target)

@@ -54,10 +54,12 @@ public sealed class ChangeRequestTests
             await client.WriteAsync(Create(), None);
         }, OnlyLeader);
 
-        // Forcing skips the check of the quorum, which would refuse as well.
-        await cluster.AdministerAsync(
-            static administrator => Assert.ThrowsAsync<TimeoutException>(() => administrator.PromoteAsync(Second, force: true, None)),
-            static options => OnlyLeader(options) with { OperationLimit = SimulatedCluster.ElectionTimeout });
+        // The command ends before the learner counts as silent.
+        await cluster.AdministerAsync(static async administrator =>
+        {
+            TimeoutException timeout = await Assert.ThrowsAsync<TimeoutException>(() => administrator.PromoteAsync(Second, None));
+            Assert.Contains("node 2 has not caught up", timeout.Message, StringComparison.Ordinal);
+        }, static options => OnlyLeader(options) with { OperationLimit = SimulatedCluster.ElectionTimeout * 0.75 });
         Assert.False(cluster.Nodes[1].Status.Membership!.IsVoter(Second));
         cluster.Machines[2].Resume();
     });
