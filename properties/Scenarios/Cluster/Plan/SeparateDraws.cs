@@ -26,6 +26,7 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
         : draw("starve.pairs", 6) == 1 ? new StarvationDraws(profile, draw).InPairs(AddOptions(plan))
         : draw("damage", 10) == 1 ? PlannedDamage.DrawRun(plan, draw)
         : draw("divergent-logs", 12) == 1 ? DivergentLogs.Draw(plan, draw)
+        : draw("turnover", 12) == 1 ? Turnover.Draw(plan, draw)
         : draw("slow-links", 20) == 1 ? SlowLinks.Draw(plan, draw)
         : AddUsage(AddLimits(AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))))));
 
