@@ -75,6 +75,8 @@ internal sealed class FileDamage(World world, IPlatform harness, ClusterPlan pla
 
     private void FlipBit(ClusterNode victim, PlannedDamage damage)
     {
+        // Another fault may have restarted the victim while the nodes were stopping.
+        victim.Machine.Crash();
         SimulatedDisk disk = victim.Machine.Disk;
         string[] files = [.. disk.Files().Where(file => LastByteOf(disk, file) > 0)];
         bool isAnywhere = damage.Kind == DamageKind.AnyFile;
