@@ -1,5 +1,4 @@
 using SimGraph.Replication.Folder;
-using SimGraph.Replication.Node;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
@@ -34,7 +33,7 @@ internal sealed class NodeDamage(string logDirectory)
 
     public void Clear() => Exists = IsReported = _isOutsideLog = false;
 
-    private static bool NamesDamage(Exception exception) =>
-        exception is LogCorruptException or LsmCorruptException or RecoveryException or DataFolderException
+    private bool NamesDamage(Exception exception) =>
+        exception is LogCorruptException || (_isOutsideLog && exception is LsmCorruptException or DataFolderException)
             || (exception.InnerException is { } cause && NamesDamage(cause));
 }

@@ -55,5 +55,11 @@ internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
         Mark = mark;
     }
 
-    public ValueTask DisposeAsync() => _file?.DisposeAsync() ?? ValueTask.CompletedTask;
+    public async ValueTask DisposeAsync()
+    {
+        if (_file is not null)
+        {
+            await _file.DisposeAsync();
+        }
+    }
 }
