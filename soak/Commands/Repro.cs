@@ -24,6 +24,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     private RunCapture _capture = null!;
     private RunCommands _commands = null!;
     private FixQuestion? _question;
+    private bool _isInconclusive;
 
     public int OfSeed(ulong seed, string profile)
     {
@@ -96,6 +97,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             terminal.Out.WriteLine($"The code is not the recorded run's; changed: {string.Join(", ", first.ChangedAssemblies)}.");
         }
 
+        _isInconclusive = IsInconclusive(first);
         if (WriteEnd(outcome, view => Replay.Run(scenario, artifact, view).Outcome) is { } early)
         {
             return early;
@@ -241,7 +243,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         }
         else
         {
-            string passed = _question is null ? "All held." : "This one run passes.";
+            string passed = _question is null && !_isInconclusive ? "All held." : "This one run passes.";
             terminal.Out.WriteLine(
                 result.Stopped ? $"Stopped before step {Quantity.Count(options.Until)}. No check has failed so far." : passed);
         }
@@ -274,6 +276,11 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         RaceView.Write(result, options.IsVerbose, terminal);
     }
 
+    /// <summary>A changed scenario may turn the same choices into other steps, which miss a defect that is still there.</summary>
+    private bool IsInconclusive(ReplayReport report) => scenario is not HostedScenario
+        && report is { Artifact.Violation: not null, HashCameBack: false, ViolationCameBack: false }
+        && report.ChangedAssemblies.Contains(scenario.GetType().Assembly.GetName().Name);
+
     private void WriteReplayVerdict(ReplayReport report)
     {
         string seedCommand = ReproduceCommand.For(scenario, report.Artifact.Profile, report.Artifact.Seed);
@@ -284,9 +291,15 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
                 ? $"Came back: {violation.Name}, and every step is as recorded."
                 : "Came back: every step is as recorded.",
             { ViolationCameBack: true } => "The verdict came back, but the steps are not those of the recording.",
+            _ when _isInconclusive => $"Did not come back in this run: recorded was {report.Artifact.Violation!.Name}.",
             _ => $"Did not come back: recorded was {report.Artifact.Violation?.Name ?? "no violation"}. Try the seed: {seedCommand}",
         };
         terminal.Out.WriteLine(verdict);
+        if (_isInconclusive)
+        {
+            terminal.Out.WriteLine("That does not show a repair: the scenario's own assembly has changed, and the replay is another run.");
+            terminal.Out.WriteLine($"Search again: {ReproduceCommand.ForCampaign(scenario, report.Artifact.Profile)}");
+        }
     }
 
     private bool WriteComparison(RunResult first, RunResult second, ScenarioRequest request)

@@ -55,7 +55,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         }
 
         TestFinding? ofTests = TestRecording.FindingOf(shown, report.Smallest.Plan as HostedPlan);
-        shown = shown.With("recording", shown.Recording!);
+        shown = shown.With("recording", shown.Recording!).WithOrigin(report);
         SuiteView.WriteReplay(testFile is null ? shown : shown.With("test", testFile), ofTests, terminal);
         if (IsVerbose)
         {

@@ -30,6 +30,10 @@ internal static class ReproduceCommand
             $"{Invocation()} repro {seed} --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}"),
     };
 
+    /// <summary>For a new campaign of a scenario that is not hosted.</summary>
+    public static string ForCampaign(IScenario scenario, string profile) =>
+        $"{Invocation()} run --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}";
+
     /// <summary>For a varied run of a soak session that has no recording.</summary>
     public static string ForVariant(IScenario scenario, string profile, ulong seed, string variant) =>
         (scenario is HostedScenario hosted

@@ -37,6 +37,7 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
     {
         ArgumentNullException.ThrowIfNull(request);
         ArgumentNullException.ThrowIfNull(plan);
+        StepOperands.RequireKnownNodes(plan);
         CoreTrace? trace = request.TraceListener is { } listener ? new CoreTrace(listener) : null;
         List<CoreStep>? played = plan.RecordsSteps ? [] : null;
         WorldOptions options = request.ToWorldOptions() with { TraceListener = trace is null ? null : trace.Forward };
@@ -93,7 +94,11 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         }
         catch (ProtocolViolationException broken)
         {
-            trace?.ShowLastInput();
+            if (broken.Violation.Class == ViolationClass.Safety)
+            {
+                trace?.ShowLastInput();
+            }
+
             world.Fail(broken.Violation);
         }
         catch (InvariantViolationException)

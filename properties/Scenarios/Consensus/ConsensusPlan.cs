@@ -8,6 +8,9 @@ namespace SimGraph.Properties.Consensus;
 /// <param name="DriftPercent">With leases, how much faster the fastest clock may run than the slowest.</param>
 public sealed record ConsensusPlan(int Schedule, int Founders, int Steps, bool HasLeases, int DriftPercent)
 {
+    /// <summary>The schedules that are multiples of this number are coarse.</summary>
+    internal const int CoarsePeriod = 3;
+
     /// <summary>How often an election or a membership change is followed at once by a request or by a leader failure.</summary>
     public int ReactionPercent { get; init; }
 
@@ -35,7 +38,9 @@ public sealed record ConsensusPlan(int Schedule, int Founders, int Steps, bool H
     internal bool RecordsSteps { get; init; }
 
     /// <summary>Whether the network mostly works between the drawn steps, so that each one achieves more than one message does.</summary>
-    internal bool IsCoarse => Schedule % 3 == 0;
+    internal bool IsCoarse => Schedule % CoarsePeriod == 0;
+
+    internal int NodeCount => Math.Max(1, Founders) + Math.Max(0, Spares);
 
     internal CoreClocks? Clocks => HasLeases ? new CoreClocks(DriftPercent / 100.0, Spread: DriftPercent / 100.0) : null;
 }

@@ -25,7 +25,7 @@ internal sealed partial class CoreCluster
         NodeSet awake = BeginRecovery(step);
         int stableTicks = step.Kind == CoreStepKind.RecoverPartly ? StableTimeouts * ElectionTimeoutTicks : 0;
         var goal = new ProgressGoal(isBusy: step.Number > 0, stableTicks);
-        for (int ticks = 0; !Pursue(goal, awake); ticks++)
+        for (int ticks = 0; Pursue(goal, awake) is { } missing; ticks++)
         {
             while (!CouldElect(awake) && HealMore(step.Nodes.IsEmpty ? 0 : step.Nodes.First, ref awake))
             {
@@ -34,7 +34,7 @@ internal sealed partial class CoreCluster
 
             if (ticks == goal.TicksMax)
             {
-                throw NoProgress(goal, awake);
+                throw NoProgress(goal, missing, awake);
             }
 
             PassHealthyTick(awake, goal.IsBusy);
@@ -59,8 +59,11 @@ internal sealed partial class CoreCluster
         }
         else
         {
-            _trace?.Tell(node: null, "from now on, all nodes run at full speed", HeadlineRank.Major);
-            _ = step.Kind == CoreStepKind.Recover && Network.Heal();
+            _trace?.TellRecovery(node: null, "from now on, all nodes run at full speed");
+            if (step.Kind == CoreStepKind.Recover)
+            {
+                Network.Heal();
+            }
         }
 
         foreach (int slot in awake.Slots)
@@ -80,7 +83,7 @@ internal sealed partial class CoreCluster
             if (!awake.Has(slot))
             {
                 awake |= NodeSet.Of(slot);
-                _trace?.Tell(Nodes[slot].Id, "runs and is connected again, because a quorum needs it", HeadlineRank.Major);
+                _trace?.TellRecovery(Nodes[slot].Id, "runs and is connected again, because a quorum needs it");
                 Start(slot);
                 Network.Connect(awake);
                 return true;
@@ -91,7 +94,7 @@ internal sealed partial class CoreCluster
         {
             if (!Network.Connects(one, other))
             {
-                _trace?.Tell(Nodes[one].Id, $"is connected to n{other + 1} again, because a quorum needs it", HeadlineRank.Major);
+                _trace?.TellRecovery(Nodes[one].Id, $"is connected to n{other + 1} again, because a quorum needs it");
                 Network.Connect(NodeSet.Of(one) | NodeSet.Of(other));
                 return true;
             }
@@ -170,31 +173,36 @@ internal sealed partial class CoreCluster
         for (int turn = 0; isBusy && turn < BusyTurns; turn++)
         {
             Network.TransmitAll();
-            _ = LeaderAmong(awake) is { } leader && Write(leader, extraBytes: 0);
+            if (LeaderAmong(awake) is { } leader)
+            {
+                Write(leader, extraBytes: 0);
+            }
+
             RunTurns(1);
         }
 
         RunTurns(isBusy ? 0 : CoreStep.UntilQuiet);
     }
 
-    /// <summary>Takes the next action towards the goal, and returns whether it is reached. Each new leader begins again.</summary>
-    private bool Pursue(ProgressGoal goal, NodeSet awake)
+    /// <summary>Takes the next action towards the goal, and returns what is missing, or null. Each new leader begins again.</summary>
+    private MissingProgress? Pursue(ProgressGoal goal, NodeSet awake)
     {
         if (LeaderAmong(awake) is not { Core: { } core } leader)
         {
-            return goal.Lacks("there is no leader");
+            return new MissingProgress("no leader", "there is no leader");
         }
 
         goal.Follow(core);
-        if (Array.Exists(Nodes, node => node.AppliedIndex < goal.Index && (node == leader || Reaches(leader, node))))
+        if (Array.Find(Nodes, node => node.AppliedIndex < goal.Index && (node == leader || Reaches(leader, node))) is { } behind)
         {
-            return goal.Lacks("a member that the leader reaches does not apply its entries");
+            string who = behind == leader ? $"the leader n{leader.Id}" : $"n{behind.Id}, which the leader n{leader.Id} reaches,";
+            return new MissingProgress("entry not applied", $"{who} does not apply entry {behind.AppliedIndex + 1}");
         }
 
         goal.Read ??= Read(leader) ? _contexts : null;
         if (goal.Read is not { } read || leader.PendingReads.Any(pending => pending.Context == read))
         {
-            return goal.Lacks("the leader confirms no read");
+            return new MissingProgress("no read", $"the leader n{leader.Id} confirms no read");
         }
 
         // The write comes last, because it would hide that the cluster needs one to catch up.
@@ -202,16 +210,17 @@ internal sealed partial class CoreCluster
         {
             goal.HasWritten = goal.IsBusy ? core.Last.Index > goal.Index : Write(leader, extraBytes: 0);
             goal.Index = goal.IsBusy ? Math.Min(goal.Index + 1, core.Last.Index) : core.Last.Index;
-            return goal.Lacks("the leader accepts no write");
+            return new MissingProgress("no write", $"the leader n{leader.Id} accepts no write");
         }
 
-        return goal.IsStable || goal.Lacks("no leader stays in office");
+        return goal.IsStable ? null : new MissingProgress("no stable leader", "no leader stays in office");
     }
 
-    private ProtocolViolationException NoProgress(ProgressGoal goal, NodeSet awake) => new(
+    private ProtocolViolationException NoProgress(ProgressGoal goal, MissingProgress missing, NodeSet awake) => new(
         ViolationClass.Liveness,
         "no progress",
-        $"after {goal.TicksMax} ticks {(goal.IsBusy ? "with constant writes" : "without load")}, {goal.Missing}, although "
+        $"after {goal.TicksMax} ticks {(goal.IsBusy ? "with constant writes" : "without load")}, {missing.Text}, although "
             + (PossibleWinner(awake) is { } winner ? $"n{winner.Id} reaches a quorum that could elect it" : "all nodes and links work"),
-        state: RaftText.Grouped(Nodes.Select((node, slot) => (node.Id, awake.Has(slot) ? node.Describe() : "stands still"))));
+        state: RaftText.Grouped(Nodes.Select((node, slot) => (node.Id, awake.Has(slot) ? node.Describe() : "stands still"))),
+        kind: missing.Kind);
 }

@@ -85,7 +85,11 @@ internal sealed partial class CoreCluster
             return false;
         }
 
-        _ = former.Core is not null && Crash(former, step.Number);
+        if (former.Core is not null)
+        {
+            Crash(former, step.Number);
+        }
+
         _lastIndexAtLoss = Nodes.Max(static node => node.Core?.Last.Index ?? node.DurableLastIndex);
         _trace?.Fault(step);
         Network.HoldCopies(former.Id);
@@ -107,7 +111,11 @@ internal sealed partial class CoreCluster
             return false;
         }
 
-        _ = victim.Core is not null && Crash(victim, parts: 0);
+        if (victim.Core is not null)
+        {
+            Crash(victim, parts: 0);
+        }
+
         _trace?.Fault(step);
         victim.CutLog(step.Number);
         return true;

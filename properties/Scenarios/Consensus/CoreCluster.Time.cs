@@ -92,6 +92,7 @@ internal sealed partial class CoreCluster
         if (Nodes[slot] is { Core: { } core } node)
         {
             _ticks[slot]++;
+            _trace?.Acting = node.Id;
             node.ShowClock();
             core.Tick();
             Checker.OnStep(node);

@@ -30,7 +30,7 @@ internal sealed partial class CoreCluster
     {
         (_seed, _probes, _trace, HasLeases) = (plan.Schedule, probes, trace, clocks is not null);
         int founders = Math.Max(1, plan.Founders);
-        int size = founders + Math.Max(0, plan.Spares);
+        int size = plan.NodeCount;
         ArgumentOutOfRangeException.ThrowIfGreaterThan(size, NodeSet.SlotsMax, nameof(plan));
         Nodes = [.. Enumerable.Range(1, size).Select(static id => new CoreNode(new NodeId(id)))];
         Checker = new ProtocolChecker(Nodes, trace);
@@ -89,7 +89,8 @@ internal sealed partial class CoreCluster
         // The step is noted first, because a failed check ends it.
         Played?.Add(step);
         _counts[(int)step.Kind]++;
-        if (((step.Nodes | step.Peers) - All).IsEmpty && TryPlay(step))
+        _trace?.Acting = step.Nodes.Count == 1 ? Nodes[step.Nodes.First].Id : null;
+        if (TryPlay(step))
         {
             HasDelayed |= step.Turns != CoreStep.UntilQuiet;
             RunTurns(step.Turns);
@@ -188,7 +189,11 @@ internal sealed partial class CoreCluster
             return false;
         }
 
-        _ = isTwoWay && Network.Heal();
+        if (isTwoWay)
+        {
+            Network.Heal();
+        }
+
         Headline? headline = _trace is null ? null : new Headline($"FAULT {CoreStepText.PhraseOf(step)}", HeadlineRank.Major);
         Network.Cut(step.Nodes, receivers, isTwoWay, headline);
         return true;
@@ -240,6 +245,7 @@ internal sealed partial class CoreCluster
     {
         foreach (CoreNode node in Nodes)
         {
+            _trace?.Acting = node.Id;
             node.ShowClock();
             if (node.Core is { Role: ConsensusRole.Leader } core && core.TryLeaseRead(out ulong index))
             {
@@ -259,6 +265,7 @@ internal sealed partial class CoreCluster
             return false;
         }
 
+        _trace?.Acting = node.Id;
         do
         {
             node.Work(Checker, _sendPromises);

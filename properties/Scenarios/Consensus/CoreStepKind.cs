@@ -2,7 +2,8 @@ namespace SimGraph.Properties.Consensus;
 
 /// <summary>
 /// What a <see cref="CoreStep"/> does. Recordings contain these names. A new kind needs its effect in <see cref="CoreCluster"/>, a row
-/// in the table of <see cref="CoreSchedule"/>, and, if it is a fault, a name in <see cref="CoreStepText"/>.
+/// in the table of <see cref="CoreSchedule"/>, its <see cref="StepOperands"/>, and, if it is a fault,
+/// a name in <see cref="CoreStepText"/>.
 /// </summary>
 internal enum CoreStepKind : byte
 {

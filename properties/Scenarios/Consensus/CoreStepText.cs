@@ -36,20 +36,22 @@ internal static class CoreStepText
         bool isPeer = false;
         foreach (string word in words.Skip(1))
         {
-            isPeer |= word == ">";
             step = word switch
             {
-                ">" => step,
+                ">" when !isPeer => step,
                 _ when NumberIn(word, "n") is >= 1 and <= NodeSet.SlotsMax and var id => isPeer
                     ? step with { Peers = step.Peers | NodeSet.Of(id - 1) } : step with { Nodes = step.Nodes | NodeSet.Of(id - 1) },
                 _ when NumberIn(word, TurnsPrefix) is >= 0 and < CoreStep.UntilQuiet and var turns => step with { Turns = (byte)turns },
-                _ when NumberIn(word, string.Empty) is >= 0 and var number => step with { Number = (ushort)number },
-                _ when NameIn<MessageKind>(word) is { } message => step with { Message = message },
-                _ => throw new FormatException($"the step \"{line}\" has the unknown word \"{word}\""),
+                _ when step.Number == 0 && NumberIn(word, string.Empty) is >= 0 and var number => step with { Number = (ushort)number },
+                _ when step.Message == default && NameIn<MessageKind>(word) is { } message => step with { Message = message },
+                _ => throw new FormatException($"the step \"{line}\" has the unknown or extra word \"{word}\""),
             };
+            isPeer |= word == ">";
         }
 
-        return step;
+        var operands = StepOperands.Of(kind);
+        return operands.Allow(step) ? step
+            : throw new FormatException($"the step \"{line}\" must have the form \"{kind}{operands} [{TurnsPrefix}N]\"");
     }
 
     /// <summary>The name under which a fault is counted; null for other steps.</summary>
@@ -86,6 +88,7 @@ internal static class CoreStepText
         CoreStepKind.Timeout => $"an election timeout of {step.Nodes}",
         CoreStepKind.Write => $"a write on {step.Nodes}",
         CoreStepKind.Read => $"a read on {step.Nodes}",
+        CoreStepKind.LeaseRead => "a read by lease",
         CoreStepKind.Snapshot => $"a snapshot on {step.Nodes}",
         CoreStepKind.Add => $"the addition of {step.Peers} by {step.Nodes}",
         CoreStepKind.Promote => $"the promotion of {step.Peers} by {step.Nodes}",

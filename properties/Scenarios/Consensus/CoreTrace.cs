@@ -21,12 +21,16 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
     private readonly Dictionary<NodeId, (LogPosition Start, LogPosition Last, ulong Commit)> _logs = [];
     private readonly Dictionary<(NodeId Candidate, ulong Term), NodeSet> _votes = [];
     private readonly HashSet<string> _toldInRecovery = [];
+    private readonly Dictionary<NodeId, ConsensusMessage> _lastInputs = [];
     private long _number;
 
     /// <summary>The message that a core is processing.</summary>
     private ConsensusMessage? _input;
 
     public long Step { get; set; }
+
+    /// <summary>The node that takes an input or works. If a check of safety fails, it is a check of this node.</summary>
+    public NodeId? Acting { get; set; }
 
     /// <summary>While the cluster must make progress, the messages that fail to achieve it belong to the story.</summary>
     public bool AwaitsProgress { get; set; }
@@ -48,7 +52,11 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
 
     /// <summary>Adds a note that the story may show.</summary>
     public void Tell(NodeId? node, string text, HeadlineRank rank, TraceKind kind = TraceKind.Note) =>
-        Add(kind, node, text, headline: new Headline(node is null ? text : $"n{node} {text}", rank));
+        Add(kind, node, text, headline: new Headline(LineOf(node, text), rank));
+
+    /// <summary>Adds a note that says which faults end.</summary>
+    public void TellRecovery(NodeId? node, string text) =>
+        Add(TraceKind.Note, node, text, headline: new Headline(LineOf(node, text), HeadlineRank.Major) { IsRecovery = true });
 
     public void Fault(CoreStep step, HeadlineRank rank = HeadlineRank.Major) => Add(
         TraceKind.Fault, new NodeId(step.Nodes.First + 1), $"{CoreStepText.FaultOf(step.Kind)} {CoreStepText.PhraseOf(step)}",
@@ -61,6 +69,7 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
         Headline? restart = _boots.ContainsKey(node.Id) ? new Headline($"n{node.Id} restarts with {state}", HeadlineRank.Notable) : null;
         Add(TraceKind.Boot, node.Id, null, _boots[node.Id] = _boots.GetValueOrDefault(node.Id) + 1);
         Add(TraceKind.Note, node.Id, $"recovers {state}", headline: restart);
+        _lastInputs.Remove(node.Id);
         _shown.Remove((node.Id, nameof(TraceKind.Role)));
         _logs[node.Id] = (core.Start, core.Last, core.CommitIndex);
     }
@@ -72,6 +81,7 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
     public void Observe(CoreNode node)
     {
         ConsensusCore core = node.Core!;
+        Acting = node.Id;
         if (Changed(node, nameof(TraceKind.Role), RaftText.Of(core.Role, core.Term)) is { } role)
         {
             Add(TraceKind.Role, node.Id, role, core.Role == ConsensusRole.Leader ? 1 : 0, HeadlineOfRole(node.Id, core));
@@ -85,14 +95,15 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
             string holders = string.Join(' ', core.Membership.Voters.Select(static voter => voter.Id)
                 .Where(id => core.MatchOf(id) >= core.CommitIndex).Select(static id => $"n{id}"));
             string line = $"n{node.Id} {text}{(holders is [] ? string.Empty : $", acknowledged by {holders}")}";
-            Add(TraceKind.Note, node.Id, text, headline: decides ? new Headline(line, HeadlineRank.Notable) : null);
+            Add(TraceKind.Note, node.Id, text, headline: new Headline(line, decides ? HeadlineRank.Notable : HeadlineRank.Detail));
         }
 
         _logs[node.Id] = (core.Start, core.Last, core.CommitIndex);
     }
 
-    public void Send(ConsensusMessage message)
+    public void Send(ConsensusMessage message, bool isCopy = false)
     {
+        bool isVote = !isCopy && message is { Kind: MessageKind.VoteResponse, Rejected: false };
         _frame.Clear();
         _frame.Write(new ConsensusPayload(message));
         long connection = Add(TraceKind.Connect, message.From, $"n{message.To}:0", _number + 1).First;
@@ -100,6 +111,7 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
         {
             Second = _frame.Length,
             Payload = Encoding.Latin1.GetString(_frame.Written.Span),
+            Headline = isVote ? new Headline($"n{message.From} votes for n{message.To} in term {message.Term}", HeadlineRank.Detail) : null,
         });
     }
 
@@ -108,10 +120,10 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
         if (!_sends.ContainsKey(message))
         {
             Add(TraceKind.Fault, message.From, $"network.duplicate to n{message.To}");
-            Send(message);
+            Send(message, isCopy: true);
         }
 
-        _input = message;
+        (_input, _lastInputs[message.To], Acting) = (message, message, message.To);
         if (message is { Kind: MessageKind.VoteResponse, Rejected: false })
         {
             _votes[(message.To, message.Term)] = _votes.GetValueOrDefault((message.To, message.Term)) | NodeSet.Of(message.From);
@@ -128,14 +140,17 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
 
     public void EndDelivery() => _input = null;
 
-    /// <summary>Names the message, if any, whose processing has failed a check.</summary>
+    /// <summary>Names the last message, if any, that the node which has failed a check has received.</summary>
     public void ShowLastInput()
     {
-        if (_input is { } message)
+        if (Acting is { } node && _lastInputs.TryGetValue(node, out ConsensusMessage? message))
         {
-            Tell(message.To, $"was handling \"{RaftText.Of(message)}\" from n{message.From}", HeadlineRank.Notable);
+            string verb = _input is null ? "had last received" : "was handling";
+            Tell(node, $"{verb} \"{RaftText.Of(message)}\" from n{message.From}", HeadlineRank.Notable);
         }
     }
+
+    private static string LineOf(NodeId? node, string text) => node is null ? text : $"n{node} {text}";
 
     private Headline? HeadlineOf(ConsensusMessage message, bool isLate)
     {
@@ -148,7 +163,7 @@ internal sealed class CoreTrace(Action<TraceRecord> listener)
                 _toldInRecovery.Add(line) ? new Headline(line, HeadlineRank.Notable) : null,
             { Kind: MessageKind.TimeoutNow } => new Headline(line, HeadlineRank.Notable),
             { Kind: MessageKind.HeartbeatResponse, ReadContext: > 0 } => new Headline(line, HeadlineRank.Detail),
-            { Kind: MessageKind.VoteResponse } => new Headline(line, HeadlineRank.Detail),
+            { Kind: MessageKind.VoteResponse, Rejected: true } => new Headline(line, HeadlineRank.Detail),
             _ => null,
         };
     }

@@ -10,6 +10,8 @@ internal readonly record struct NodeSet(uint Bits)
 
     public bool IsEmpty => Bits == 0;
 
+    public int Count => BitOperations.PopCount(Bits);
+
     /// <summary>The lowest slot.</summary>
     public int First => BitOperations.TrailingZeroCount(Bits);
 

@@ -25,8 +25,6 @@ internal sealed class ProgressGoal(bool isBusy, int stableTicks)
 
     public bool HasWritten { get; set; }
 
-    public string Missing { get; private set; } = string.Empty;
-
     /// <summary>Called in each tick in which there is a leader.</summary>
     public void Follow(ConsensusCore leader)
     {
@@ -36,12 +34,5 @@ internal sealed class ProgressGoal(bool isBusy, int stableTicks)
         }
 
         _ticksInOffice++;
-    }
-
-    /// <summary>Notes why the goal is not reached, and returns false.</summary>
-    public bool Lacks(string what)
-    {
-        Missing = what;
-        return false;
     }
 }

@@ -35,7 +35,7 @@ internal static class ScriptElements
     /// <summary>What is left of a step without its fault or operation.</summary>
     public static CoreStep Omitted(CoreStep step) => step.Kind switch
     {
-        CoreStepKind.RecoverQuorum => step with { Kind = CoreStepKind.Recover },
+        CoreStepKind.RecoverQuorum => step with { Kind = CoreStepKind.Recover, Nodes = default },
         CoreStepKind.Lose or CoreStepKind.Hold or CoreStepKind.Duplicate => step with { Kind = CoreStepKind.Deliver },
         _ => new CoreStep(CoreStepKind.Wait) { Turns = step.Turns },
     };

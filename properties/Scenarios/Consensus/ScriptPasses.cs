@@ -20,6 +20,11 @@ internal sealed class ScriptPasses : IShrinkPasses
     /// <summary>A run that is longer takes seconds to reduce, so the first rounds come before it.</summary>
     private const int QuickSteps = 500;
 
+    /// <summary>The latest accepted case that comes from a short schedule instead of the original.</summary>
+    private FailingCase? _ofOtherSchedule;
+
+    public bool IsOfOtherSchedule(FailingCase smallest) => ReferenceEquals(smallest, _ofOtherSchedule);
+
     public long StepsMax(ShrinkLoop loop) => long.MaxValue;
 
     public void Apply(ShrinkLoop loop)
@@ -36,7 +41,12 @@ internal sealed class ScriptPasses : IShrinkPasses
                 ReduceFirst(loop, [original]);
             }
 
+            FailingCase before = loop.Smallest;
             ReduceFirst(loop, Enumerable.Range(round * SchedulesPerRound, SchedulesPerRound).Select(number => Small(original, number)));
+            if (!ReferenceEquals(before, loop.Smallest))
+            {
+                _ofOtherSchedule = loop.Smallest;
+            }
         }
     }
 
@@ -44,7 +54,7 @@ internal sealed class ScriptPasses : IShrinkPasses
     private static ConsensusPlan Small(ConsensusPlan original, int number) => original with
     {
         Listed = null,
-        Schedule = 3 * number,
+        Schedule = ConsensusPlan.CoarsePeriod * number,
         Founders = Math.Min(original.Founders, (number % 7) switch { 0 => 2, 1 or 2 => 4, 3 => 5, _ => 3 }),
         Spares = Math.Min(original.Spares, 1),
         Steps = 150 * CoreSchedule.CoarseCost,

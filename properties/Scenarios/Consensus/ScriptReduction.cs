@@ -35,8 +35,16 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
             RemoveSteps();
             MergeSteps();
             SimplifySteps();
-            _ = plan.HasLeases && Try(plan with { HasLeases = false });
-            _ = plan.LosesDisks && Try(plan with { LosesDisks = false });
+            if (plan.HasLeases)
+            {
+                Try(plan with { HasLeases = false });
+            }
+
+            if (plan.LosesDisks)
+            {
+                Try(plan with { LosesDisks = false });
+            }
+
             if (ReferenceEquals(before, plan) && Steps.Length <= PairedStepsMax)
             {
                 RemovePairs();
@@ -79,7 +87,10 @@ internal sealed class ScriptReduction(ConsensusPlan plan, Func<object, ScenarioO
                 slot < plan.Founders ? plan with { Founders = plan.Founders - 1 } : plan with { Spares = plan.Spares - 1 };
             CoreStep[] steps =
                 [.. Steps.Select(step => step with { Nodes = step.Nodes.WithoutSlot(slot), Peers = step.Peers.WithoutSlot(slot) })];
-            _ = fewer.Founders > 0 && Try(fewer with { Listed = steps });
+            if (fewer.Founders > 0)
+            {
+                Try(fewer with { Listed = steps });
+            }
         }
     }
 

@@ -66,7 +66,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
             return null;
         }
 
-        return shown.With("original", found.Commands.Repeat);
+        return shown.With("original", found.Commands.Repeat).WithOrigin(report);
     });
 
     public ShownFailure ShowOriginal(FoundFailure found)

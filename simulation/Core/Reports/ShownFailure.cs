@@ -26,6 +26,10 @@ internal sealed record ShownFailure(RecordedRun Run)
 
     public ShownFailure With(string name, string text) => this with { Notes = [.. Notes, new(name, text)] };
 
+    /// <summary>Warns if shrinking has replaced the run by an unrelated one.</summary>
+    public ShownFailure WithOrigin(ShrinkReport report) =>
+        report.IsOfOtherSchedule ? With("note", ShrinkReport.OtherScheduleWarning) : this;
+
     /// <summary>Establishes whether the failure needs its faults, by running variants of it.</summary>
     /// <param name="repeat">See <see cref="VariantRuns"/>.</param>
     /// <param name="findsSimilar">Whether to search for the most similar passing run too, which the page shows.</param>

@@ -53,6 +53,7 @@ internal static class ClosureText
             "  Assumed: the nodes are interchangeable, and states with the same 64-bit hash behave alike. The hash leaves out counts of",
             "    ticks, payloads, lists of members, the cache of the last append, finished read rounds, and what a former candidate or",
             "    leader has kept, if its next election would reset that.",
+            "  Also assumed: the core neither reads nor changes the messages that wait for its next Ready.",
         ];
     }
 }

@@ -59,8 +59,36 @@ public sealed class ConsensusScriptTests
     [InlineData("3 n1")]
     [InlineData("Crash n0")]
     [InlineData("Crash n1 soon")]
+    [InlineData("Crash n2 n3")]
+    [InlineData("Crash n1 2 3")]
+    [InlineData("Crash n1 Heartbeat")]
+    [InlineData("Remove n1 n2")]
+    [InlineData("Lose n1 > n2")]
+    [InlineData("Timeout n1 2")]
+    [InlineData("Heal n1")]
     public void A_malformed_step_is_named(string line) => Assert.Contains(
         $"\"{line}\"", Assert.Throws<FormatException>(() => Lagging with { Script = [line] }).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_step_of_an_unknown_node_is_refused() => Assert.Equal(
+        "the step \"Timeout n9\" names n9, but the founders and spares end at n5",
+        Assert.ThrowsAny<FormatException>(() => Cores.Run(Request, Lagging with { Script = ["Timeout n9"] })).Message);
+
+    [Fact]
+    public void The_story_has_the_decisions_of_followers_and_does_not_blame_the_recovery()
+    {
+        Story story = new RecordedRun(Cores.Name, EventsOf(Lagging with { Founders = 2, Script = ["Timeout n1", "Recover"] }), null).Story;
+
+        Assert.Contains(story.Lines, static line => line.Text == "n2 votes for n1 in term 1");
+        Assert.Contains(story.Lines, static line => line.Text == "n2 commits up to entry 2");
+        Assert.Equal("n1 leads term 1 with the votes of n1 n2", story.Lines.Single(line => line.Event == story.DecidingEvent).Text);
+    }
+
+    [Fact]
+    public void A_cause_without_faults_and_operations_has_no_list() => Assert.StartsWith(
+        "The failure needs no fault and no request",
+        Assert.Single(CauseText.Of(CauseOf(Lagging) with { Needs = [] })),
+        StringComparison.Ordinal);
 
     [Fact]
     public void A_run_stops_or_breaks_at_any_step()
@@ -100,8 +128,27 @@ public sealed class ConsensusScriptTests
         CauseReport report = CauseOf(large);
 
         Assert.True(report.WasShrunk);
+        Assert.Contains(ShrinkReport.OtherScheduleWarning, CauseText.Of(report));
         Assert.InRange(report.Outcome.Result.Steps, 1, 10);
         Assert.InRange(report.Run!.Events.Count(static one => one is { Kind: TraceKind.Boot, First: 1, Machine: ['n', _] }), 2, 3);
+    }
+
+    [Fact]
+    public void Every_candidate_of_shrinking_can_be_saved_and_read()
+    {
+        for (ulong seed = 1; seed <= 10; seed++)
+        {
+            var drawn = (ConsensusPlan)Cores.Plan(new ScenarioRequest { Seed = seed, Profile = Profiles.Lite });
+            _ = new ScriptReduction(ScriptReduction.ScriptOf(drawn, IfCommits)!, IfCommits, static () => true).Reduce();
+        }
+
+        static ScenarioOutcome? IfCommits(object plan)
+        {
+            ScenarioOutcome outcome = Cores.Run(Request, plan);
+            var played = (List<CoreStep>)outcome.Details!;
+            Assert.Equal(played, played.Select(CoreStepText.Write).Select(CoreStepText.Read));
+            return outcome.Result.Counters.GetValueOrDefault("cluster.commits") > 2 ? outcome : null;
+        }
     }
 
     private static CauseReport CauseOf(ConsensusPlan plan) =>

@@ -72,6 +72,30 @@ public sealed class ExplorationArtifactTests
         Assert.Contains("The run left its recording", repro.Out, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_passing_replay_shows_no_repair_if_the_scenario_has_changed(bool hasScenarioChanged)
+    {
+        using var folder = new TemporaryFolder();
+        var scenario = new ExplorationScenario("idle", static (_, _) => Task.CompletedTask);
+        RunArtifact passing = Record(scenario);
+        string changed = (hasScenarioChanged ? typeof(ExplorationScenario) : typeof(World)).Assembly.GetName().Name!;
+        RunArtifact failed = passing with
+        {
+            Hash = passing.Hash + 1,
+            Violation = new Violation(ViolationClass.Safety, "test.lost", "an update is lost"),
+            Build = new BuildIdentity([.. passing.Build.Modules.Where(module => module.Key != changed)]),
+        };
+
+        CommandRun repro = CommandRun.Of([scenario], "repro", failed.Save(folder.Path));
+
+        Assert.Equal(0, repro.ExitCode);
+        Assert.Equal(hasScenarioChanged, repro.Out.Contains("does not show a repair", StringComparison.Ordinal));
+        Assert.Equal(hasScenarioChanged, repro.Out.Contains("run --scenario idle", StringComparison.Ordinal));
+        Assert.NotEqual(hasScenarioChanged, repro.Out.Contains("All held", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void An_artifact_survives_encoding_and_decoding()
     {

@@ -38,4 +38,7 @@ public sealed record CauseReport(
 
     /// <summary>Whether the report is about a shrunk run instead of the given one.</summary>
     internal bool WasShrunk { get; init; }
+
+    /// <summary>See <see cref="Shrinking.ShrinkReport.IsOfOtherSchedule"/>.</summary>
+    internal bool IsOfOtherSchedule { get; init; }
 }

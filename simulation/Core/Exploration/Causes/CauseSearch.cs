@@ -66,7 +66,7 @@ public sealed class CauseSearch
 
         _clock.Start();
         _cancellation = cancellation;
-        bool wasShrunk = ShrinkToScript();
+        ShrinkReport? shrunk = ShrinkToScript();
         var log = new RunLog(_case.CreateChoices());
         ScenarioOutcome outcome = _scenario.Run(
             new ScenarioRequest { Seed = _case.Seed, Choices = log, TraceListener = log.Add, Abort = cancellation }, _case.Plan);
@@ -102,23 +102,24 @@ public sealed class CauseSearch
             FailsWithoutFaults = _failsWithoutFaults && !_unvaried.HasUncounted,
             Unvaried = isFinished && (!_failsWithoutFaults || _unvaried.HasUncounted) ? _unvaried.Kinds : [],
             IsOfScript = script is not null,
-            WasShrunk = wasShrunk,
+            WasShrunk = shrunk?.Accepted > 0,
+            IsOfOtherSchedule = shrunk?.IsOfOtherSchedule is true,
         };
     }
 
     /// <summary>Steps that a scenario draws while it runs can be varied only once they are listed, and few.</summary>
-    private bool ShrinkToScript()
+    private ShrinkReport? ShrinkToScript()
     {
         if (_scenario is not IScriptedScenario scripted || scripted.HasScript(_case.Plan))
         {
-            return false;
+            return null;
         }
 
         Progress?.Invoke("shrinking", _runs);
         var limits = new ShrinkOptions { Time = _options.Time * ShrinkingShare, Jobs = _options.Jobs };
         ShrinkReport? report = new Shrinker(_scenario, _case, limits).Run(_cancellation);
         (_case, _runs) = (report?.Smallest ?? _case, report?.Candidates ?? 0);
-        return report?.Accepted > 0;
+        return report;
     }
 
     /// <summary>Returns the number of the deciding choice, if there is one.</summary>

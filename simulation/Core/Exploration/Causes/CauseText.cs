@@ -17,7 +17,7 @@ public static class CauseText
         RecordedRun run = report.Run ?? new RecordedRun(string.Empty, [], report.Outcome.Result.Violation);
         if (report.IsOfScript)
         {
-            return [.. ScriptCauseText.Of(report, run.Story)];
+            return [.. ScriptCauseText.Of(report, run)];
         }
 
         var context = new FaultContext(run);

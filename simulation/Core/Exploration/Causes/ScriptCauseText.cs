@@ -1,4 +1,6 @@
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Reports.Stories;
 using static System.FormattableString;
 
 namespace SimGraph.Simulation.Exploration.Causes;
@@ -9,11 +11,22 @@ internal static class ScriptCauseText
     private const int NeedsMax = 20;
     private const int PhrasesMax = 4;
 
-    public static IEnumerable<string> Of(CauseReport report, Story story)
+    public static IEnumerable<string> Of(CauseReport report, RecordedRun run)
     {
         if (report.WasShrunk)
         {
             yield return "The given run draws its steps, so it was shrunk first. This report is about the shrunk run.";
+        }
+
+        if (report.IsOfOtherSchedule)
+        {
+            yield return ShrinkReport.OtherScheduleWarning;
+        }
+
+        if (report.Needs.Count == 0)
+        {
+            yield return Conclusion(report, run);
+            yield break;
         }
 
         yield return "The run was repeated without each of its faults and operations:";
@@ -29,10 +42,10 @@ internal static class ScriptCauseText
         }
 
         yield return string.Empty;
-        yield return Conclusion(report, story);
+        yield return Conclusion(report, run);
     }
 
-    private static string Conclusion(CauseReport report, Story story)
+    private static string Conclusion(CauseReport report, RecordedRun run)
     {
         if (!report.IsFinished)
         {
@@ -43,11 +56,12 @@ internal static class ScriptCauseText
             [.. report.Needs.Where(static need => need is { IsNeeded: true, Fault: not null }).Select(static need => need.Subject)];
         string start = faults.Length switch
         {
-            0 => report.FailsWithoutFaults ? "The failure needs only these operations" : "The failure needs no particular fault",
+            0 when report.Needs.Count == 0 => "The failure needs no fault and no request",
+            0 => report.FailsWithoutFaults ? "The failure needs no fault" : "The failure needs no particular fault",
             <= PhrasesMax => $"The failure needs {string.Join(", and ", faults)}",
             _ => Invariant($"This run needs {faults.Length} of its faults"),
         };
-        return story.Lines.FirstOrDefault(line => line.Event == story.DecidingEvent) is { } deciding
-            ? $"{start}: check what happens from \"{deciding.Text}\" on." : $"{start}.";
+        return HeadlineStory.LastMajorEvent(run.Events)?.Headline is { } last
+            ? $"{start}: check the last major event, \"{last.Text}\", and what follows it." : $"{start}.";
     }
 }

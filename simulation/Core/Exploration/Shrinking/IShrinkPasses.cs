@@ -12,6 +12,9 @@ internal interface IShrinkPasses
     /// <summary>Returns an equivalent of an accepted case that lists what its run has chosen, so that passes can edit that.</summary>
     FailingCase Settle(FailingCase accepted, ScenarioOutcome outcome) => accepted;
 
+    /// <summary>See <see cref="ShrinkReport.IsOfOtherSchedule"/>.</summary>
+    bool IsOfOtherSchedule(FailingCase smallest) => false;
+
     /// <summary>Runs the passes in their order.</summary>
     void Apply(ShrinkLoop loop);
 }

@@ -67,7 +67,10 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
         _deadline = _isWarmingUp ? _clock.Elapsed + Min(_time * WarmUpFactor, _time + WarmUpMax) : _time;
         Keep(Smallest, First);
         passes.Apply(this);
-        return new ShrinkReport(Smallest, First, Last, _candidates, _accepted, _clock.Elapsed, IsFinished: CanContinue);
+        return new ShrinkReport(Smallest, First, Last, _candidates, _accepted, _clock.Elapsed, IsFinished: CanContinue)
+        {
+            IsOfOtherSchedule = passes.IsOfOtherSchedule(Smallest),
+        };
     }
 
     /// <summary>Accepts candidates of a pass until it has no untried ones. Returns whether it has accepted any.</summary>
