@@ -16,6 +16,9 @@ internal sealed class LeaderEvidence
     /// <summary>The highest round of the heartbeats that the leader has sent in its term.</summary>
     public ulong NewestRound { get; private set; }
 
+    /// <summary>Whether the leader has asked another node to campaign in its term.</summary>
+    public bool HasSentTimeoutNow { get; private set; }
+
     public List<PendingRead> Reads { get; } = [];
 
     /// <summary>The number of reads in the leader's term.</summary>
@@ -60,6 +63,7 @@ internal sealed class LeaderEvidence
         Count(core.Membership, responder: 0, round: 0);
         for (int i = 0; i < ready.Messages.Count; i++)
         {
+            HasSentTimeoutNow |= ready.Messages[i].Kind == MessageKind.TimeoutNow && ready.Messages[i].Term == _term;
             if (ready.Messages[i] is { Kind: MessageKind.Heartbeat } heartbeat && heartbeat.Term == _term)
             {
                 NewestRound = Math.Max(NewestRound, heartbeat.ReadContext);
@@ -95,7 +99,7 @@ internal sealed class LeaderEvidence
         ulong term = core is { Role: ConsensusRole.Leader } ? core.Term : 0;
         if (term != _term)
         {
-            (_term, NewestRound, ReadsAccepted, _acknowledged) = (term, 0, 0, []);
+            (_term, NewestRound, ReadsAccepted, HasSentTimeoutNow, _acknowledged) = (term, 0, 0, false, []);
         }
 
         return term != 0;

@@ -24,6 +24,13 @@ internal sealed partial class ProtocolChecker
                 $"n{node.Id} reads by lease, although n{_leaders[_newestLeaderTerm]} is the leader of term {_newestLeaderTerm}");
         }
 
+        if (node.Evidence.HasSentTimeoutNow)
+        {
+            Fail(
+                "a lease after a transfer", $"n{node.Id} reads by lease, although it has asked another node to take over",
+                "that request may arrive at any later time, and releases the voters from their promises.");
+        }
+
         int bound = 0;
         foreach (Member voter in node.Core.Membership.Voters)
         {
