@@ -42,7 +42,8 @@ internal sealed class CheckedAdministrator(World world, IPlatform platform, Clus
     public Task<Membership> RemoveAsync(NodeId node, CancellationToken stop) => RemoveAsync(node, force: false, stop);
 
     public Task<Membership> RemoveAsync(NodeId node, bool force, CancellationToken stop) => ChangeAsync(
-        quorum.WatchAsync(node, force, _client.RemoveAsync(node, force, stop)), $"the removal of n{node}",
+        quorum.WatchAsync(node, force, force ? _client.RemoveAsync(node, force, stop) : _client.RemoveAsync(node, stop)),
+        $"the removal of n{node}",
         members => !members.Contains(node));
 
     public Task<Membership> MoveAsync(NodeId node, NetworkAddress address, CancellationToken stop) => ChangeAsync(

@@ -26,9 +26,9 @@ public sealed class MutantsTests
             if (defect.Test is { } test)
             {
                 string[] names = test.Split('.');
-                Assert.Contains(
-                    $" {names[1]}(", File.ReadAllText(
-                        Assert.Single(sources, source => Path.GetFileNameWithoutExtension(source) == names[0])), StringComparison.Ordinal);
+                Assert.Single(
+                    sources.Where(source => Path.GetFileName(source).Split('.')[0] == names[0]).Select(File.ReadAllText),
+                    text => text.Contains($" {names[1]}(", StringComparison.Ordinal));
                 Assert.NotNull(defect.Note);
             }
         });
