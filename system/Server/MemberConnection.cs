@@ -75,7 +75,9 @@ internal sealed class MemberConnection
         }
         catch (Exception exception) when (exception is TimeoutException || (exception is OperationCanceledException && deadline.Expired))
         {
-            throw new TimeoutException(waiting.ExplainTimeout(timeout, usesTls: tls is not null), exception);
+            bool onlyReads = parsed.CommandResult.Command.Name == "list";
+            string warning = onlyReads ? string.Empty : ". The change may still take effect; repeat the command until it succeeds";
+            throw new TimeoutException(waiting.ExplainTimeout(timeout, usesTls: tls is not null) + warning, exception);
         }
         finally
         {

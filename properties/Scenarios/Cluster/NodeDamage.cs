@@ -34,6 +34,6 @@ internal sealed class NodeDamage(string logDirectory)
     public void Clear() => Exists = IsReported = _isOutsideLog = false;
 
     private bool NamesDamage(Exception exception) =>
-        exception is LogCorruptException || (_isOutsideLog && exception is LsmCorruptException or DataFolderException)
+        exception is LogCorruptException || (_isOutsideLog && exception is (LsmCorruptException or DataFolderException))
             || (exception.InnerException is { } cause && NamesDamage(cause));
 }

@@ -179,7 +179,8 @@ public sealed class ClusterAdministrator
             }
             catch (RequestRefusedException) when (attempts.WasInvalid && request.Ticket is not null)
             {
-                request = request with { Ticket = null };
+                // Such a node does not check the quorum either, so there is nothing to force.
+                request = request with { Ticket = null, IsForced = false };
             }
         }
     }

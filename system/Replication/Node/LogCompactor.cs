@@ -34,8 +34,8 @@ internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
     }
 
     /// <summary>
-    /// Compacts the log up to the previous flush, not the latest, so that a slow follower can catch up without a snapshot. One that got
-    /// a snapshot keeps the entries that it needs. A crowded log is compacted as far as possible, whoever needs it.
+    /// Compacts the log up to the previous flush, not the latest, so that a slow follower can catch up without a snapshot. The entries
+    /// that a follower needs after its snapshot are kept too. A crowded log is always compacted as far as possible.
     /// </summary>
     public async Task CutLogAsync(CancellationToken cancellationToken)
     {

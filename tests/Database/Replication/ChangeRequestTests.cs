@@ -40,7 +40,7 @@ public sealed class ChangeRequestTests
     {
         cluster.Machines[2].Boot(ServeAsOlderNodeAsync);
         await cluster.AdministerAsync(
-            static async administrator => Assert.Equal(7UL, (await administrator.RemoveAsync(Second, None)).Index),
+            static async administrator => Assert.Equal(7UL, (await administrator.RemoveAsync(Second, force: true, None)).Index),
             static options => options with { Addresses = [SimulatedCluster.AddressOf(2)] });
     });
 

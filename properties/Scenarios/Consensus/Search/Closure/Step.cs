@@ -2,7 +2,7 @@ namespace SimGraph.Properties.Consensus.Search.Closure;
 
 /// <summary>What a node does with an input. Inputs with the same effect share one object.</summary>
 /// <param name="target">The node's next state, if the turn ends after this input.</param>
-/// <param name="continued">Its next state if the turn goes on. Equal to the target if the end of the turn only sends messages.</param>
+/// <param name="continued">Its next state if the turn continues. Equal to the target if the end of the turn only sends messages.</param>
 /// <param name="sent">For each receiver, the set of the messages that it is sent.</param>
 /// <param name="observation">Null if the step shows the checker nothing that depends on the history.</param>
 internal sealed class Step(int target, int continued, PerNode sent, Observation? observation)

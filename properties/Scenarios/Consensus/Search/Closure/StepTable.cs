@@ -231,7 +231,7 @@ internal sealed class StepTable
         return (sent, vote);
     }
 
-    /// <summary>The state in which the turn goes on. Few are new, so repeating the input for those is cheaper than copying each.</summary>
+    /// <summary>The state in which the turn continues. Few are new, so repeating their input is cheaper than copying each.</summary>
     private int Continued(NodeState source, Input input, ulong hash, in History history)
     {
         ulong key = Append(hash, (ulong)source.End);

@@ -2,7 +2,7 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
-/// <summary>An input of a node. <paramref name="End"/> is null if its turn goes on.</summary>
+/// <summary>An input of a node. <paramref name="End"/> is null if its turn continues.</summary>
 internal readonly record struct WitnessMove(int Node, Input Input, TurnEnd? End);
 
 /// <summary>An execution that fails a check. It is played on three new cores with one checker, so it owes nothing to the search.</summary>
