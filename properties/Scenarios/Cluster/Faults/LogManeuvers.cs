@@ -25,6 +25,8 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     private const int VotersMin = 3;
     private const int CrawlPartsPerMillion = -900_000;
 
+    private (TimeSpan Start, TimeSpan End) _stall;
+
     private TimeSpan Patience => plan.ElectionTimeout * PatienceElectionTimeouts;
 
     private DurableLogs Logs => cluster.Logs;
@@ -91,11 +93,11 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         ClusterNode? second = null;
         faults.CutPeerLinks(first);
 
-        // The second leader is cut off when its first entry is on its own disk, but not yet sent.
+        // The second leader is cut off at its election, because it sends its first entry before that is on its own disk.
         bool alternates =
             await HappensAsync(() => HoldsAlone(first), static () => { }, cancellationToken) &&
             await HappensAsync(
-                () => (second = LeaderByLog(firstTerm)) is not null, () => Replace(second!, by: first), cancellationToken) &&
+                () => (second = LeaderAfter(firstTerm)) is not null, () => Replace(second!, by: first), cancellationToken) &&
             await ReplicateOldEntriesAsync(first, second!, firstTerm, cancellationToken);
         if (!alternates)
         {
@@ -200,7 +202,11 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     {
         Fault fault = faults.Translate(MachineFaultKind.Starve, leader, maneuver.Duration, (int)StarvationTarget.Reads);
         await faults.PlayAsync(fault, cancellationToken);
-        TimeSpan tolerated = cluster.NodeOf(leader).ToleratedPartOf(maneuver.Duration);
+
+        // Stalls without a pause between them are one long hang, after which the leader must hand over.
+        _stall = (world.Now <= _stall.End ? _stall.Start : world.Now, world.Now + maneuver.Duration);
+        TimeSpan toleratedUntil = _stall.Start + cluster.NodeOf(leader).ToleratedPartOf(_stall.End - _stall.Start);
+        TimeSpan tolerated = toleratedUntil > world.Now ? toleratedUntil - world.Now : TimeSpan.Zero;
         await new StableLeader(world, harness.Clock, cluster).WatchAsync(tolerated, cancellationToken);
         if (maneuver.Kind == ManeuverKind.LeaderStopsWhileStateStalls)
         {
@@ -246,7 +252,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         return cluster.Nodes.All(other => other == node || !Logs.Holds(other.Id, last));
     }
 
-    private ClusterNode? LeaderByLog(ulong above) => cluster.Nodes.FirstOrDefault(node => Logs.LastOf(node.Id).Term > above);
+    private ClusterNode? LeaderAfter(ulong term) => cluster.Elections.NewestTerm > term ? cluster.Leader : null;
 
     /// <summary>Cuts one node off, and reconnects another one.</summary>
     private void Replace(ClusterNode gone, ClusterNode by)
