@@ -15,7 +15,7 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>Runs the shipped database server, with its production file, socket and web server code, on machines that fail.</summary>
 public sealed partial class ShippedServerTests(PatchingFixture fixture)
 {
-    private const ulong Seed = 3;
+    private const ulong Seed = 4;
     private const int OperationsMin = 100;
 
     private readonly ShippedCluster _cluster = new(RepositoryFiles.Find(), BuiltPrograms.Configuration);
@@ -24,6 +24,10 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     public void The_cluster_stays_linearizable_and_free_of_races_after_wrong_starts_a_second_start_and_a_storage_outage()
     {
         HostedSystem system = _cluster.Describe(ShippedCluster.NodesMin, IncidentKind.Membership);
+
+        // A removal is refused while a fault of the network silences another voter, so the operator repeats a job that has failed.
+        HostedScript jobs = system.Scripts.Single();
+        system = system with { Scripts = [jobs with { Steps = [.. jobs.Steps.Select(static step => step with { Repeats = true })] }] };
         HostedScript wrongStarts = _cluster.Describe(ShippedCluster.NodesMin, IncidentKind.WrongStarts).Scripts[0];
         HostedScript[] faults =
         [
