@@ -41,7 +41,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
 #pragma warning restore CA1031
         {
             var failure = CommandFailure.Of(exception, terminal.Interrupted);
-            terminal.Error.WriteLine($"simgraph: {failure.Message}");
+            terminal.Error.WriteLine($"simgraph: {Launcher.AdaptMessage(failure.Message)}");
             return failure.ExitCode;
         }
     }

@@ -50,7 +50,7 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
             output.WriteLine("Examples:");
             foreach (Example example in examples)
             {
-                output.WriteLine($"  {example.Line}");
+                output.WriteLine($"  {Launcher.AdaptCommands(example.Line)}");
                 output.WriteLine($"      {example.Meaning}");
             }
 

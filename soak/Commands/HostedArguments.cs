@@ -194,10 +194,15 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
 
         if (parsed.GetValue(_shipped))
         {
-            return plan is { Unreliable: [], AllowedCalls: [], ChecksLeaks: false, HistoryModel: null }
-                && machines is [] && plan.Calendar == new RunCalendar() && plan.Scheduling.Strategy is null
-                ? ShippedScenario.Create(print, warm, parsed.GetValue(_limit), plan.FindsRaces)
-                : throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");
+            bool isAlone = plan is { Unreliable: [], AllowedCalls: [], ChecksLeaks: false, HistoryModel: null }
+                && machines is [] && plan.Calendar == new RunCalendar() && plan.Scheduling.Strategy is null;
+            if (!isAlone)
+            {
+                throw new UsageException("--shipped cannot be combined with options that describe machines or their runs");
+            }
+
+            ShippedScenario.Update(notes, cancellation);
+            return ShippedScenario.Create(print, warm, parsed.GetValue(_limit), plan.FindsRaces);
         }
 
         Check(plan, machines);

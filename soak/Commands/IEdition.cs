@@ -15,5 +15,5 @@ internal interface IEdition
     Task<int?> RepeatTestAsync(string name, ulong seed, Terminal terminal);
 
     /// <summary>Replays a trace of Coyote, and returns the exit code. Only the trace of a scenario needs a <see cref="Repro"/>.</summary>
-    Task<int> ReplayTraceAsync(string path, string profile, Func<Repro> createRepro, Terminal terminal);
+    Task<int> ReplayTraceAsync(string path, string profile, bool skipsBuild, Func<Repro> createRepro, Terminal terminal);
 }

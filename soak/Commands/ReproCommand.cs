@@ -73,7 +73,7 @@ internal static class ReproCommand
 
             if (wanted.EndsWith(CoyoteTraceEnding, StringComparison.Ordinal))
             {
-                return await edition.ReplayTraceAsync(wanted, profileName, CreateRepro, terminal);
+                return await edition.ReplayTraceAsync(wanted, profileName, parsed.GetValue(noBuild), CreateRepro, terminal);
             }
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };

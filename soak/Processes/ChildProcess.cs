@@ -22,8 +22,8 @@ internal static class ChildProcess
         using var process = new Process { StartInfo = StartInfoOf(command) };
         var output = new Queue<string>();
         var error = new Queue<string>();
-        process.OutputDataReceived += (_, line) => Keep(output, line.Data);
-        process.ErrorDataReceived += (_, line) => Keep(error, line.Data);
+        process.OutputDataReceived += (_, line) => Keep(output, line.Data, command.OnOutput);
+        process.ErrorDataReceived += (_, line) => Keep(error, line.Data, observer: null);
         try
         {
             process.Start();
@@ -104,13 +104,14 @@ internal static class ChildProcess
         }
     }
 
-    private static void Keep(Queue<string> lines, string? line)
+    private static void Keep(Queue<string> lines, string? line, Action<string>? observer)
     {
         if (line is null)
         {
             return;
         }
 
+        observer?.Invoke(line);
         lock (lines)
         {
             lines.Enqueue(line);

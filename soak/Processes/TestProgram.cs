@@ -33,15 +33,29 @@ internal sealed record TestProgram(string Name, string Configuration, string Fol
         Folders.Select(folder => Path.Combine(root, folder)).Where(Directory.Exists)
             .SelectMany(folder => Directory.EnumerateFiles(folder, pattern, SearchOption.AllDirectories));
 
-    /// <summary>Builds the program, so that it matches the current source.</summary>
+    /// <summary>Builds the program, so that it matches the current source. Standard error shows the progress.</summary>
     /// <exception cref="UsageException">The build fails.</exception>
-    public async Task BuildAsync(CancellationToken cancellation)
+    public async Task BuildAsync(Terminal terminal)
     {
-        ChildResult built = await ChildProcess.RunAsync(
-            new ChildCommand(
-                ChildCommand.Dotnet, ["build", Folder, "-c", Configuration, "-v", "q", "-nologo", "-nodeReuse:false"], Folder,
-                BuildTimeout),
-                cancellation);
+        // With analyzers, this build would compile the projects of the tool again. Directory.Build.targets explains the other settings.
+        string[] arguments = ["build", Folder, "-c", Configuration, "-nologo", "-maxCpuCount:1", "-p:SimGraphQuickBuild=true"];
+        var build = new ChildCommand(ChildCommand.Dotnet, arguments, Folder, BuildTimeout)
+        {
+            Environment = new Dictionary<string, string?>
+            {
+                ["DOTNET_TieredPGO"] = "0",
+                ["DOTNET_EnableWriteXorExecute"] = "0",
+                ["DOTNET_TC_CallCountThreshold"] = "2000",
+            },
+            OnOutput = line =>
+            {
+                if (line.Split(" -> ") is [var project, _])
+                {
+                    terminal.Error.WriteLine($"  built {project.Trim()}");
+                }
+            },
+        };
+        ChildResult built = await ChildProcess.RunAsync(build, terminal.Interrupted);
         if (!built.Succeeded)
         {
             throw new UsageException($"{Folder} does not build: {built.Explanation}");

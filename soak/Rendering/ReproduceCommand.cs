@@ -103,19 +103,22 @@ internal static class ReproduceCommand
     };
 
     /// <summary>
-    /// How this process was probably started: through the project in a checkout, as an installed tool, or as an executable.
+    /// How this process was probably started: through the launcher or the project of a checkout, as an installed tool, or as an executable.
     /// </summary>
     public static string Invocation()
     {
+        if (Launcher.Command is { } launcher)
+        {
+            return launcher;
+        }
+
         string folder = AppContext.BaseDirectory;
         string checkout = Path.Combine(Environment.CurrentDirectory, Project);
         if (folder.StartsWith(checkout + Path.DirectorySeparatorChar, StringComparison.Ordinal)
             && File.Exists(Path.Combine(checkout, "SimGraph.Soak.csproj")))
         {
-            string configuration = folder.Contains(
-                $"{Path.DirectorySeparatorChar}Release{Path.DirectorySeparatorChar}", StringComparison.Ordinal) ? "-c Release "
-                    : string.Empty;
-            return $"dotnet run {configuration}--project {Project} --";
+            bool isRelease = folder.StartsWith(Path.Combine(checkout, "bin", "Release"), StringComparison.Ordinal);
+            return isRelease ? Launcher.AtRoot : $"dotnet run --project {Project} --";
         }
 
         if (File.Exists(Path.Combine(folder, ToolSettings)))

@@ -50,7 +50,7 @@ internal sealed class ResultFiles(IEnumerable<ResultFile> files, TextWriter erro
     public int Fail(CommandFailure failure)
     {
         _failure = failure;
-        error.WriteLine($"simgraph: {failure.Message}");
+        error.WriteLine($"simgraph: {Launcher.AdaptMessage(failure.Message)}");
         return failure.ExitCode;
     }
 

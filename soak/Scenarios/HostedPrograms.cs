@@ -64,6 +64,11 @@ internal static class HostedPrograms
         HostedScenario recorded = HostedScenario.Of(artifact.Plan!, print: print, label: artifact.Scenario);
         recorded.Programs.SkipsBuild = skipsBuild;
         bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
+        if (isShipped && !skipsBuild)
+        {
+            ShippedScenario.Update(Console.Error, cancellation);
+        }
+
         bool findsRaces = recorded.Plans[0].System.ForbidsRaces;
         return Prepare(isShipped ? ShippedScenario.Create(print, findsRaces: findsRaces) : recorded, cancellation);
     }

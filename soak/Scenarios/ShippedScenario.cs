@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Description;
@@ -18,6 +19,23 @@ internal static class ShippedScenario
 {
     public const string ShippedName = "shipped";
     private static readonly TimeSpan DefaultRunTimeout = TimeSpan.FromMinutes(10);
+
+    private static readonly string[] Projects =
+        ["system/Server/SimGraph.Server.csproj", "properties/Shipped/Clients/SimGraph.ShippedClients.csproj"];
+
+    /// <summary>Builds the server and its clients if the <see cref="Launcher"/> has started the tool.</summary>
+    /// <exception cref="UsageException">One of them does not build.</exception>
+    public static void Update(TextWriter progress, CancellationToken cancellation)
+    {
+        if (Launcher.IsUsed && Checkout.TryFind(Environment.CurrentDirectory) is { } checkout)
+        {
+            foreach (string project in Projects)
+            {
+                progress.WriteLine($"Building {project}");
+                ProjectBuild.Run(Path.Join(checkout.Root, project), cancellation);
+            }
+        }
+    }
 
     /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
     public static HostedScenario Create(Action<string>? print, WarmPool? warm = null, TimeSpan? runLimit = null, bool findsRaces = false)

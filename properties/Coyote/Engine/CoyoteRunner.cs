@@ -48,7 +48,7 @@ internal static class CoyoteRunner
             Assert.Fail(
                 $"'{name}' fails on schedule {outcome.Schedules} (first seed "
                     + $"{outcome.Seed}).{Environment.NewLine}{outcome.Bug}{Environment.NewLine}"
-                + $"To run this schedule again: dotnet run --project soak -- repro {outcome.TraceFile}");
+                + $"To run this schedule again: ./simgraph repro \"{outcome.TraceFile}\"");
         }
 
         // A schedule cut off at the step limit has checked only its beginning.

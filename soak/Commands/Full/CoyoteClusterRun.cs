@@ -33,7 +33,8 @@ internal sealed class CoyoteClusterRun(SuiteProgram program, IReadOnlyList<Clust
 
         terminal.Out.WriteLine();
         terminal.Out.WriteLine("A state is each node's role, term, known leader, flushed and applied index, and phase of start or stop.");
-        terminal.Out.WriteLine("The schedules are a sample: others may still fail. `simgraph states` is complete within bounds.");
+        terminal.Out.WriteLine(
+            Launcher.AdaptMessage("The schedules are a sample: others may still fail. `simgraph states` is complete within bounds."));
         (string Test, RunSummaryViolation Violation)[] failures =
         [
             .. subjects.SelectMany(static subject => subject.Tests)

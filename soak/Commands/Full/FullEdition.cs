@@ -26,11 +26,11 @@ internal sealed class FullEdition(IClusterBench? clusterBench = null) : IEdition
     public async Task<int?> RepeatTestAsync(string name, ulong seed, Terminal terminal) =>
         SuiteChoice.Parse(name) is { } test ? await SuiteRepro.RunAsync(test, seed, terminal) : null;
 
-    public async Task<int> ReplayTraceAsync(string path, string profile, Func<Repro> createRepro, Terminal terminal)
+    public async Task<int> ReplayTraceAsync(string path, string profile, bool skipsBuild, Func<Repro> createRepro, Terminal terminal)
     {
         string text = Parsing.Read(path);
         return ParseTraceOfTest(path, text) is { } trace
-            ? await new CoyoteRepro(terminal).RunAsync(path, trace)
+            ? await new CoyoteRepro(terminal).RunAsync(path, trace, skipsBuild)
             : createRepro().OfCoyote(path, profile, (scenario, request) => Replay(path, text, scenario, request));
     }
 

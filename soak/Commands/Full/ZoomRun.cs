@@ -175,7 +175,7 @@ internal sealed class ZoomRun(ZoomOptions options, Terminal terminal)
         {
             terminal.Out.WriteLine("Building the tests under Coyote.");
             terminal.Out.Flush();
-            await program.BuildAsync(terminal.Interrupted);
+            await program.BuildAsync(terminal);
         }
     }
 }

@@ -36,7 +36,7 @@ internal sealed class SuiteProgram
     {
         var project = TestProgram.Of(suite.Program, TestProgram.OwnConfiguration);
         terminal.Out.WriteLine($"Building {suite.Program}");
-        await project.BuildAsync(terminal.Interrupted);
+        await project.BuildAsync(terminal);
         return await OpenAsync(suite, project.Find(), options, terminal, traceFolder);
     }
 

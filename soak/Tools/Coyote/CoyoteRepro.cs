@@ -10,10 +10,19 @@ internal sealed class CoyoteRepro(Terminal terminal)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
 
-    public async Task<int> RunAsync(string path, CoyoteTrace trace)
+    public async Task<int> RunAsync(string path, CoyoteTrace trace, bool skipsBuild)
     {
         terminal.Out.WriteLine($"{trace.Name}, under Coyote, {trace.Test}, {trace.Configuration} build of {trace.Program}");
-        string program = TestProgram.Of(trace.Program, trace.Configuration).Find();
+        var project = TestProgram.Of(trace.Program, trace.Configuration);
+
+        // The configuration comes from the file, so only a known one may reach MSBuild.
+        if (Launcher.IsUsed && !skipsBuild && trace.Configuration is "Debug" or "Release")
+        {
+            terminal.Error.WriteLine($"Building {trace.Program}");
+            await project.BuildAsync(terminal);
+        }
+
+        string program = project.Find();
         string verdict = Path.GetTempFileName();
         try
         {

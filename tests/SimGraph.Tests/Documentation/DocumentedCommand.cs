@@ -5,7 +5,7 @@ namespace SimGraph.Tests.Documentation;
 /// <summary>Extracts <c>simgraph</c> command lines from the code on a documentation page.</summary>
 internal static class DocumentedCommand
 {
-    private static readonly string[] Prefixes = ["simgraph ", "dotnet run -c Release --project soak -- "];
+    private static readonly string[] Prefixes = ["simgraph ", "./simgraph ", "dotnet run -c Release --project soak -- "];
 
     /// <summary>Returns the arguments, or null if the line runs another program.</summary>
     public static string[]? ArgumentsOf(string line)
