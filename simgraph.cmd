@@ -49,6 +49,7 @@ rem Directory.Build.targets explains these settings.
 set "DOTNET_TieredPGO=0"
 set "DOTNET_EnableWriteXorExecute=0"
 set "DOTNET_TC_CallCountThreshold=2000"
+set "DOTNET_gcServer=0"
 set "DOTNET_NOLOGO=1"
 
 :build

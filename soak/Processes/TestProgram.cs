@@ -46,6 +46,7 @@ internal sealed record TestProgram(string Name, string Configuration, string Fol
                 ["DOTNET_TieredPGO"] = "0",
                 ["DOTNET_EnableWriteXorExecute"] = "0",
                 ["DOTNET_TC_CallCountThreshold"] = "2000",
+                ["DOTNET_gcServer"] = "0",
             },
             OnOutput = line =>
             {
