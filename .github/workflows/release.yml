@@ -13,6 +13,8 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
       - run: .ci/release "$GITHUB_REF_NAME" "$RUNNER_TEMP/release"
+      - name: Allow user namespaces, which a test of clocks needs
+        run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run
       - uses: actions/upload-artifact@v6
         with: { name: release, path: "${{ runner.temp }}/release", if-no-files-found: error, overwrite: true }

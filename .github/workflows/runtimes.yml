@@ -15,4 +15,4 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
       - run: .ci/compile build -c Release
-      - run: .ci/check-runtime ${{ matrix.major }}
+      - run: .ci/platforms/runtime ${{ matrix.major }}

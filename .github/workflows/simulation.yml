@@ -6,34 +6,43 @@ on:
   schedule: [{ cron: "0 1 * * *" }]
 permissions: { contents: read }
 jobs:
-  check:
-    runs-on: ubuntu-latest
-    timeout-minutes: 45
-    steps:
-      - uses: actions/checkout@v6
-        with: { fetch-depth: 0 }
-      - uses: actions/setup-dotnet@v5
-        with: { global-json-file: global.json }
-      - run: .ci/run
-      - uses: actions/upload-artifact@v6
-        if: failure() || cancelled()
-        with: { name: "check-${{ github.run_attempt }}", path: "artifacts/\n**/simgraph-events/", if-no-files-found: ignore }
   parts:
-    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
     timeout-minutes: 5
-    outputs: { names: "${{ steps.list.outputs.names }}" }
+    outputs: { commit: "${{ steps.list.outputs.commit }}", nightly: "${{ steps.list.outputs.nightly }}" }
     steps:
       - uses: actions/checkout@v6
       - id: list
-        run: echo "names=$(.ci/run --parts | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
-  nightly:
+        run: |
+          echo "commit=$(.ci/run --commit-parts | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
+          echo "nightly=$(.ci/run --parts | jq -Rnc '[inputs]')" >> "$GITHUB_OUTPUT"
+  check:
     needs: parts
     runs-on: ubuntu-latest
     timeout-minutes: 45
     strategy:
       fail-fast: false
-      matrix: { part: "${{ fromJSON(needs.parts.outputs.names) }}" }
+      matrix: { part: "${{ fromJSON(needs.parts.outputs.commit) }}" }
+    steps:
+      - uses: actions/checkout@v6
+        with: { fetch-depth: 0 }
+      - uses: actions/setup-dotnet@v5
+        with: { global-json-file: global.json }
+      - name: Allow user namespaces, which a test of clocks needs
+        run: sudo sysctl --ignore --write kernel.apparmor_restrict_unprivileged_userns=0
+        if: matrix.part == 'slow-tests'
+      - run: .ci/run ${{ matrix.part }}
+      - uses: actions/upload-artifact@v6
+        if: failure() || cancelled()
+        with: { name: "${{ matrix.part }}-${{ github.run_attempt }}", path: "artifacts/\n**/simgraph-events/", if-no-files-found: ignore }
+  nightly:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    needs: parts
+    runs-on: ubuntu-latest
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix: { part: "${{ fromJSON(needs.parts.outputs.nightly) }}" }
     steps:
       - uses: actions/checkout@v6
         with: { fetch-depth: 0 }

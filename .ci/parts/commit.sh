@@ -1,0 +1,100 @@
+# The check of a commit. Each function part_NAME can run alone, as `.ci/run NAME`, and is a job of the workflow.
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # .ci/run and the prelude set root, seed, simgraph, tool and work.
+
+# All parts on one machine. A part that leaves a core free runs beside another. The scenarios have a time budget, so they run alone.
+check_commit() {
+    together build_solution part_lint
+    part_quick-tests
+    together part_slow-tests part_container
+    together part_reports part_builds
+    part_scenarios
+}
+
+part_lint() {
+    get_programs
+    step "planted defects apply" planted_defects_apply
+    step "shell" .ci/lint/shell
+    step "python" .ci/lint/python
+    step "javascript" .ci/lint/javascript
+}
+
+part_quick-tests() {
+    prepare
+    step "tests" with_test_settings dotnet test -c Release
+}
+
+part_slow-tests() {
+    prepare
+    step "slow tests" with_test_settings SIMGRAPH_TESTS=slow dotnet test -c Release --no-build
+}
+
+part_container() {
+    prepare
+    step "default container" with_shared_compiler .ci/platforms/default-container 2
+}
+
+part_reports() {
+    prepare
+    step "action" with_shared_compiler .ci/checks/action
+    step "viewer" with_shared_compiler .ci/checks/viewer
+}
+
+part_builds() {
+    local project
+    prepare
+    step "tutorial" with_shared_compiler .ci/checks/tutorial
+
+    # One defect each for a scenario, Coyote and FsCheck. Most of the time goes to the compiler.
+    step "planted defects are found" mutants --only W06,T05,T12
+
+    # The solution lists these but does not build them, because their packages are large. It has built their references.
+    for project in tests/Benchmarks/Peers simulation/samples/KnownBugs simulation/samples/PackageTrials; do
+        step "build ${project##*/}" .ci/compile build -c Release --no-dependencies -p:RestoreRecursive=false "$project"
+    done
+    step "build install.cs" .ci/compile build install.cs -p:RunAnalyzers=true
+}
+
+part_scenarios() {
+    build_solution
+    explore_scenarios 1
+}
+
+prepare() { together build_solution get_programs; }
+
+build_solution() {
+    step_once "restore" .ci/compile restore
+    step_once "build" .ci/compile build -c Release --no-restore
+}
+
+get_programs() { step_once "programs" install_programs; }
+
+with_shared_compiler() { env CustomAfterMicrosoftCommonProps="$root/.ci/lib/shared-compiler.props" "$@"; }
+
+# The processes that the tests start, and the build tools, end before profiled code would pay. The tests choose their own caches.
+with_test_settings() { with_shared_compiler env -u XDG_CACHE_HOME SIMGRAPH_KILLS=40 DOTNET_TieredPGO=0 "$@"; }
+
+mutants() { .ci/compile "$tool" mutants --no-build --jobs 1 "$@"; }
+
+planted_defects_apply() {
+    local patch
+    for patch in properties/planted/{.,edits,undetected,reverted}/*.patch; do
+        git apply --check "$patch" || return 1
+    done
+}
+
+# explore NAME SECONDS OPTION...
+explore() { step "explore $1" "${simgraph[@]}" run --time "$2s" --from "$seed" "${@:3}"; }
+
+explore_scenarios() {
+    local factor=$1
+    explore swarm $((10 * factor))
+    explore brutal $((6 * factor)) --profile brutal
+    explore fanout $((5 * factor)) --scenario fanout
+    explore query $((3 * factor)) --scenario query
+    explore discovery $((3 * factor)) --scenario discovery
+    explore backup $((5 * factor)) --scenario backup
+    explore primitives "$factor" --scenario primitives
+    step "soak" "${simgraph[@]}" soak --change --time "$((8 * factor))s" --scenario http --scenario consensus \
+        --state "$work/soak-$factor.db"
+}
