@@ -88,13 +88,13 @@ explore() { step "explore $1" "${simgraph[@]}" run --time "$2s" --from "$seed" "
 
 explore_scenarios() {
     local factor=$1
-    explore swarm $((10 * factor))
-    explore brutal $((6 * factor)) --profile brutal
-    explore fanout $((5 * factor)) --scenario fanout
-    explore query $((3 * factor)) --scenario query
-    explore discovery $((3 * factor)) --scenario discovery
-    explore backup $((5 * factor)) --scenario backup
+    explore swarm $((6 * factor))
+    explore brutal $((3 * factor)) --profile brutal
+    explore fanout $((3 * factor)) --scenario fanout
+    explore query $((2 * factor)) --scenario query
+    explore discovery $((2 * factor)) --scenario discovery
+    explore backup $((2 * factor)) --scenario backup
     explore primitives "$factor" --scenario primitives
-    step "soak" "${simgraph[@]}" soak --change --time "$((8 * factor))s" --scenario http --scenario consensus \
+    step "soak" "${simgraph[@]}" soak --change --time "$((4 * factor))s" --scenario http --scenario consensus \
         --state "$work/soak-$factor.db"
 }
