@@ -12,7 +12,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
     // Spreads consecutive seeds, and those of shards and changes, over all 64 bits.
     private const ulong GoldenRatio = 0x9E3779B97F4A7C15;
 
-    private long _endOfTest = long.MaxValue;
+    private ScheduleTime? _time;
 
     /// <summary>The current session, or null in an ordinary test run.</summary>
     public static SuiteExploration? Current => Environment.GetEnvironmentVariable(SuiteRequest.Variable) is { Length: > 0 } text
@@ -20,8 +20,8 @@ internal sealed class SuiteExploration(SuiteRequest request)
 
     public int Processor => request.Processor;
 
-    /// <summary>Whether the running test has used its share of the time until the deadline, and must begin no further schedule.</summary>
-    public bool IsOutOfTime => Environment.TickCount64 >= _endOfTest;
+    /// <summary>Whether the running test must begin no further schedule. Read it only after a schedule has ended.</summary>
+    public bool IsOutOfTime => _time?.IsUp() ?? false;
 
     /// <summary>Reports the test to the session, and explores it if the session requested that.</summary>
     /// <param name="name">The test's name. A session explores a test whose name begins with "planted" only if the user names it.</param>
@@ -42,14 +42,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
             return;
         }
 
-        if (request.Deadline is long deadline)
-        {
-            // If a test ends late, those after it make up for that.
-            int testsLeft = request.FirstSeeds.Keys.Except(earlier).Count();
-            long now = Environment.TickCount64;
-            _endOfTest = now + ((deadline - now) / testsLeft);
-        }
-
+        _time = request.CutsBatches ? new ScheduleTime(request.Time, TimeProvider.System) : null;
         var clock = Stopwatch.StartNew();
         while (!reply.IsLast)
         {
@@ -60,7 +53,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
             {
                 Batch = batch,
                 CpuTime = Environment.CpuUsage.TotalTime - before,
-                IsLast = batch.Failure is not null || IsOutOfTime || clock.Elapsed >= request.Time,
+                IsLast = batch.Failure is not null || (request.CutsBatches ? IsOutOfTime : clock.Elapsed >= request.Time),
             };
             Write(reply);
         }

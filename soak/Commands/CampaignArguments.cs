@@ -6,7 +6,7 @@ namespace SimGraph.Soak.Commands;
 internal static class CampaignArguments
 {
     public static Option<TimeSpan?> Time() => Parsing.DurationOption(
-        "--time", "How long to start new runs, such as 30s, 5m, 2h. Default 30s, or no limit with --seeds or --cpu-time.");
+        "--time", "How long to start new runs after the first, such as 30s, 5m, 2h. Default 30s, or no limit with --seeds or --cpu-time.");
 
     public static Option<TimeSpan?> CpuTime() => Parsing.DurationOption(
         "--cpu-time", "Like --time, but in processor time of all cores together, which is fair on a busy machine.");

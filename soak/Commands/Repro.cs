@@ -264,8 +264,9 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             ViolationView.WriteOptions(outcome.Options, terminal);
         }
 
-        ViolationView.Line(terminal, "run", $"{Quantity.Count(result.Steps)} steps, {Quantity.Count(result.EventsFired)} timed events, "
-            + $"{Quantity.Time(result.VirtualTime)} of virtual time");
+        string work = $"{Quantity.Count(result.Steps, "step")}, {Quantity.Count(result.EventsFired, "timed event")}";
+        string time = result.VirtualTime > TimeSpan.Zero ? $", {Quantity.Time(result.VirtualTime)} of virtual time" : string.Empty;
+        ViolationView.Line(terminal, "run", work + time);
         ViolationView.Line(terminal, "hash", result.Hash.ToString("x16", CultureInfo.InvariantCulture));
         if (options.IsVerbose)
         {

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Soak.Processes;
@@ -54,6 +53,11 @@ internal static class RunCommand
             }
 
             Run(scenario, varied, options, session, terminal);
+            if (cheapest is not null && session.ExitCode == ExitCodes.Held)
+            {
+                WriteNextSteps(terminal.Out);
+            }
+
             return session.ExitCode;
         });
         return command;
@@ -79,6 +83,15 @@ internal static class RunCommand
         return session.Run(scenario, options, limits => Explore(scenario, variant, limits, session.IsVerbose, terminal));
     }
 
+    private static void WriteNextSteps(TextWriter output)
+    {
+        string simgraph = ReproduceCommand.Invocation();
+        output.WriteLine();
+        output.WriteLine($"The runs are a sample, so other seeds may fail. `{simgraph} scenarios` lists what else can run.");
+        output.WriteLine("Next, see a failure. This finds a planted bug within seconds, and explains it:");
+        output.WriteLine($"  {simgraph} {DemoCommand.Name}");
+    }
+
     private static ExplorerOptions Share(ExplorerOptions options, double share) =>
         options with { Time = options.Time * share, CpuTime = options.CpuTime * share };
 
@@ -86,7 +99,7 @@ internal static class RunCommand
     {
         var source = new SeedSource(options.FromSeed, options.Sweeps) { CaseOf = variant.CaseOf };
         var campaign = new BackgroundCampaign(new Explorer(scenario, options, source), terminal.Interrupted);
-        var heading = new CampaignHeading(scenario.Name, options) { CountsCommits = scenario is not HostedScenario };
+        var heading = new CampaignHeading(scenario, options);
         if (terminal.IsInteractive)
         {
             LiveView.Watch(campaign, heading, terminal.Console);

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
@@ -23,11 +22,11 @@ internal static class LocalSchedule
 
         var suites = new SuiteSchedule(session, state, options);
         suites.Prepare(session.Programs.Suites);
-        var clock = Stopwatch.StartNew();
+        var clock = new SessionClock(TimeProvider.System);
         session.Elapsed = () => before + clock.Elapsed;
         foreach (Turn repetition in session.Repetitions())
         {
-            await session.RunTurnAsync(state.Turns, repetition, cancellation);
+            await RunTurnAsync(session, state.Turns, repetition, clock, cancellation);
         }
 
         await suites.RepeatFailuresAsync(cancellation);
@@ -44,7 +43,7 @@ internal static class LocalSchedule
                 TurnMax.Ticks));
             if (options.Suites.Count > 0 && (subjects == 0 || suites.IsDue(begun)))
             {
-                await suites.ExploreAsync(TurnAmong(TestSuite.All.Count), cancellation);
+                await suites.ExploreAsync(TurnAmong(TestSuite.All.Count), clock, cancellation);
                 await session.DiagnoseAsync(cancellation);
             }
             else
@@ -56,7 +55,7 @@ internal static class LocalSchedule
                     Variant = state.History.NextVariant(subject),
                     Time = TurnAmong(subjects),
                 };
-                TurnResult result = await session.RunTurnAsync(state.Turns, turn, cancellation);
+                TurnResult result = await RunTurnAsync(session, state.Turns, turn, clock, cancellation);
                 order.Add(subject, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));
             }
 
@@ -65,5 +64,14 @@ internal static class LocalSchedule
         while (before + clock.Elapsed < options.Time);
 
         state.End();
+    }
+
+    private static async Task<TurnResult> RunTurnAsync(
+        SoakSession session, long number, Turn turn, SessionClock clock, CancellationToken cancellation)
+    {
+        clock.BeginTurn(turn.Scenario, turn.Time ?? TimeSpan.Zero);
+        TurnResult result = await session.RunTurnAsync(number, turn, cancellation);
+        clock.EndTurn();
+        return result;
     }
 }

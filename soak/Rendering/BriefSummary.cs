@@ -1,63 +1,65 @@
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Linearizability;
 
 namespace SimGraph.Soak.Rendering;
 
-/// <summary>The figures of a campaign in a few lines, and one for each service.</summary>
+/// <summary>What a campaign has done, which promises have held, and what it has left out, in a bounded number of lines.</summary>
 internal static class BriefSummary
 {
     private const int NameWidth = 16;
     private const int WidthMin = 60;
-    private const int FaultLinesMax = 2;
+    private const int FaultLinesMax = 6;
+    private const int StruckLinesMax = 2;
+    private const int PromiseLinesMax = 8;
     private const int ProbeLinesMax = 3;
 
-    public static IEnumerable<string> Lines(CampaignReport report, int width)
+    public static IEnumerable<string> Lines(CampaignReport report, IScenario scenario, int width)
     {
         int room = Math.Max(WidthMin, width) - NameWidth;
-        KeyValuePair<string, long>[] families =
-            [.. FaultFamilies.Sum(report.Faults.Select(static kind => KeyValuePair.Create(kind.Key, kind.Value.Total)))];
-        string[] faults = [.. families.Select(static family => $"{family.Key} {Quantity.ShortCount(family.Value)}").DefaultIfEmpty("none")];
-        string[] untested = [.. report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0))];
+        IEnumerable<string> missed = report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0));
+        string[] untested = [.. missed.Select(name => (scenario as IDescribedProbes)?.DescribeProbe(name) ?? name)];
         int hit = report.Probes.Count(static probe => probe.Value.Hits > 0);
         IReadOnlyList<KeyValuePair<string, long>> tolerated = HostedChecks.ToleratedIn(report.Counters);
         string[] requests = [.. ExerciseText.Requests(report.Counters)];
-        string twice = report.RunsTwice > 0 ? $", {Quantity.Count(report.RunsTwice)} run twice and compared" : string.Empty;
-        string sweeps = report.Sweeps == 0 ? string.Empty
-            : $" and {Quantity.Count(report.Sweeps)} {(report.Sweeps == 1 ? "sweep" : "sweeps")}";
+        string[] struck = requests is [] ? [] : [.. ExerciseText.Struck(report.CountersAndFaults())];
         return
         [
-            Row("runs", $"{Quantity.Count(report.Runs)}{sweeps} in {Quantity.Time(report.WallTime)}{twice}"),
-            Row("virtual time", Quantity.Time(report.VirtualTime)),
+            .. Rows("runs", WrappedList.Lines([.. RunsOf(report)], room, int.MaxValue)),
+            .. Rows("virtual time", report.VirtualTime > TimeSpan.Zero ? [Quantity.Time(report.VirtualTime)] : []),
             .. Counted("commits", report.Counters.GetValueOrDefault(Counters.Commits), string.Empty),
-            .. requests.Select(static (line, index) => Row(index == 0 ? "requests" : string.Empty, line)),
-            .. List("faults", faults, room, FaultLinesMax),
-            .. List("struck", requests is [] ? [] : [.. ExerciseText.Struck(report.CountersAndFaults())], room, FaultLinesMax),
-            .. Counted("probes", hit, $" of {hit + untested.Length} hit"),
-            .. List("untested", untested, room, ProbeLinesMax),
+            .. Rows("requests", requests),
+            .. Rows("faults", AtMost(FaultLinesMax, FaultText.Lines(report.Faults, room)).DefaultIfEmpty("none")),
+            .. Rows("struck", WrappedList.Lines(struck, room, StruckLinesMax)),
+            .. Rows("promises held", AtMost(PromiseLinesMax, PromiseText.Held(report))),
+            .. Rows("not checked", AtMost(PromiseLinesMax, PromiseText.Unchecked(report))),
+            .. Counted("probes", hit, $" of {hit + untested.Length} hit (situations that the runs should reach)"),
+            .. Rows("untested", WrappedList.Lines(untested, room, ProbeLinesMax)),
             .. Counted("undecided", report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter), " histories, too long to check"),
             .. Counted("tolerated", tolerated.Sum(static kind => kind.Value), " unhandled exceptions, which --verbose lists"),
         ];
     }
 
-    private static string Row(string name, string text) => $"  {name}".PadRight(NameWidth) + text;
-
-    private static string[] Counted(string name, long count, string rest) => count == 0 ? [] : [Row(name, Quantity.Count(count) + rest)];
-
-    private static IEnumerable<string> List(string name, string[] items, int room, int linesMax)
+    private static IEnumerable<string> RunsOf(CampaignReport report)
     {
-        int next = 0;
-        for (int line = 1; line <= linesMax && next < items.Length; line++)
+        yield return $"{Quantity.Count(report.Runs)} in {Quantity.Time(report.WallTime)}";
+        if (report.Sweeps > 0)
         {
-            string Ending(int shown) => shown == items.Length ? string.Empty : line < linesMax ? "," : $", and {items.Length - shown} more";
-            string text = items[next++];
-            while (next < items.Length && $"{text}, {items[next]}{Ending(next + 1)}".Length <= room)
-            {
-                text = $"{text}, {items[next++]}";
-            }
+            yield return $"plus {Quantity.Count(report.Sweeps)} disturbed at a rare moment";
+        }
 
-            yield return Row(line == 1 ? name : string.Empty, text.ReplaceLineEndings(" ") + Ending(next));
+        if (report.RunsTwice > 0)
+        {
+            yield return $"{Quantity.Count(report.RunsTwice)} run twice and compared";
         }
     }
+
+    private static string[] AtMost(int count, string[] lines) =>
+        lines.Length <= count ? lines : [.. lines[..(count - 1)], $"and {lines.Length - count + 1} more, which --verbose lists"];
+
+    private static IEnumerable<string> Counted(string name, long count, string rest) =>
+        Rows(name, count == 0 ? [] : [Quantity.Count(count) + rest]);
+
+    private static IEnumerable<string> Rows(string name, IEnumerable<string> lines) =>
+        lines.Select((line, index) => $"  {(index == 0 ? name : string.Empty)}".PadRight(NameWidth) + line.ReplaceLineEndings(" "));
 }

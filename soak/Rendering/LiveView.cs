@@ -23,6 +23,12 @@ internal static class LiveView
 
     internal static IRenderable Render(CampaignProgress progress, CampaignHeading heading, int width)
     {
+        var title = new Markup($"[bold]{Markup.Escape(heading.Title)}[/]\n{Markup.Escape(heading.Subject)}");
+        if (progress.Runs == 0)
+        {
+            return new Rows(title, new Markup($"  [grey]Starting the first run: {(long)progress.Elapsed.TotalSeconds} s[/]"));
+        }
+
         double seconds = Math.Max(0.001, progress.Elapsed.TotalSeconds);
         Grid grid = new Grid()
             .AddColumn(new GridColumn().NoWrap().PadLeft(2).PadRight(2))
@@ -30,18 +36,22 @@ internal static class LiveView
             .AddColumn(new GridColumn().NoWrap());
         Row(grid, "runs", Quantity.Count(progress.Runs), $"{Quantity.About(progress.Runs / seconds)} a second");
         Row(grid, "steps", Quantity.ShortCount(progress.Steps), $"{Quantity.About(progress.Steps / seconds)} a second");
-        Row(
-            grid, "virtual time", Quantity.Time(progress.VirtualTime),
-            $"{Quantity.About(progress.VirtualTime.TotalSeconds / seconds)} times real time");
-        if (heading.CountsCommits)
+        if (progress.VirtualTime > TimeSpan.Zero)
         {
-            Row(grid, "commits", Quantity.Count(progress.Counters.GetValueOrDefault(Counters.Commits)), string.Empty);
+            Row(
+                grid, "virtual time", Quantity.Time(progress.VirtualTime),
+                $"{Quantity.About(progress.VirtualTime.TotalSeconds / seconds)} times real time");
+        }
+
+        if (progress.Counters.GetValueOrDefault(Counters.Commits) is > 0 and long commits)
+        {
+            Row(grid, "commits", Quantity.Count(commits), string.Empty);
         }
 
         Row(grid, "faults", Quantity.Count(progress.Faults), string.Empty);
         Row(grid, "violations", Quantity.Count(progress.Violations), string.Empty, progress.Violations > 0 ? "red bold" : "green");
         return new Rows(
-            new Markup($"[bold]{Markup.Escape(heading.Title)}[/]"),
+            title,
             new Markup(
                 $"  {Bar(heading.Done(progress), Math.Clamp(width - 30, 10, BarWidthMax))}  {Markup.Escape(heading.Limit(progress))}"),
             grid);

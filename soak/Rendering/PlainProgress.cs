@@ -10,23 +10,37 @@ internal static class PlainProgress
     public static void Watch(BackgroundCampaign campaign, CampaignHeading heading, bool isVerbose, TextWriter output)
     {
         output.WriteLine(heading.Title);
+        output.WriteLine(heading.Subject);
         var schedule = new ProgressSchedule(isVerbose);
         while (!campaign.Wait(Interval))
         {
             CampaignProgress progress = campaign.Progress;
-            if (!schedule.TryTake(progress.Elapsed))
+            if (schedule.TryTake(progress.SearchTime))
             {
-                continue;
+                output.WriteLine($"{heading.Limit(progress)}: {FiguresOf(progress)}");
+                output.Flush();
             }
-
-            double seconds = Math.Max(0.001, progress.Elapsed.TotalSeconds);
-            string commits = !heading.CountsCommits ? string.Empty
-                : $"{Quantity.Count(progress.Counters.GetValueOrDefault(Counters.Commits))} commits, ";
-            output.WriteLine(
-                $"{heading.Limit(progress)}: {Quantity.Count(progress.Runs, "run")}, {Quantity.About(progress.Steps / seconds)} steps/s, "
-                + $"{Quantity.Time(progress.VirtualTime)} virtual, {commits}"
-                + $"{Quantity.Count(progress.Faults, "fault")}, {Quantity.Count(progress.Violations, "violation")}");
-            output.Flush();
         }
+    }
+
+    internal static string FiguresOf(CampaignProgress progress)
+    {
+        if (progress.Runs == 0)
+        {
+            return "the first run has not ended yet";
+        }
+
+        double seconds = Math.Max(0.001, progress.Elapsed.TotalSeconds);
+        long commits = progress.Counters.GetValueOrDefault(Counters.Commits);
+        string?[] figures =
+        [
+            Quantity.Count(progress.Runs, "run"),
+            $"{Quantity.About(progress.Steps / seconds)} steps/s",
+            progress.VirtualTime > TimeSpan.Zero ? $"{Quantity.Time(progress.VirtualTime)} virtual" : null,
+            commits > 0 ? Quantity.Count(commits, "commit") : null,
+            Quantity.Count(progress.Faults, "fault"),
+            Quantity.Count(progress.Violations, "violation"),
+        ];
+        return string.Join(", ", figures.OfType<string>());
     }
 }

@@ -15,6 +15,7 @@ internal static class SummaryView
         if (terminal.IsInteractive)
         {
             console.MarkupLine($"[bold]{Markup.Escape(heading.Title)}[/]");
+            terminal.Out.WriteLine(heading.Subject);
         }
 
         console.WriteLine();
@@ -29,10 +30,11 @@ internal static class SummaryView
             WriteFaults(report, console);
             ToleratedView.Write(report.Counters, terminal);
             WriteProbes(report, console);
+            WritePromises(report, terminal.Out);
         }
         else
         {
-            foreach (string line in BriefSummary.Lines(report, console.Profile.Width))
+            foreach (string line in BriefSummary.Lines(report, heading.Scenario, console.Profile.Width))
             {
                 terminal.Out.WriteLine(line);
             }
@@ -60,15 +62,20 @@ internal static class SummaryView
         grid.AddRow(
             "steps", Quantity.Count(report.Steps + report.RepeatedSteps),
             $"{Quantity.About(report.StepsPerWallSecond)}/s, {Quantity.About(report.StepsPerCpuSecond)} per CPU second");
-        grid.AddRow(
-            "virtual time", Quantity.Time(report.VirtualTime),
-            $"{Quantity.About(virtualSeconds / wallSeconds)} × real time, {Quantity.About(virtualSeconds / cpuSeconds)} × CPU time");
+        if (virtualSeconds > 0)
+        {
+            grid.AddRow(
+                "virtual time", Quantity.Time(report.VirtualTime),
+                $"{Quantity.About(virtualSeconds / wallSeconds)} × real time, {Quantity.About(virtualSeconds / cpuSeconds)} × CPU time");
+        }
+
         grid.AddRow("real time", Quantity.Time(report.WallTime), $"{Quantity.Time(report.CpuTime)} of CPU time");
         foreach ((string name, long count) in report.Counters
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.ToleratedPrefix, StringComparison.Ordinal))
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.RequestsPrefix, StringComparison.Ordinal))
             .Where(static counter => !counter.Key.StartsWith(HostedChecks.LeftoverPrefix, StringComparison.Ordinal))
             .Where(static counter => !Premises.Includes(counter.Key) && !RunGaps.Includes(counter.Key))
+            .Where(static counter => !PromiseCounters.Includes(counter.Key))
             .OrderBy(counter => counter.Key == Counters.Commits ? 0 : 1))
         {
             string label = name == Counters.Commits ? "commits" : name;
@@ -126,6 +133,12 @@ internal static class SummaryView
         {
             Indent(console, $"required, and never hit: {string.Join(", ", report.RequiredProbesMissed)}", "yellow");
         }
+    }
+
+    private static void WritePromises(CampaignReport report, TextWriter output)
+    {
+        Array.ForEach(PromiseText.Held(report), promise => output.WriteLine($"Held: {promise}"));
+        Array.ForEach(PromiseText.Unchecked(report), promise => output.WriteLine($"Not checked: {promise}"));
     }
 
     public static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console)

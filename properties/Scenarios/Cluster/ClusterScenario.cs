@@ -9,12 +9,12 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Properties.Cluster;
 
 /// <summary>1 to 7 database nodes and several clients under faults. Safety is checked throughout, and liveness after healing.</summary>
-public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource
+public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource, IDescribedProbes
 {
     public override string Name => "cluster";
 
     public override string Description =>
-        "a replicated graph database of 1 to 7 nodes with clients, under network, disk, clock and machine faults";
+        "a replicated graph database of 1 to 7 nodes with its clients, network, disks and clocks";
 
     public override IReadOnlyList<string> RequiredProbes => ClusterProbes.Required;
 
@@ -22,6 +22,8 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
     public override long RunsForProbes => 2000;
 
     IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
+
+    string? IDescribedProbes.DescribeProbe(string name) => ProbeDescriptions.Of(name);
 
     public override ScenarioOutcome Run(ScenarioRequest request, ClusterPlan plan)
     {

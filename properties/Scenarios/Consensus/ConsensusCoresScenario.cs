@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
@@ -13,11 +14,11 @@ namespace SimGraph.Properties.Consensus;
 /// <summary>
 /// Runs consensus cores without disks, sockets or tasks, which allows many more elections and membership changes per second.
 /// </summary>
-public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProtocolSource, IScriptedScenario
+public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProtocolSource, IScriptedScenario, IDescribedProbes
 {
     public override string Name => "consensus";
 
-    public override string Description => "consensus cores alone, with membership changes, learners, leases, transfers and drifting clocks";
+    public override string Description => "the database's Raft algorithm alone, with elections, membership changes and drifting clocks";
 
     public override long RunsForProbes => 2000;
 
@@ -32,6 +33,8 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
     ];
 
     IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
+
+    string? IDescribedProbes.DescribeProbe(string name) => ProbeDescriptions.Of(name);
 
     public override ScenarioOutcome Run(ScenarioRequest request, ConsensusPlan plan)
     {
@@ -91,6 +94,8 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
                     && CoreStepText.FaultOf(step.Kind) is not null;
                 cluster.Play(isOmitted ? ScriptElements.Omitted(step) : step);
             }
+
+            CountPromises(world, cluster);
         }
         catch (ProtocolViolationException broken)
         {
@@ -110,6 +115,14 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         {
             Count(world, cluster);
         }
+    }
+
+    private static void CountPromises(World world, CoreCluster cluster)
+    {
+        ProtocolChecker checker = cluster.Checker;
+        world.CountPromise("no term has two leaders, and no committed entry is lost or changed", checker.CommittedIndex > 0);
+        world.CountPromise("a read sees everything that was committed before it", checker.ReadsConfirmed > 0);
+        world.CountPromise("the nodes make progress again when the faults end", cluster.CountOf(CoreStepKind.Recover) > 0);
     }
 
     private static void Count(World world, CoreCluster cluster)

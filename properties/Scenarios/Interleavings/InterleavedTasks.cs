@@ -12,26 +12,34 @@ internal sealed class InterleavedTasks(IPlatform platform, string name) : IAsync
 
     private readonly TaskScope _scope = new(platform.Tasks, name);
     private readonly EndSignal _ended = new();
-    private int _alive;
+    private readonly List<string> _alive = [];
+
+    /// <summary>Told what has gone wrong before the probe fails, whose own message has only a name.</summary>
+    public Action<string>? Failing { get; init; }
 
     /// <summary>Starts a task; it does not run before the caller waits.</summary>
     public void Run(string task, Func<Task> body)
     {
-        _alive++;
+        _alive.Add(task);
         _scope.Run(task, async _ =>
         {
             await body();
-            if (--_alive == 0)
+            _alive.Remove(task);
+            if (_alive.Count == 0)
             {
                 _ended.Set();
             }
         });
     }
 
-    public void Check(bool holds) => platform.Probes.Always(holds, $"interleavings.{name}");
+    public void Check(bool holds) => Check(holds, "This order of the tasks gives a wrong result.");
 
     /// <summary>Waits for all tasks, and fails the check if they do not end.</summary>
-    public async Task JoinAsync() => Check(await _ended.WaitAsync(platform.Clock, StuckTimeout));
+    public async Task JoinAsync()
+    {
+        bool haveEnded = await _ended.WaitAsync(platform.Clock, StuckTimeout);
+        Check(haveEnded, $"These tasks wait forever: {string.Join(", ", _alive)}.");
+    }
 
     /// <summary>Yields the given number of times.</summary>
     public static async Task StepsAsync(int steps)
@@ -43,4 +51,14 @@ internal sealed class InterleavedTasks(IPlatform platform, string name) : IAsync
     }
 
     public async ValueTask DisposeAsync() => await _scope.StopAsync();
+
+    private void Check(bool holds, string problem)
+    {
+        if (!holds)
+        {
+            Failing?.Invoke(problem);
+        }
+
+        platform.Probes.Always(holds, $"interleavings.{name}");
+    }
 }

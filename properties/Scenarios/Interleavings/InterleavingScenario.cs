@@ -30,7 +30,7 @@ internal sealed class InterleavingScenario(Interleaving program, bool repaired) 
             Machine machine = world.AddMachine("node", new MachineOptions());
             await machine.Boot(async (platform, _) =>
             {
-                await using var tasks = new InterleavedTasks(platform, program.Name);
+                await using var tasks = new InterleavedTasks(platform, program.Name) { Failing = problem => Fail(machine, problem) };
                 Func<bool> holdsAtEnd = program.Start(tasks, repaired);
                 await tasks.JoinAsync();
                 tasks.Check(holdsAtEnd());
@@ -39,4 +39,7 @@ internal sealed class InterleavingScenario(Interleaving program, bool repaired) 
         return new ScenarioOutcome(
             result, [new KeyValuePair<string, string>("depth", program.Depth.ToString(CultureInfo.InvariantCulture))]);
     }
+
+    private void Fail(Machine machine, string problem) => machine.Fail(
+        ViolationClass.Safety, $"interleavings.{program.Name}", repaired ? problem : $"{problem} The planted bug: {program.Description}");
 }

@@ -100,7 +100,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         _virtualTime += result.VirtualTime;
         foreach ((string name, long count) in result.Counters)
         {
-            _counters[name] = _counters.GetValueOrDefault(name) + count;
+            // A run counts once for a promise, however often it checks it.
+            _counters[name] = _counters.GetValueOrDefault(name) + (PromiseCounters.Includes(name) ? Math.Min(count, 1) : count);
         }
 
         foreach ((string kind, long count) in result.Faults)

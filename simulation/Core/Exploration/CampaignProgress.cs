@@ -26,4 +26,7 @@ public sealed record CampaignProgress
 
     /// <summary>Counters of the scenario, summed.</summary>
     public required IReadOnlyDictionary<string, long> Counters { get; init; }
+
+    /// <summary>The part of <see cref="Elapsed"/> that counts against <see cref="ExplorerOptions.Time"/>.</summary>
+    internal TimeSpan SearchTime { get; init; }
 }

@@ -23,6 +23,7 @@ public sealed class Explorer
     private readonly Stopwatch _clock = new();
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly List<CampaignRun> _running = [];
+    private SearchClock? _searchClock;
     private ulong _lastSeed;
     private long _runs;
     private long _steps;
@@ -63,6 +64,7 @@ public sealed class Explorer
                 return new CampaignProgress
                 {
                     Elapsed = _clock.Elapsed,
+                    SearchTime = _searchClock?.Elapsed ?? TimeSpan.Zero,
                     Runs = _runs,
                     Steps = _steps,
                     VirtualTime = _virtualTime,
@@ -86,7 +88,13 @@ public sealed class Explorer
             throw new InvalidOperationException("a campaign runs once");
         }
 
-        _clock.Start();
+        lock (_gate)
+        {
+            _clock.Start();
+            _searchClock = new SearchClock(_options.Clock, _options.StartUpMax);
+            _searchClock.BeginStartUp();
+        }
+
         var cpu = new CpuClock(_options.CountsChildProcesses);
         var threads = new ParallelRunner(_options.Jobs, () => RunNext(cpu, cancellation));
         bool hasEnded = false;
@@ -167,6 +175,7 @@ public sealed class Explorer
             return false;
         }
 
+        _searchClock!.EndStartUp();
         Count(digest);
         _queue.Complete(run, digest);
         Monitor.PulseAll(_gate);
@@ -195,7 +204,7 @@ public sealed class Explorer
     }
 
     private bool IsTimeUp(CpuClock cpu, TimeSpan grace) =>
-        _clock.Elapsed >= _options.Time + grace || cpu.HasReached(_options.CpuTime + grace);
+        _searchClock!.Elapsed >= _options.Time + grace || cpu.HasReached(_options.CpuTime + grace);
 
     private void Watch(ParallelRunner threads, CpuClock cpu, CancellationToken cancellation)
     {

@@ -6,6 +6,9 @@ namespace SimGraph.Simulation.Exploration;
 /// <summary>The seeds, profile and limits of a campaign.</summary>
 public sealed record ExplorerOptions
 {
+    private const int GracesForStartUp = 3;
+    private const double StartUpSecondsMax = 60;
+
     /// <summary>One of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
@@ -15,7 +18,10 @@ public sealed record ExplorerOptions
     /// <summary>The number of seeds; null for no limit.</summary>
     public long? Seeds { get; init; }
 
-    /// <summary>The real time after which no new run starts; null for no limit.</summary>
+    /// <summary>
+    /// The real time after which no new run starts; null for no limit. It counts from the end of the first run, which also compiles the
+    /// code. If that run is slow or hangs, it counts after three times <see cref="Grace"/> or a minute, whichever is shorter.
+    /// </summary>
     public TimeSpan? Time { get; init; }
 
     /// <summary>
@@ -41,6 +47,16 @@ public sealed record ExplorerOptions
 
     /// <summary>How long in-flight runs may continue after the time or CPU time limit. Default 10 seconds.</summary>
     public TimeSpan Grace { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>Measures <see cref="Time"/>.</summary>
+    internal TimeProvider Clock { get; init; } = TimeProvider.System;
+
+    /// <summary>Whether this process has run the scenario before, so that the first run counts like any other.</summary>
+    internal bool IsWarm { get; init; }
+
+    /// <summary>How long <see cref="Time"/> waits for the first run to end.</summary>
+    internal TimeSpan StartUpMax =>
+        IsWarm ? TimeSpan.Zero : TimeSpan.FromSeconds(Math.Min(Grace.TotalSeconds * GracesForStartUp, StartUpSecondsMax));
 
     /// <summary>Chooses the sweeps that run between the seeds; null for none. One campaign at a time may use it.</summary>
     internal ISweepPlanner? Sweeps { get; init; }

@@ -162,6 +162,18 @@ public sealed partial class World
     /// <summary>Adds to a counter of the scenario.</summary>
     public void Count(string counter, long by = 1) => Count(_counters, counter, by);
 
+    /// <summary>
+    /// Records that this run has checked a promise; call it after the check. The summary of a campaign without violations lists the promise
+    /// as held, with the number of such runs.
+    /// </summary>
+    /// <param name="promise">Plain words that are the same in every run, such as "no acknowledged write is lost".</param>
+    /// <param name="isChecked">False if the check had nothing to judge. If that is so in every run, the summary says "not checked".</param>
+    public void CountPromise(string promise, bool isChecked = true)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(promise);
+        Count(PromiseCounters.NameOf(promise), isChecked ? 1 : 0);
+    }
+
     /// <summary>Runs the scenario to its end, a violation or a limit. The scenario runs as a task of the <see cref="Harness"/>.</summary>
     public RunResult Run(Func<World, IPlatform, Task> scenario)
     {

@@ -14,7 +14,8 @@ internal static class HistoryJudge
     /// <param name="times">Relates the operations' times to the events of the run.</param>
     /// <param name="unit">The unit of the operations' times.</param>
     /// <param name="hint">Added to the explanation.</param>
-    public static void Judge<TState, TAction>(
+    /// <returns>Whether the history has operations, and was decided within the limits.</returns>
+    public static bool Judge<TState, TAction>(
         World world, ISequentialModel<TState, TAction> model, CheckLimits limits, IReadOnlyList<Operation<TAction>> history,
         HistoryTimes times, string unit, string hint = "")
         where TState : IEquatable<TState>
@@ -32,5 +33,7 @@ internal static class HistoryJudge
                 Conflict = times.Place(ExplanationText.CoreOf(explanation, model)),
             });
         }
+
+        return verdict.Operations > 0 && verdict.Verdict != Verdict.Unknown;
     }
 }

@@ -53,6 +53,7 @@ internal static class WorkerCommand
         var planners = new Dictionary<(string Scenario, string Profile), ISweepPlanner?>();
         using var warm = new WarmPool(Console.Error.WriteLine);
         HostedScenario? hosted = null;
+        var started = new HashSet<string>(StringComparer.Ordinal);
         foreach (string line in requests.GetConsumingEnumerable())
         {
             WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
@@ -63,10 +64,12 @@ internal static class WorkerCommand
             planners.TryAdd((scenario.Name, request.Turn.Profile), Sweep.PlannerFor(scenario, request.Turn.Profile));
             ISweepPlanner? sweeps = request.Turn is { IsRepetition: false, Seeds: not 1, Variant.Method: Variant.Run }
                 ? planners[(scenario.Name, request.Turn.Profile)] : null;
+            bool isWarm = !started.Add(scenario.Name);
             Reply(request.Kind switch
             {
-                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, corpus, sweeps, announce: null)),
-                WorkKind.ExploreOneByOne => new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, corpus, null, Reply)),
+                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, corpus, sweeps, isWarm, announce: null)),
+                WorkKind.ExploreOneByOne =>
+                    new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, corpus, null, isWarm, Reply)),
                 _ => new WorkerReply(Diagnosis: FailureExplanation.Write(scenario, request)),
             });
         }
@@ -83,7 +86,7 @@ internal static class WorkerCommand
     }
 
     private static TurnResult Explore(
-        IScenario scenario, WorkerRequest request, GuidedCorpus corpus, ISweepPlanner? sweeps, Action<WorkerReply>? announce)
+        IScenario scenario, WorkerRequest request, GuidedCorpus corpus, ISweepPlanner? sweeps, bool isWarm, Action<WorkerReply>? announce)
     {
         RunCase CaseOf(ulong seed)
         {
@@ -101,6 +104,7 @@ internal static class WorkerCommand
             FromSeed = request.Turn.FromSeed,
             Seeds = request.Turn.Seeds,
             Time = request.Turn.Time,
+            IsWarm = isWarm,
             Jobs = request.Jobs,
             KeepGoing = true,
             Sweeps = sweeps,

@@ -48,7 +48,7 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
 
     public IReadOnlyList<IScenario> Scenarios => Programs.Scenarios;
 
-    public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? "Passed";
+    public string Verdict => Reasons.Any() ? "Failed" : Shortcoming ?? Gaps.Verdict;
 
     public IEnumerable<string> Summary =>
     [
@@ -60,12 +60,21 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
             + $"Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
             + $"{Count(FailureStatus.Unseen)} not seen this time, {Count(FailureStatus.Fixed)} fixed.",
         .. Unfinished is null || Verdict == $"Incomplete: {Unfinished}" ? [] : new[] { $"Incomplete: {Unfinished}." },
-        .. Options.Suites.Select(static choice => choice.Suite).Distinct().Select(SummaryOf),
+        .. Options.Suites.Select(static choice => choice.Suite).Distinct().Where(HasRun).Select(SummaryOf),
+        .. Gaps.Sentences(),
         .. Exercised,
         .. Results.Canary is { } canary ? new[] { canary.Description } : [],
     ];
 
     private CommandFailure? Failure { get; init; }
+
+    private SessionGaps Gaps => new(Totals, [.. Scenarios.Select(static scenario => scenario.Name)], [.. ChosenTests]);
+
+    private IEnumerable<(string Suite, string Test)> ChosenTests =>
+        from program in Programs.Suites
+        from test in program.Tests
+        where Options.Suites.Any(choice => choice.Suite == program.Suite && choice.Includes(test))
+        select (program.Suite.Name, test);
 
     public static string TitleOf(SoakFailure failure) =>
         $"{(failure.Status == FailureStatus.Unseen ? "Not seen" : failure.Status)}: {failure.Name} in {failure.Scenario}";
@@ -112,6 +121,8 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
         return SafeText.Of($"{failure.Class}: {failure.Message}\n\n{events}Reproduce: {command}{schedule}");
     }
+
+    private bool HasRun(TestSuite suite) => Totals.Any(total => total.Scenario == suite.Name);
 
     private string SummaryOf(TestSuite suite)
     {

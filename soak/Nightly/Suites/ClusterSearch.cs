@@ -1,5 +1,5 @@
 // `simgraph coyote --three-nodes` runs tests of the suite `coyote` as a soak session does, but keeps no file of state. Each job starts one
-// process after the other, in which the tests share the time until a deadline.
+// process after the other, in which the tests get equal times. The start of a process and the first schedule of a test are extra.
 
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
@@ -34,14 +34,16 @@ internal sealed class ClusterSearch(SuiteProgram program, IReadOnlyList<ClusterS
 
     private async Task RunJobAsync(TimeSpan time, ulong firstSeed, int processor, CancellationToken cancellation)
     {
-        long end = Environment.TickCount64 + (long)time.TotalMilliseconds;
+        // The processes get equal times, so that the last one is not too short to pay for its start.
+        long processes = (long)(time / (TurnMax * _tests.Length)) + 1;
+        var share = TimeSpan.FromMilliseconds((long)time.TotalMilliseconds / processes / _tests.Length);
         Dictionary<string, ulong> seeds = _tests.ToDictionary(static test => test, _ => firstSeed);
         bool hasFailure;
         do
         {
-            Turn[] turns = Array.ConvertAll(_tests, test => new Turn(program.Suite.Name, test, seeds[test]) { Time = TurnMax });
+            Turn[] turns = Array.ConvertAll(_tests, test => new Turn(program.Suite.Name, test, seeds[test]) { Time = share });
             List<(Turn Turn, TurnResult Result)> results =
-                await program.RunUntilInterruptedAsync(turns, processor, NextDeadline(end), cancellation);
+                await program.RunUntilInterruptedAsync(turns, processor, cutsBatches: true, cancellation);
             lock (_gate)
             {
                 foreach ((Turn turn, TurnResult result) in results)
@@ -53,14 +55,6 @@ internal sealed class ClusterSearch(SuiteProgram program, IReadOnlyList<ClusterS
                 hasFailure = _results.Values.Any(static result => result.Violations.Count > 0);
             }
         }
-        while (Environment.TickCount64 < end && !hasFailure && !cancellation.IsCancellationRequested);
-    }
-
-    // The remaining processes get equal times, so that the last one is not too short to pay for its start.
-    private long NextDeadline(long end)
-    {
-        long now = Environment.TickCount64;
-        long processes = ((end - now) / ((long)TurnMax.TotalMilliseconds * _tests.Length)) + 1;
-        return now + ((end - now) / processes);
+        while (--processes > 0 && !hasFailure && !cancellation.IsCancellationRequested);
     }
 }

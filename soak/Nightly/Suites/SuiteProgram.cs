@@ -53,7 +53,7 @@ internal sealed class SuiteProgram
             (options?.RunTimeout ?? Grace) + Grace) { Environment = variables });
 
         // xunit returns 1 because tests that only report their names fail their own assertions.
-        (SuiteReply[] replies, ChildResult? listed) = await program.CallAsync([], processor: 0, deadline: null, terminal.Interrupted);
+        (SuiteReply[] replies, ChildResult? listed) = await program.CallAsync([], processor: 0, cutsBatches: false, terminal.Interrupted);
         if (listed is null)
         {
             throw new OperationCanceledException(terminal.Interrupted);
@@ -75,18 +75,18 @@ internal sealed class SuiteProgram
     /// </summary>
     public async Task<List<(Turn Turn, TurnResult Result)>> RunAsync(Turn[] turns, int processor, CancellationToken cancellation)
     {
-        List<(Turn Turn, TurnResult Result)> results = await RunUntilInterruptedAsync(turns, processor, deadline: null, cancellation);
+        List<(Turn Turn, TurnResult Result)> results = await RunUntilInterruptedAsync(turns, processor, cutsBatches: false, cancellation);
         cancellation.ThrowIfCancellationRequested();
         return results;
     }
 
     /// <summary>
-    /// Like <see cref="RunAsync"/>, but with a <see cref="SuiteRequest.Deadline"/>. After an interrupt it returns the finished batches.
+    /// Like <see cref="RunAsync"/>, but with <see cref="SuiteRequest.CutsBatches"/>. After an interrupt it returns the finished batches.
     /// </summary>
     public async Task<List<(Turn Turn, TurnResult Result)>> RunUntilInterruptedAsync(
-        Turn[] turns, int processor, long? deadline, CancellationToken cancellation)
+        Turn[] turns, int processor, bool cutsBatches, CancellationToken cancellation)
     {
-        (SuiteReply[] replies, ChildResult? child) = await CallAsync(turns, processor, deadline, cancellation);
+        (SuiteReply[] replies, ChildResult? child) = await CallAsync(turns, processor, cutsBatches, cancellation);
         ILookup<string, SuiteReply> byTest = replies.ToLookup(static reply => reply.Test);
         return [.. turns.Where(turn => byTest.Contains(turn.Profile)).DefaultIfEmpty(turns[0])
             .Select(turn => (turn, ResultOf(turn, [.. byTest[turn.Profile]], child)))];
@@ -133,14 +133,14 @@ internal sealed class SuiteProgram
 
     // The child is null after an interrupt.
     private async Task<(SuiteReply[] Replies, ChildResult? Child)> CallAsync(
-        Turn[] turns, int processor, long? deadline, CancellationToken cancellation)
+        Turn[] turns, int processor, bool cutsBatches, CancellationToken cancellation)
     {
         string file = Path.GetTempFileName();
         try
         {
             var request = new SuiteRequest(
                 turns.ToDictionary(static turn => turn.Profile, static turn => turn.FromSeed),
-                turns.FirstOrDefault()?.Time ?? TimeSpan.Zero, file, processor) { Deadline = deadline };
+                turns.FirstOrDefault()?.Time ?? TimeSpan.Zero, file, processor) { CutsBatches = cutsBatches };
             ChildCommand command = _command with
             {
                 Arguments = [.. _command.Arguments, .. turns.SelectMany(turn => new[] { "-method", _methods[turn.Profile] })],

@@ -12,11 +12,21 @@ internal sealed record SuiteRequest(Dictionary<string, ulong> FirstSeeds, TimeSp
 {
     public const string Variable = "SIMGRAPH_SUITE_REQUEST";
 
-    /// <summary>
-    /// The value of <see cref="Environment.TickCount64"/> at which the last test is to end, if any. The tests share the time until then,
-    /// and each ends its batch early, after at least one schedule.
-    /// </summary>
-    public long? Deadline { get; init; }
+    /// <summary>Whether <see cref="Time"/> is a <see cref="ScheduleTime"/>, which also ends a test in the middle of a batch.</summary>
+    public bool CutsBatches { get; init; }
+}
+
+/// <summary>The time of a test under Coyote. It counts from the end of the first schedule, which also compiles the code.</summary>
+internal sealed class ScheduleTime(TimeSpan time, TimeProvider clock)
+{
+    private long? _begunAt;
+
+    /// <summary>Call it after each schedule: the first call starts the time.</summary>
+    public bool IsUp()
+    {
+        _begunAt ??= clock.GetTimestamp();
+        return clock.GetElapsedTime(_begunAt.Value) >= time;
+    }
 }
 
 /// <summary>A test replies once without a batch when it begins, and then once for each batch.</summary>
@@ -32,8 +42,8 @@ internal sealed record SuiteReply(string Test, string Method)
 }
 
 /// <summary>
-/// As many schedules or plans as <c>dotnet test</c> runs, or those up to the first failure or the deadline. A batch depends only on its
-/// seed. A single schedule does not, because Coyote's strategies learn from the earlier ones.
+/// As many schedules or plans as <c>dotnet test</c> runs, or those up to the first failure or the end of the time. A batch depends only on
+/// its seed. A single schedule does not, because Coyote's strategies learn from the earlier ones.
 /// </summary>
 internal sealed record SuiteBatch(long Runs, TimeSpan VirtualTime, SuiteFailure? Failure)
 {

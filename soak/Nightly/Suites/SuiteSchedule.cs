@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Variants;
 
@@ -50,9 +49,10 @@ internal sealed class SuiteSchedule(SoakSession session, SoakState state, SoakOp
     }
 
     /// <summary>Starts processes for this long, at least one for each job, and waits for all of them.</summary>
-    public async Task ExploreAsync(TimeSpan time, CancellationToken cancellation)
+    public async Task ExploreAsync(TimeSpan time, SessionClock clock, CancellationToken cancellation)
     {
-        var clock = Stopwatch.StartNew();
+        TimeSpan begun = clock.Elapsed;
+        clock.BeginTurn(nameof(SuiteSchedule), time);
         using var gate = new SemaphoreSlim(1);
         await Parallel.ForAsync(
             0, options.Jobs, new ParallelOptions { MaxDegreeOfParallelism = options.Jobs, CancellationToken = cancellation },
@@ -63,9 +63,10 @@ internal sealed class SuiteSchedule(SoakSession session, SoakState state, SoakOp
                 {
                     hasRun = await RunProcessAsync(_firstProcessor + job, gate, token);
                 }
-                while (hasRun && clock.Elapsed < time);
+                while (hasRun && clock.Elapsed - begun < time);
             });
-        _used += clock.Elapsed;
+        clock.EndTurn();
+        _used += clock.Elapsed - begun;
     }
 
     // Returns false if other jobs are running all tests. The gate protects the shares and the state.

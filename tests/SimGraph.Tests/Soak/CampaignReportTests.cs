@@ -34,7 +34,7 @@ public sealed class CampaignReportTests : IDisposable
         CommandRun run = CommandRun.Of([scenario], "run", "--scenario", "busy", "--seeds", "2");
         var schedule = new ProgressSchedule(isVerbose: false);
         int progressLines = Enumerable.Range(0, 1_000_000).Count(second => schedule.TryTake(TimeSpan.FromSeconds(second)));
-        string[] lines = [.. run.Out.TrimEnd().Split('\n').Where(static line => !Regex.IsMatch(line, "steps/s"))];
+        string[] lines = [.. run.Out.TrimEnd().Split('\n').Where(static line => !Regex.IsMatch(line, "steps/s|has not ended yet"))];
         Assert.InRange(lines.Length + progressLines, 10, 20);
         Assert.Matches(@"(?s)untested +probe-1, .*, and \d+ more", run.Out);
         Assert.Equal((0, "Violations: none"), (run.ExitCode, lines[^1]));

@@ -33,6 +33,7 @@ public sealed class DefaultMixTests
         Assert.Equal((exitCode, string.Empty), (run.ExitCode, run.Error));
         Assert.Equal((summarized, exitCode), (RunSummary.TryRead(summary)?.Scenario, RunSummary.TryRead(summary)?.ExitCode));
         Assert.Equal(runsBoth, Regex.IsMatch(run.Out, "consensus, profile swarm.*cluster, profile swarm", RegexOptions.Singleline));
+        Assert.Equal(runsBoth && exitCode == 0, run.Out.EndsWith(" demo\n", StringComparison.Ordinal));
 
         IScenario Scenario(string name) => new ExplorationScenario(name, (world, _) =>
         {

@@ -12,6 +12,9 @@ internal static class ClientHistoryJudge
         "\nLines are those of the file that 'repro' writes with '--history FILE'; 'check --model graph FILE --picture PAGE' draws it.";
     private static readonly CheckLimits Limits = new() { StepsMax = 300_000, MemoryBytesMax = 64L << 20, ExplanationStepsMax = 2_000_000 };
 
-    public static void Judge(World world, ClientHistory history) =>
-        HistoryJudge.Judge(world, new GraphModel(), Limits, history.Operations(), history.Times, "line", Hint);
+    public static void Judge(World world, ClientHistory history)
+    {
+        bool isDecided = HistoryJudge.Judge(world, new GraphModel(), Limits, history.Operations(), history.Times, "line", Hint);
+        world.CountPromise("reads and writes are linearizable, as if on one machine", isDecided);
+    }
 }
