@@ -13,18 +13,18 @@ pushd "%~dp0"
 if errorlevel 1 exit /b 1
 set "state=soak\obj\launcher"
 if not exist %state% mkdir %state%
-if not exist %state% goto release
 set "result="
-for /l %%n in (1,1,1200) do if not defined result call :try_update %%n
+if not exist %state% goto release
+for /l %%n in (1,1,1200) do if not defined result call :try_update %%n 2> nul
 :release
 popd
 if "%result%" == "ready" exit /b 0
 if not defined result echo simgraph: cannot build, because %state% is locked or not writable
 exit /b 1
 
-rem Only one process at a time can open the lock. Windows releases it even if that process is killed.
+rem Only one process at a time can redirect to the lock. Windows releases it even if that process is killed.
 :try_update
-(call :update 9> %state%\lock) 2> nul
+call :update 2> %state%\lock
 if defined result exit /b
 if %1 == 2 echo Waiting for another build of simgraph.
 ping -n 2 127.0.0.1 > nul
@@ -62,8 +62,8 @@ if not %errorlevel% == 0 (
     exit /b
 )
 
-rem Without a working robocopy, changes cannot be seen, so each start builds.
-findstr global.json %state%\inputs > nul
+rem Without a working robocopy, as under Wine, changes cannot be seen, so each start builds.
+"%SystemRoot%\System32\find.exe" "global.json" %state%\inputs > nul
 if errorlevel 1 goto ready
 call :list_inputs > %state%\inputs
 call :is_unchanged inputs
@@ -80,6 +80,7 @@ set "result=ready"
 exit /b
 
 :is_unchanged
+if not exist %state%\%1.built exit /b 1
 fc /b %state%\%1 %state%\%1.built > nul
 if %errorlevel% == 0 exit /b 0
 exit /b 1
