@@ -37,26 +37,27 @@ internal class CancellableWait<T>
     /// <summary>Completes the wait; returns false if it has already ended.</summary>
     public bool TryEnd(T result)
     {
+        Release();
         if (!_end.TrySetResult(result))
         {
             return false;
         }
 
         _registration.Unregister();
-        Release();
         return true;
     }
 
-    /// <summary>Called once, when the wait has ended.</summary>
+    /// <summary>
+    /// Called before the task completes, because the waiter may then continue on another thread at once. If the result and the cancellation
+    /// race, both call it, so it must be idempotent and thread-safe.
+    /// </summary>
     protected virtual void Release()
     {
     }
 
     private void Cancel(CancellationToken cancellationToken)
     {
-        if (_throws ? _end.TrySetCanceled(cancellationToken) : _end.TrySetResult(default!))
-        {
-            Release();
-        }
+        Release();
+        _ = _throws ? _end.TrySetCanceled(cancellationToken) : _end.TrySetResult(default!);
     }
 }

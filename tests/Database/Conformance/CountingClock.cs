@@ -10,6 +10,9 @@ internal sealed class CountingClock(TimeProvider inner) : TimeProvider
 
     internal int Live => Volatile.Read(ref _live);
 
+    /// <summary>Called while a timer is being disposed, before it stops counting as live.</summary>
+    internal Action? OnDispose { get; set; }
+
     public override long TimestampFrequency => inner.TimestampFrequency;
 
     public override TimeZoneInfo LocalTimeZone => inner.LocalTimeZone;
@@ -47,6 +50,7 @@ internal sealed class CountingClock(TimeProvider inner) : TimeProvider
         {
             if (Interlocked.Exchange(ref _disposed, 1) == 0)
             {
+                clock.OnDispose?.Invoke();
                 Interlocked.Decrement(ref clock._live);
             }
         }
