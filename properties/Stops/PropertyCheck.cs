@@ -25,7 +25,7 @@ internal sealed class PropertyCheck<TPlan>(Arbitrary<TPlan> plans, Func<TPlan, R
     /// <summary>Returns the first violation with its smallest plan, or null if all plans pass.</summary>
     public (TPlan Plan, Violation Violation)? FindFailure(ulong seed, int count)
     {
-        Config config = Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(count).WithReplay(seed, 1);
+        Config config = TestSeed.ConfigOf(seed).WithMaxTest(count);
         try
         {
             Check.One(config, Prop.ForAll(Arb.From(plans.Generator, Shrink), Holds));

@@ -29,7 +29,7 @@ internal static class StopProperties
         }
 
         SuiteBatch batch = Explore(
-            subject, (ulong)NightlySettings.Read("SIMGRAPH_STOPS_SEED", 20_260_101),
+            subject, TestSeed.Take("SIMGRAPH_STOPS_SEED"),
             StopsEach * NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1), met);
         Assert.True(batch.Failure is null, $"{component}: {batch.Failure?.Message}");
         TestContext.Current.TestOutputHelper?.WriteLine(

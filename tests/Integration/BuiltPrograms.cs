@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Model.Programs;
+
 namespace SimGraph.Tests;
 
 /// <summary>Locates the programs that are built with these tests, each in its own output folder.</summary>
@@ -9,6 +11,9 @@ internal static class BuiltPrograms
     public static string FolderInRun => $"/app/tests/Programs/HostedPrograms/bin/{Configuration}/net10.0";
 
     public static string Hosted { get; } = Of("tests/Programs/HostedPrograms", "SimGraph.HostedPrograms");
+
+    /// <summary><see cref="Hosted"/> as a word of <c>NAME=PROGRAM ARGUMENT...</c>.</summary>
+    public static string QuotedHosted => HostedCommandText.Quote(Hosted);
 
     public static string Sample(string name) => Of($"simulation/samples/{name}", name);
 

@@ -1,16 +1,17 @@
 using System.Diagnostics.CodeAnalysis;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Hosting.Native.Tracing;
 using Xunit;
 
 namespace SimGraph.Tests;
 
 /// <summary>
-/// Programs that tests need besides the SDK. A test whose program is absent is skipped. With <c>TEST_REQUIRE_PROGRAMS=1</c>, which
-/// <c>.ci/run</c> sets, it fails instead. A quick test may use only the programs that every Debian system has.
+/// Programs that tests need besides the SDK. Each is a <see cref="Prerequisite"/>.
+/// A quick test may use only the programs that every Debian system has.
 /// </summary>
 internal static class InstalledPrograms
 {
-    public const string RequireVariable = "TEST_REQUIRE_PROGRAMS";
+    private static readonly Lazy<string?> TracingProblem = new(Launcher.FindProblem);
 
     private static readonly string[] AdditionalPrograms =
         ["git", "initdb", "mariadbd", "nats", "node", "postgres", "ps", "python3", "redis", "redis-server"];
@@ -28,9 +29,15 @@ internal static class InstalledPrograms
         return path;
     }
 
-    /// <summary>Ends the test if no installed server can stand in for an image.</summary>
-    public static void RequireServer(string image) =>
+    /// <summary>Ends the test if the simulator cannot run native programs here, as on arm64 or where ptrace is forbidden.</summary>
+    public static void RequireTracing() => Prerequisite.Require(TracingProblem.Value is null, TracingProblem.Value ?? "");
+
+    /// <summary>Ends the test if no installed server can stand in for an image in a hosted run.</summary>
+    public static void RequireServer(string image)
+    {
         RequireThat(InstalledServer.Find(image, Environment.GetEnvironmentVariable) is not null, image);
+        RequireTracing();
+    }
 
     /// <summary>Ends the test if a program is absent. For callers that locate the program themselves.</summary>
     public static void RequireThat([DoesNotReturnIf(false)] bool isInstalled, string program)
@@ -38,8 +45,6 @@ internal static class InstalledPrograms
         bool isQuick = TestContext.Current.Test is { } test && !SlowAttribute.IsAmong(test.Traits);
         Assert.False(isQuick && AdditionalPrograms.Contains(Path.GetFileName(program)), $"a test that needs {program} must be [Slow]");
 
-        string problem = $"the program {program} is not installed";
-        Assert.True(isInstalled || Environment.GetEnvironmentVariable(RequireVariable) != "1", problem);
-        Assert.SkipUnless(isInstalled, problem);
+        Prerequisite.Require(isInstalled, $"the program {program} is not installed");
     }
 }

@@ -88,7 +88,7 @@ public sealed class PlanProperties
             OnResult = onResult,
             Trial = MutantTrial.OfPlans,
         };
-        if (check.FindFailure((ulong)NightlySettings.Read("SIMGRAPH_PLANS_SEED", 20_260_101), plans) is { } failure)
+        if (check.FindFailure(TestSeed.Take("SIMGRAPH_PLANS_SEED"), plans) is { } failure)
         {
             Assert.Fail($"{failure.Violation}\n{RegressionTest.PlanOf(failure.Plan)}");
         }

@@ -33,9 +33,9 @@ public abstract class NameConformance
     public void An_unknown_name_is_unreachable() => Run(async platform =>
     {
         NetworkException failure = await Assert.ThrowsAsync<NetworkException>(
-            async () => await platform.Names.ResolveAsync("no such name.invalid", CancellationToken.None));
+            async () => await platform.Names.ResolveAsync(UnknownHost.Name, CancellationToken.None));
         Assert.Equal(NetworkError.Unreachable, failure.Error);
-        Assert.Contains("no such name.invalid", failure.Message, StringComparison.Ordinal);
+        Assert.Contains(UnknownHost.Name, failure.Message, StringComparison.Ordinal);
     });
 
     [Fact]

@@ -26,7 +26,7 @@ public abstract partial class NetworkConformance
     public Task A_connect_to_a_name_that_does_not_resolve_is_unreachable() => RunAsync(async (_, client) =>
     {
         NetworkException failure = await Assert.ThrowsAsync<NetworkException>(
-            async () => await client.Network.ConnectAsync(new NetworkAddress("no-such-host.invalid", 1), CancellationToken.None));
+            async () => await client.Network.ConnectAsync(new NetworkAddress(UnknownHost.Name, 1), CancellationToken.None));
         Assert.Equal(NetworkError.Unreachable, failure.Error);
     });
 

@@ -19,7 +19,7 @@ internal sealed class GraphChoices(int[] numbers)
         Arbitrary<int[]> numbers = Arb.From(
             Gen.Choose(0, int.MaxValue - 1).ArrayOf(), ArbMap.Default.ArbFor<int[]>().Shrinker);
         FsCheck.Check.One(
-            Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(tests).WithEndSize(sizeMax),
+            TestSeed.Config.WithMaxTest(tests).WithEndSize(sizeMax),
             Prop.ForAll(numbers, array => property(new GraphChoices(array))));
     }
 
@@ -28,7 +28,7 @@ internal sealed class GraphChoices(int[] numbers)
         Arbitrary<int[]> numbers = Arb.From(
             Gen.Choose(0, int.MaxValue - 1).ArrayOf(), ArbMap.Default.ArbFor<int[]>().Shrinker);
         FsCheck.Check.One(
-            Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(tests).WithEndSize(sizeMax),
+            TestSeed.Config.WithMaxTest(tests).WithEndSize(sizeMax),
             Prop.ForAll(numbers, array => property(new GraphChoices(array))));
     }
 }

@@ -22,7 +22,7 @@ public sealed class NetMqSocketsTests
         await sockets.DisposeAsync();
 
         await Assert.ThrowsAsync<ObjectDisposedException>(async () => await receiving);
-        Assert.Equal(0, ThreadsNamed(name));
+        await WaitUntilUnlistedAsync(name);
         Assert.Throws<ObjectDisposedException>(() => sockets.Open(MessageSocketKind.Pull, new MessageSocketOptions()));
     }
 
@@ -65,6 +65,15 @@ public sealed class NetMqSocketsTests
 
     // Linux truncates thread names to 15 characters.
     private static string UniqueThreadName() => $"zmq-{Guid.NewGuid():N}"[..15];
+
+    // The kernel lists a thread for a moment after its code has ended, and sends no event when it removes the entry.
+    private static async Task WaitUntilUnlistedAsync(string name)
+    {
+        while (ThreadsNamed(name) > 0)
+        {
+            await Task.Delay(1, TestContext.Current.CancellationToken);
+        }
+    }
 
     private static int ThreadsNamed(string name) =>
         Directory.GetDirectories("/proc/self/task").Count(task => NameOf(task) == name);

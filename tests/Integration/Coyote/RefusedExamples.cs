@@ -190,9 +190,9 @@ internal sealed class RefusedExamples
 
     internal static Guid TimedGuid() => Guid.CreateVersion7();
 
-    internal static Random SharedRandom() => Random.Shared;
+    internal static Random SharedRandom() => Random.Shared; // Unseeded: never called.
 
-    internal static Random OwnRandom() => new();
+    internal static Random OwnRandom() => new(); // Unseeded: never called.
 
     internal static int SecureRandom() => RandomNumberGenerator.GetInt32(5);
 

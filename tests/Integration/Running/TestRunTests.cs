@@ -45,7 +45,7 @@ public sealed class TestRunTests
     public async Task A_test_names_its_absent_program_and_is_skipped_unless_programs_are_required(string required, int code, string summary)
     {
         ProcessStartInfo start = TestRun(nameof(Needs_an_absent_program));
-        start.Environment[InstalledPrograms.RequireVariable] = required;
+        start.Environment[Prerequisite.RequireVariable] = required;
         (int exitCode, string output, _) = await TestProcess.RunAsync(start);
         Assert.Contains("the program absent-program is not installed", output, StringComparison.Ordinal);
         Assert.Contains(summary, output, StringComparison.Ordinal);

@@ -54,8 +54,8 @@ public sealed partial class ReadReplicaServerTests : IDisposable
     public async Task A_read_replica_survives_a_name_that_does_not_resolve()
     {
         using var replica = new ServerProcess(
-            "read-replica", "--from", "no-such-host.invalid:9090", "--data", Path.Combine(_directory, "replica"));
-        await replica.LogsAsync(static line => line.Contains("'no-such-host.invalid' does not resolve", StringComparison.Ordinal));
+            "read-replica", "--from", $"{UnknownHost.Name}:9090", "--data", Path.Combine(_directory, "replica"));
+        await replica.LogsAsync(static line => line.Contains($"'{UnknownHost.Name}' does not resolve", StringComparison.Ordinal));
         Assert.Equal(0, await replica.TerminateAsync(Cancellation));
     }
 

@@ -64,7 +64,7 @@ public sealed class HostedStopProperties(PatchingFixture fixture)
 
         Assert.True(_sawTraffic, "the component and its peer exchanged no data");
 
-        ulong seed = (ulong)NightlySettings.Read("SIMGRAPH_STOPS_SEED", 20_260_101);
+        ulong seed = TestSeed.Take("SIMGRAPH_STOPS_SEED");
         var check = new PropertyCheck<HostedStopPlan>(Arb.From(Plans, Simpler), plan => Stop(component, plan));
         if (check.FindFailure(seed, StopsEach * NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1)) is { } failure)
         {

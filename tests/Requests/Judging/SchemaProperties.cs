@@ -9,7 +9,7 @@ using static SimGraph.Tests.Requests.Judging.JudgedRequest;
 namespace SimGraph.Tests.Requests.Judging;
 
 /// <summary>A generated request makes up to three writes, and a trial applies each of them never, once or twice.</summary>
-[Properties(MaxTest = 1000, Replay = "67,45")]
+[Properties(MaxTest = 1000)]
 public sealed class SchemaProperties
 {
     private static readonly Schema Plain = new(["t0", "t1", "t2"], ["c0", "c1", "c2"], "r");
@@ -63,7 +63,7 @@ public sealed class SchemaProperties
             Assert.Equal(plain?.Doubts, renamed?.Doubts);
         });
 
-    [Property(MaxTest = 5000, Replay = "91,17"), Slow]
+    [Property(MaxTest = 5000), Slow]
     public Property No_name_changes_a_verdict_in_a_larger_sample() => No_name_in_rows_statements_or_paths_changes_a_verdict();
 
     [Theory]

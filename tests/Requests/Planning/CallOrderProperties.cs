@@ -21,7 +21,7 @@ public sealed class CallOrderProperties
         from commit in Gen.Elements(string.Empty, " C")
         select string.Join(' ', steps) + commit;
 
-    [Property(MaxTest = 1000, Replay = "86,1")]
+    [Property(MaxTest = 1000)]
     public Property The_reduced_orders_have_all_outcomes() => Prop.ForAll(Requests.ToArbitrary(), Requests.ToArbitrary(), static (a, b) =>
     {
         IEnumerable<string> all =
@@ -34,7 +34,7 @@ public sealed class CallOrderProperties
     });
 
     // Only the first actor can begin here, so the orders in which the second one would have to must come from a second switch.
-    [Property(MaxTest = 1000, Replay = "86,3")]
+    [Property(MaxTest = 1000)]
     public Property A_request_and_a_worker_or_a_starting_host_have_all_outcomes()
     {
         Gen<RequestTrial> pairs = Gen.Elements<RequestTrial>(

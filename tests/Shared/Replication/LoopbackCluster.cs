@@ -1,6 +1,4 @@
 using System.Collections.Immutable;
-using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
@@ -17,11 +15,7 @@ namespace SimGraph.Tests.Replication;
 /// <summary>Nodes in this process, over real sockets and in a temporary folder.</summary>
 internal sealed class LoopbackCluster : IAsyncDisposable
 {
-    private const int FirstPort = 12_000;
-    private const int PortCount = 20_000;
-
-    private static readonly object PortGate = new();
-    private static int s_portOffset = Random.Shared.Next(PortCount);
+    private static readonly PortReservations Ports = new();
 
     private readonly string _directory = Directory.CreateTempSubdirectory("simgraph-").FullName;
     private readonly SortedDictionary<int, ReplicaNode> _nodes = [];
@@ -152,40 +146,6 @@ internal sealed class LoopbackCluster : IAsyncDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    /// <summary>
-    /// Returns free ports below the kernel's ephemeral range, where an outgoing connection cannot take a port before its node binds it. No
-    /// two tests get the same port, however long a node takes to start.
-    /// </summary>
-    public static List<int> FreePorts(int count)
-    {
-        var ports = new List<int>();
-        lock (PortGate)
-        {
-            while (ports.Count < count)
-            {
-                int port = FirstPort + (s_portOffset++ % PortCount);
-                if (IsFree(port))
-                {
-                    ports.Add(port);
-                }
-            }
-        }
-
-        return ports;
-    }
-
-    private static bool IsFree(int port)
-    {
-        // The socket does not listen: a child process that another test is starting holds a copy of it until its exec.
-        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
-        try
-        {
-            socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
-    }
+    /// <summary>Returns free ports that no other test gets, however long a node takes to start.</summary>
+    public static List<int> FreePorts(int count) => Ports.Take(count);
 }

@@ -32,7 +32,7 @@ internal sealed class TimeLimitedTestRunner(TestCpuTimes? cpuTimes) : XunitTestR
         IXunitTestMethod method = ctxt.Test.TestMethod;
         if (LinuxOnlyAttribute.SkipReasonOf(method.TestClass.Class, method.Method, LinuxOnlyAttribute.IsLinux) is { } reason)
         {
-            ctxt.Aggregator.Run(() => Assert.Skip(reason));
+            ctxt.Aggregator.Run(() => Prerequisite.Require(isMet: false, reason));
             return TimeSpan.Zero;
         }
 

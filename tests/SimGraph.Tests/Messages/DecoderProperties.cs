@@ -73,7 +73,7 @@ public sealed class DecoderProperties
         });
 
     private static void ForAll<T>(Gen<T> cases, Action<T> check) => Check.One(
-        Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(300).WithReplay(1UL, 1), Prop.ForAll(cases.ToArbitrary(), check));
+        TestSeed.Config.WithMaxTest(300), Prop.ForAll(cases.ToArbitrary(), check));
 
     private static Gen<Send[]> SamplesOf(string name)
     {

@@ -15,7 +15,7 @@ public sealed class PlannedRunsTests
         var scenario = new ErrandScenario();
         FailingCase? last = null;
         Exception failure = Assert.ThrowsAny<Exception>(() => Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(1000).WithReplay(1UL, 1),
+            TestSeed.Config.WithMaxTest(1000),
             Prop.ForAll(PlannedRuns.Of(scenario, Profiles.Swarm), run =>
             {
                 bool isBroken = scenario.Run(new ScenarioRequest { Seed = run.Seed, Choices = run.CreateChoices() }, run.Plan)

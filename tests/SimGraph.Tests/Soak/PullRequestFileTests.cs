@@ -170,7 +170,7 @@ public sealed class PullRequestFileTests : IDisposable
         }
 
         Assert.Equal($"{Run("1")["partialFingerprints"]![Fingerprint.Version]}", (string?)Run("9")["partialFingerprints"]![0]);
-        Assert.Matches(@"At \S*PullRequestFileTests.cs:\d+", File.ReadAllText(PathOf("m")));
+        Assert.Matches(@"At .*PullRequestFileTests.cs:\d+", File.ReadAllText(PathOf("m")));
     }
 
     [Theory]

@@ -17,7 +17,7 @@ internal static class HostedCommandText
         string program = Path.GetFullPath(command.Program);
         return Path.Exists(program)
             ? command with { Program = program, WorkingFolder = command.WorkingFolder is { } folder ? FolderOf(folder) : null }
-            : throw new UsageException($"there is no program {program}");
+            : throw new UsageException($"there is no program {program}{AdviceOnSpaces(command)}");
     }
 
     /// <summary>Leaves the paths as they are written. They need not exist.</summary>
@@ -56,6 +56,22 @@ internal static class HostedCommandText
     /// <summary>Names may contain more than a shell allows, such as the colons and dots of configuration keys.</summary>
     public static bool IsVariableName(string name) => name.Length > 0 && name.AsSpan().IndexOfAny('=', '/', '\0') < 0;
 
+    // The shell removes the quotes of "app=$PWD/app.dll", so a space in that folder ends the name of the program.
+    private static string AdviceOnSpaces(HostedCommand command)
+    {
+        string path = command.Program;
+        foreach (string word in command.Arguments)
+        {
+            path += $" {word}";
+            if (Path.Exists(path))
+            {
+                return $". A path with spaces needs quotes of its own: \"{command.Machine}={Quote(path)}\"";
+            }
+        }
+
+        return "";
+    }
+
     // The relative path of a program may also contain '='.
     private static bool IsAssignment(string word) => word.Split('=', 2) is [var name, _] && IsVariableName(name) && !File.Exists(word);
 
@@ -64,8 +80,8 @@ internal static class HostedCommandText
     private static string FolderOf(string path) => Directory.Exists(path) ? Path.TrimEndingDirectorySeparator(Path.GetFullPath(path))
         : throw new UsageException($"there is no working folder '{path}'");
 
-    // An embedded single quote is wrapped in double quotes, as in a shell.
-    private static string Quote(string word) =>
+    /// <summary>Keeps a word, such as a path, in one piece. A single quote in it is wrapped in double quotes, as in a shell.</summary>
+    public static string Quote(string word) =>
         word.Length > 0 && !word.Any(static letter => char.IsWhiteSpace(letter) || letter is '\'' or '"') ? word
         : $"'{word.Replace("'", "'\"'\"'", StringComparison.Ordinal)}'";
 

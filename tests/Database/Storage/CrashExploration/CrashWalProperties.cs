@@ -61,7 +61,7 @@ public sealed class CrashWalProperties
     }
 
     private static void Check(int tests, StorageSize size, Action<WorldSeries, WalPlan> explore) => FsCheck.Check.One(
-        Config.QuickThrowOnFailure.WithMaxTest(tests),
+        TestSeed.Config.WithMaxTest(tests),
         Prop.ForAll(WalPlans.Of(size), plan =>
         {
             var worlds = new WorldSeries(new ScenarioRequest { Seed = 3 }, seed: 3, chancePoints: true, static _ => false);

@@ -120,7 +120,7 @@ public sealed class LsmCrashProperties
     }
 
     private static void Check(int tests, StorageSize size, Action<WorldSeries, LsmPlan> explore) => FsCheck.Check.One(
-        Config.QuickThrowOnFailure.WithMaxTest(tests),
+        TestSeed.Config.WithMaxTest(tests),
         Prop.ForAll(LsmPlans.Of(size), plan =>
         {
             var worlds = new WorldSeries(new ScenarioRequest { Seed = 3 }, seed: 3, chancePoints: true, static _ => false);

@@ -184,29 +184,31 @@ public sealed class TableDamageTests
         byte[] intact = await BytesAsync(Sample());
         var random = new Random(6);
         int refused = 0;
-        long before = GC.GetTotalAllocatedBytes();
         const int Rounds = 4000;
-        for (int round = 0; round < Rounds; round++)
+        long allocated = await AllocatedBytes.OfAsync(async () =>
         {
-            byte[] bytes = [.. intact];
-            for (int change = random.Next(1, 4); change > 0; change--)
+            for (int round = 0; round < Rounds; round++)
             {
-                bytes[random.Next(bytes.Length)] = random.Next(3) switch { 0 => 0xFF, 1 => 0, _ => (byte)random.Next(256) };
-            }
+                byte[] bytes = [.. intact];
+                for (int change = random.Next(1, 4); change > 0; change--)
+                {
+                    bytes[random.Next(bytes.Length)] = random.Next(3) switch { 0 => 0xFF, 1 => 0, _ => (byte)random.Next(256) };
+                }
 
-            Reseal(bytes);
-            try
-            {
-                await ReadAllAsync(bytes, null);
+                Reseal(bytes);
+                try
+                {
+                    await ReadAllAsync(bytes, null);
+                }
+                catch (LsmCorruptException)
+                {
+                    refused++;
+                }
             }
-            catch (LsmCorruptException)
-            {
-                refused++;
-            }
-        }
+        });
 
         Assert.True(refused > Rounds / 2, $"{refused} of {Rounds} refused");
-        long each = (GC.GetTotalAllocatedBytes() - before) / Rounds;
+        long each = allocated / Rounds;
         Assert.True(each < 4 << 20, $"{each} bytes per round");
     }
 

@@ -1,4 +1,5 @@
 using SimGraph.Soak.Processes;
+using SimGraph.Tests.Replication;
 using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
@@ -7,14 +8,12 @@ namespace SimGraph.Tests.Soak.Nightly;
 internal sealed class PostgresServer : IAsyncDisposable
 {
     private const string DebianFolder = "/usr/lib/postgresql";
-
-    /// <summary>The kernel gives this port to no other socket, so it stays free during a restart.</summary>
-    private const int Port = 15_439;
+    private const string Address = "127.0.0.1";
 
     private readonly string _folder = Path.Join(Path.GetTempPath(), $"simgraph-pg-{Path.GetRandomFileName()}");
-    private readonly string _address = $"127.{Random.Shared.Next(1, 255)}.{Random.Shared.Next(1, 255)}.{Random.Shared.Next(1, 255)}";
+    private readonly int _port = LoopbackCluster.FreePorts(1)[0];
 
-    public string ConnectionString => $"Host={_address};Port={Port};Database=postgres;Username=test";
+    public string ConnectionString => $"Host={Address};Port={_port};Database=postgres;Username=test";
 
     private static IEnumerable<string> DebianPrograms =>
         Directory.Exists(DebianFolder) ? Directory.GetDirectories(DebianFolder).Select(static version => Path.Join(version, "bin")) : [];
@@ -27,7 +26,7 @@ internal sealed class PostgresServer : IAsyncDisposable
 
     /// <summary>Starts the server with the data that it has.</summary>
     public Task ResumeAsync() =>
-        RunAsync("pg_ctl", "start", "--timeout=43200", "--log", Path.Join(_folder, "log"), "-o", $"-F -h {_address} -p {Port} -k ''");
+        RunAsync("pg_ctl", "start", "--timeout=43200", "--log", Path.Join(_folder, "log"), "-o", $"-F -h {Address} -p {_port} -k ''");
 
     /// <param name="mode">With <c>immediate</c>, the next start recovers as after a crash.</param>
     public Task StopAsync(string mode) => RunAsync("pg_ctl", "stop", "--timeout=43200", $"--mode={mode}");

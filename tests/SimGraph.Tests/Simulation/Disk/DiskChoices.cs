@@ -37,7 +37,7 @@ internal sealed class DiskChoices(int[] numbers)
     {
         Arbitrary<int[]> numbers = Arb.From(Gen.Choose(0, int.MaxValue - 1).ArrayOf(), ArbMap.Default.ArbFor<int[]>().Shrinker);
         FsCheck.Check.One(
-            Config.QuickThrowOnFailure.WithMaxTest(tests).WithEndSize(sizeMax),
+            TestSeed.Config.WithMaxTest(tests).WithEndSize(sizeMax),
             Prop.ForAll(numbers, array => property(new DiskChoices(array))));
     }
 }

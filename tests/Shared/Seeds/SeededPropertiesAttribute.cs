@@ -1,0 +1,13 @@
+using FsCheck.Xunit;
+using SimGraph.Tests;
+
+[assembly: SeededProperties]
+
+namespace SimGraph.Tests;
+
+/// <summary>Gives the <see cref="TestSeed"/> to every <c>[Property]</c> of a project that compiles this file.</summary>
+[AttributeUsage(AttributeTargets.Assembly)]
+internal sealed class SeededPropertiesAttribute : PropertiesAttribute
+{
+    public SeededPropertiesAttribute() => Replay = $"{TestSeed.Take()},{TestSeed.Increment}";
+}
