@@ -5,16 +5,10 @@ using Xunit;
 
 namespace SimGraph.Tests;
 
-/// <summary>
-/// Programs that tests need besides the SDK. Each is a <see cref="Prerequisite"/>.
-/// A quick test may use only the programs that every Debian system has.
-/// </summary>
+/// <summary>Programs that tests need besides the SDK. Each is a <see cref="Prerequisite"/>.</summary>
 internal static class InstalledPrograms
 {
     private static readonly Lazy<string?> TracingProblem = new(Launcher.FindProblem);
-
-    private static readonly string[] AdditionalPrograms =
-        ["git", "initdb", "mariadbd", "nats", "node", "postgres", "ps", "python3", "redis", "redis-server"];
 
     /// <summary>The path of a program, searched in PATH and then in the given folders; null if it is absent.</summary>
     public static string? Find(string program, params IEnumerable<string> folders) =>
@@ -40,11 +34,6 @@ internal static class InstalledPrograms
     }
 
     /// <summary>Ends the test if a program is absent. For callers that locate the program themselves.</summary>
-    public static void RequireThat([DoesNotReturnIf(false)] bool isInstalled, string program)
-    {
-        bool isQuick = TestContext.Current.Test is { } test && !SlowAttribute.IsAmong(test.Traits);
-        Assert.False(isQuick && AdditionalPrograms.Contains(Path.GetFileName(program)), $"a test that needs {program} must be [Slow]");
-
+    public static void RequireThat([DoesNotReturnIf(false)] bool isInstalled, string program) =>
         Prerequisite.Require(isInstalled, $"the program {program} is not installed");
-    }
 }

@@ -52,7 +52,7 @@ public sealed class DataRaceTests(PatchingFixture fixture) : IDisposable
     public async Task A_warning_keeps_the_exit_code_and_a_baseline_accepts_it()
     {
         using var tool = new HostedTool(fixture);
-        string[] command = ["host", "--machine", $"m={BuiltPrograms.Hosted} races Racy.Sleep", "--races", "--seeds", "1"];
+        string[] command = ["host", "--machine", $"m={BuiltPrograms.QuotedHosted} races Racy.Sleep", "--races", "--seeds", "1"];
 
         Assert.Contains("warning: m has a data race", await tool.RunAsync(0, command), StringComparison.Ordinal);
         Assert.DoesNotContain(
@@ -84,7 +84,12 @@ public sealed class DataRaceTests(PatchingFixture fixture) : IDisposable
     }
 
     private HostedScenario ScenarioOf(string name, Action<string>? print) =>
-        new(new HostedPlan { Machines = [$"m={BuiltPrograms.Hosted} races {name}"], FindsRaces = true, RunTimeout = RealTime.NoTimeout })
+        new(new HostedPlan
+        {
+            Machines = [$"m={BuiltPrograms.QuotedHosted} races {name}"],
+            FindsRaces = true,
+            RunTimeout = RealTime.NoTimeout,
+        })
         {
             Runtime = fixture.Runtime,
             Warm = _pool,

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -21,7 +22,8 @@ public sealed class EarlierFrameworksTests(PatchingFixture fixture)
         ChildResult built = await ChildProcess.RunAsync(command, cancellation);
         Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
         var lines = new List<string>();
-        var plan = new HostedPlan { Machines = [$"m={project}/bin/Release/net8.0/Net8Program.dll"], RunTimeout = RealTime.NoTimeout };
+        string machine = $"m={HostedCommandText.Quote(project)}/bin/Release/net8.0/Net8Program.dll";
+        var plan = new HostedPlan { Machines = [machine], RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
 
         RunResult result = scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result;

@@ -61,6 +61,7 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
     [Fact, Slow]
     public void An_exit_is_tolerated_only_if_the_program_has_started_before_its_dependency_was_healthy()
     {
+        InstalledPrograms.RequireTracing();
         var program = new HostedProgram("/bin/sh", ["-c", "sleep 1; exit 1"]);
         var early = new HostedService("early", program) { Restart = RestartPolicy.Always, DependsOn = [new("web")] };
         RunResult result = Run(new HostedSystem([Service("web", "web", "plain"), early, Service("me", "sleep", "1")], "me"));

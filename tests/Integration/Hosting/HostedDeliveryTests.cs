@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>Socket behavior that <see cref="OracleTests"/> cannot compare, because it needs several machines.</summary>
 public sealed class HostedDeliveryTests(PatchingFixture fixture)
 {
-    private static readonly string Programs = BuiltPrograms.Hosted;
+    private static readonly string Programs = BuiltPrograms.QuotedHosted;
 
     private readonly List<string> _lines = [];
 
@@ -30,12 +30,13 @@ public sealed class HostedDeliveryTests(PatchingFixture fixture)
     {
         var incident = new HostedScript(
             new(StepAction.Fault, "m") { Fault = MachineFaultKind.CutOff, Delay = TimeSpan.FromSeconds(0.5) },
-            new(StepAction.Start, "a") { Program = new(Programs, "listen-on-loopback"), Delay = TimeSpan.FromSeconds(5) },
+            new(StepAction.Start, "a") { Program = new(BuiltPrograms.Hosted, "listen-on-loopback"), Delay = TimeSpan.FromSeconds(5) },
             new(StepAction.Heal, "m"));
         HostedService[] services =
         [
-            new("a", new(Programs, "send-and-end", "wait")), new("b", new(Programs, "send-and-end", "linger")),
-            new("m", new(Programs, "count-bytes", "a", "b")) { MayLeak = true },
+            new("a", new(BuiltPrograms.Hosted, "send-and-end", "wait")),
+            new("b", new(BuiltPrograms.Hosted, "send-and-end", "linger")),
+            new("m", new(BuiltPrograms.Hosted, "count-bytes", "a", "b")) { MayLeak = true },
         ];
         Assert.Null(Run(SystemPlan.Of(new HostedSystem(services, "m") { Scripts = [incident] }, new HostedPlan())));
         Assert.Equal(["lingered 2 s", "a: 60000", "b: 60000"], _lines);

@@ -19,7 +19,7 @@ public sealed class HostedFaultTests(PatchingFixture fixture)
 
     private static readonly HostedPlan Orders = new()
     {
-        Machines = [$"db={BuiltPrograms.Hosted} orders /simgraph-orders", $"m={BuiltPrograms.Hosted} order db 3"],
+        Machines = [$"db={BuiltPrograms.QuotedHosted} orders /simgraph-orders", $"m={BuiltPrograms.QuotedHosted} order db 3"],
         Unreliable = ["db"],
         RunTimeout = RealTime.NoTimeout,
     };
@@ -55,7 +55,7 @@ public sealed class HostedFaultTests(PatchingFixture fixture)
     {
         HostedPlan plan = Orders with
         {
-            Machines = [$"m={BuiltPrograms.Hosted} loopback"],
+            Machines = [$"m={BuiltPrograms.QuotedHosted} loopback"],
             Faults = [new HostedFault(LoseInFlight, "m", TimeSpan.Zero) { Event = "send" }],
         };
         RunResult result = fixture.WarmScenarioOf(plan).Run(new ScenarioRequest { Seed = 1 }, plan).Result;

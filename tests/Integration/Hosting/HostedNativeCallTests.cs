@@ -18,7 +18,7 @@ public sealed class HostedNativeCallTests(PatchingFixture fixture)
     [InlineData("console", "libc!ftruncate", "for this kind of descriptor")]
     public void A_call_that_cannot_be_simulated_is_refused_by_name(string how, string call, string reason)
     {
-        var plan = new HostedPlan { Machines = [$"m={BuiltPrograms.Hosted} misdeclared {how}"], RunTimeout = RealTime.NoTimeout };
+        var plan = new HostedPlan { Machines = [$"m={BuiltPrograms.QuotedHosted} misdeclared {how}"], RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime };
 
         Violation violation = scenario.Run(new ScenarioRequest { Seed = 1 }).Result.Violation!;

@@ -3,6 +3,7 @@ using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
@@ -19,7 +20,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
 {
     private const ulong Seed = 7;
     private static readonly HostedPlan Unlimited = new() { RunTimeout = RealTime.NoTimeout };
-    private static readonly string Programs = BuiltPrograms.Hosted;
+    private static readonly string Programs = BuiltPrograms.QuotedHosted;
 
     [Fact]
     public void A_day_passes_instantly_and_randomness_is_repeatable()
@@ -107,8 +108,9 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     [Fact]
     public void The_sample_shop_oversells_its_stock()
     {
-        string[] machines =
-            [$"shop={BuiltPrograms.Sample("Shop")} --urls http://0.0.0.0:80", $"me={BuiltPrograms.Sample("ShopClient")} shop"];
+        string shop = HostedCommandText.Quote(BuiltPrograms.Sample("Shop"));
+        string client = HostedCommandText.Quote(BuiltPrograms.Sample("ShopClient"));
+        string[] machines = [$"shop={shop} --urls http://0.0.0.0:80", $"me={client} shop"];
         HostedScenario scenario = ScenarioOf(machines);
         var options = new ExplorerOptions { Seeds = 20, Jobs = 1, Profile = Profiles.Performance };
         CampaignReport report = new Explorer(scenario, options).Run(TestContext.Current.CancellationToken);
@@ -184,7 +186,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     public async Task The_violation_exception_includes_a_repro_command()
     {
         HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout, ShrinkTime = TimeSpan.Zero }
-            .Add("m", new HostedProgram(Programs, "exit", "3"));
+            .Add("m", new HostedProgram(BuiltPrograms.Hosted, "exit", "3"));
         HostedViolationException violation = await Assert.ThrowsAsync<HostedViolationException>(
             () => world.ExploreAsync(seeds: 3, fromSeed: Seed, TestContext.Current.CancellationToken));
         Assert.Equal("hosted.exit-code", violation.Violation);
@@ -192,7 +194,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         string again = $"simgraph host --seed {violation.Seed} --profile swarm --machine \"m={Programs} exit 3\"";
         Assert.Contains(again, violation.Message, StringComparison.Ordinal);
         world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout }
-            .Add("m", new HostedProgram(Programs, "threads"));
+            .Add("m", new HostedProgram(BuiltPrograms.Hosted, "threads"));
         Assert.Matches("m \\| counted [1-4] of 4", await world.RunAsync(Seed, TestContext.Current.CancellationToken));
     }
 

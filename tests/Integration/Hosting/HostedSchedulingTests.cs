@@ -14,7 +14,7 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>The thread pool, timers, stalls and switch points of hosted programs.</summary>
 public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
 {
-    private static readonly string Programs = BuiltPrograms.Hosted;
+    private static readonly string Programs = BuiltPrograms.QuotedHosted;
 
     private static readonly Scheduling TwoCores = new()
     {
@@ -103,7 +103,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
     [Fact, Slow]
     public void The_cases_of_the_differential_suite_hold_on_a_realistic_machine()
     {
-        var plan = new HostedPlan { Machines = [$"m={Programs} oracle {_folder} ThreadCases PoolCases TimerCases"] };
+        var plan = new HostedPlan { Machines = [$"m={Programs} oracle '{_folder}' ThreadCases PoolCases TimerCases"] };
         Assert.Null(Run(plan, out List<string[]> quiet).Violation);
         plan = plan with { Scheduling = TwoCores with { StallMax = TimeSpan.FromSeconds(1) } };
         Assert.Null(Run(plan, out List<string[]> realistic).Violation);
@@ -113,7 +113,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
     [Fact, Slow]
     public void Races_are_found_in_an_assembly_that_counts_as_a_package()
     {
-        string command = $"m={CopyProgramAsPackage()} shared";
+        string command = $"m='{CopyProgramAsPackage()}' shared";
         RunResult result = RunWithFrequentSwitches(
             $"{command} initializer array concurrent dictionary readonly locked elements stress", out List<string[]> lines);
         Assert.Null(result.Violation);
@@ -126,7 +126,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
     [Fact, Slow]
     public void A_computation_in_a_package_takes_little_virtual_time_and_hides_no_later_race_or_timer()
     {
-        RunResult result = RunWithFrequentSwitches($"m={CopyProgramAsPackage()} shared computed quick spin", out List<string[]> lines);
+        RunResult result = RunWithFrequentSwitches($"m='{CopyProgramAsPackage()}' shared computed quick spin", out List<string[]> lines);
         Assert.Null(result.Violation);
         Assert.Equal(["computed"], lines.Select(static line => line[^1]));
     }
@@ -191,13 +191,13 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
 
     private string CopyProgramAsPackage()
     {
-        string[] files = Directory.GetFiles(Path.GetDirectoryName(Programs)!);
+        string[] files = Directory.GetFiles(Path.GetDirectoryName(BuiltPrograms.Hosted)!);
         foreach (string file in files.Where(static file => file.Split('.') is not ([.., "pdb"] or [.., "deps", "json"])))
         {
             File.Copy(file, Path.Join(_folder, Path.GetFileName(file)));
         }
 
-        return Path.Join(_folder, Path.GetFileName(Programs));
+        return Path.Join(_folder, Path.GetFileName(BuiltPrograms.Hosted));
     }
 
     private RunResult RunWithFrequentSwitches(string machine, out List<string[]> lines, params string[] ignored)

@@ -47,7 +47,7 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
     {
         var plan = new HostedPlan
         {
-            Machines = [$"db={BuiltPrograms.Hosted} {server}", $"m={BuiltPrograms.Hosted} {client}"],
+            Machines = [$"db={BuiltPrograms.QuotedHosted} {server}", $"m={BuiltPrograms.QuotedHosted} {client}"],
             RunTimeout = RealTime.NoTimeout,
         };
         RunResult result = fixture.WarmScenarioOf(plan).Run(new ScenarioRequest { Seed = 1 }, plan).Result;

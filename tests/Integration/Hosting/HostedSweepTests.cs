@@ -66,7 +66,7 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
 
     private HostedScenario ScenarioOf(string first, params string[] programs) => new(new HostedPlan
     {
-        Machines = [.. programs.Select((program, index) => $"{(index == 0 ? first : "client")}={BuiltPrograms.Hosted} {program}")],
+        Machines = [.. programs.Select((program, index) => $"{(index == 0 ? first : "client")}={BuiltPrograms.QuotedHosted} {program}")],
         RunTimeout = RealTime.NoTimeout,
     })
     { Runtime = fixture.Runtime, Warm = _pool };

@@ -15,7 +15,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     // With this seed, the first machine is cut off, loses power and crashes within a minute, if it is unreliable.
     private const ulong Seed = 3;
 
-    private static readonly string Programs = BuiltPrograms.Hosted;
+    private static readonly string Programs = BuiltPrograms.QuotedHosted;
 
     private readonly string _folder = Directory.CreateTempSubdirectory("simgraph-calls-").FullName;
 
@@ -65,7 +65,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public void Write_through_data_survives_a_power_loss()
     {
-        var plan = new HostedPlan { Machines = [$"db={Programs} write-through {_folder}", $"m={Programs} seconds"], Unreliable = ["db"] };
+        var plan = new HostedPlan { Machines = [$"db={Programs} write-through '{_folder}'", $"m={Programs} seconds"], Unreliable = ["db"] };
         var kinds = new List<TraceKind>();
         List<string> starts = Run(plan, Profiles.Performance, happened => kinds.Add(happened.Kind)).FindAll(static line => line[0] == 's');
         Assert.InRange(kinds.Count(static kind => kind == TraceKind.PowerLoss), 1, starts.Count - 1);
@@ -128,14 +128,14 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
             Delay = TimeSpan.FromSeconds(1),
             Duration = TimeSpan.FromSeconds(60),
         };
-        var system = new HostedSystem([new("m", new(Programs, "sleep"))], "m") { Scripts = [new(suspension)] };
+        var system = new HostedSystem([new("m", new(BuiltPrograms.Hosted, "sleep"))], "m") { Scripts = [new(suspension)] };
         Assert.Equal(["62 2 62 62"], Run(SystemPlan.Of(system, new HostedPlan()), Profiles.Performance));
     }
 
     [Fact]
     public void Only_a_power_loss_loses_stores_to_a_view_and_only_unflushed_ones()
     {
-        var plan = new HostedPlan { Machines = [$"db={Programs} map-starts {_folder}", $"m={Programs} seconds"], Unreliable = ["db"] };
+        var plan = new HostedPlan { Machines = [$"db={Programs} map-starts '{_folder}'", $"m={Programs} seconds"], Unreliable = ["db"] };
         var kinds = new List<TraceKind>();
         string[][] starts =
         [
@@ -171,7 +171,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
     private void AssertPrints(string program, params string[] lines)
     {
         string[] before = Directory.GetFileSystemEntries(_folder, "*", SearchOption.AllDirectories);
-        Assert.Equal(lines, Run(new HostedPlan { Machines = [$"m={Programs} {program} {_folder}"], ChecksLeaks = true }, Profiles.Swarm));
+        Assert.Equal(lines, Run(new HostedPlan { Machines = [$"m={Programs} {program} '{_folder}'"], ChecksLeaks = true }, Profiles.Swarm));
         Assert.Equal(before, Directory.GetFileSystemEntries(_folder, "*", SearchOption.AllDirectories));
     }
 

@@ -62,6 +62,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
     [Fact, Slow]
     public async Task Another_program_or_variable_of_a_service_is_another_build_but_another_secret_is_not()
     {
+        InstalledPrograms.RequireTracing();
         async Task<bool> BeginsAnewAsync(string variables, string program)
         {
             File.Copy(program, Path.Join(_tool.Folder, "app"), overwrite: true);
@@ -78,6 +79,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
     [Fact, Slow]
     public async Task A_session_takes_the_machines_and_options_of_host()
     {
+        InstalledPrograms.RequireTracing();
         string output = await RunAsync(2, "soak", "--machine", "me=API_KEY=madeup1 /bin/false", "--leaks", "--time", "1ms");
         Assert.Contains("New: hosted.exit-code (me, exit code 1) in host-me", output, StringComparison.Ordinal);
         Assert.Contains("--machine \"me='API_KEY=${API_KEY?}' /bin/false\" --leaks", output, StringComparison.Ordinal);
@@ -91,6 +93,7 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
     [InlineData("/bin/false", "simulation\thost\terror\tSafety hosted.exit-code (me, exit code 1)", 7)]
     public async Task Host_has_the_exit_codes_and_result_files_of_other_searches(string program, string accepted, int code)
     {
+        InstalledPrograms.RequireTracing();
         await File.WriteAllTextAsync(Path.Join(_tool.Folder, "known"), $"# SimGraph baseline 1\n{accepted}", Cancellation);
         await RunAsync(
             code, "host", "--machine", $"me={program}", "--seeds", "1", "--shrink-time", "0", "--baseline", "known", "--junit", "junit");

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -20,6 +21,7 @@ namespace SimGraph.Tests.Hosting;
 public sealed class HostedVerdictTests(PatchingFixture fixture)
 {
     private static readonly string Services = BuiltPrograms.Of("tests/Programs/HostedServices", "SimGraph.HostedServices");
+    private static readonly string QuotedServices = HostedCommandText.Quote(Services);
 
     [Fact]
     public async Task Exceptions_of_handlers_are_found_behind_middleware_and_listed_if_the_check_is_ignored()
@@ -133,10 +135,10 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     public void Ignored_leaks_and_hangs_are_not_violations()
     {
         HostedPlan plan = Plan("me=sleep 0") with { ChecksLeaks = true, IgnoredChecks = [HostedChecks.Leak] };
-        plan = plan with { Machines = [$"service={BuiltPrograms.Hosted} leak timer", .. plan.Machines] };
+        plan = plan with { Machines = [$"service={BuiltPrograms.QuotedHosted} leak timer", .. plan.Machines] };
         Assert.Null(Run(plan).Violation);
         plan = Plan("me=hang") with { Calendar = RunCalendar.Of(start: null, TimeSpan.FromHours(1)) };
-        plan = plan with { Machines = [$"poller={BuiltPrograms.Hosted} leak task", .. plan.Machines] };
+        plan = plan with { Machines = [$"poller={BuiltPrograms.QuotedHosted} leak task", .. plan.Machines] };
         AssertViolation(Run(plan), HostedChecks.Hang);
         AssertViolation(Run(plan with { IgnoredChecks = [HostedChecks.Hang] }), "liveness.time-limit", "waits for a SemaphoreSlim");
     }
@@ -154,7 +156,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     [InlineData("--shipped --ignore hosted.hang", "--shipped cannot be combined with --ignore")]
     public void The_command_refuses_exemptions_that_would_have_no_effect(string options, string error)
     {
-        CommandRun run = CommandRun.Of([], ["host", "--machine", $"me={Services} sleep 0", .. options.Split(' ')]);
+        CommandRun run = CommandRun.Of([], ["host", "--machine", $"me={QuotedServices} sleep 0", .. options.Split(' ')]);
         Assert.Equal(1, run.ExitCode);
         Assert.Contains(error, run.Error, StringComparison.Ordinal);
     }
@@ -175,7 +177,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     public void A_refused_file_lock_is_shown_with_its_holder()
     {
         List<TraceRecord> events = [];
-        Run(new HostedPlan { Machines = [$"me={BuiltPrograms.Hosted} files /data"], RunTimeout = RealTime.NoTimeout }, events.Add);
+        Run(new HostedPlan { Machines = [$"me={BuiltPrograms.QuotedHosted} files /data"], RunTimeout = RealTime.NoTimeout }, events.Add);
         Assert.Matches(
             @"me cannot lock /data/\S+: another of its own handles has held the lock since [0-9.]+ s, from \S+WriteAndRead \(Files.cs:",
             string.Join('\n', new RecordedRun("files", events, violation: null).Story.Lines.Select(static line => line.Text)));
@@ -262,7 +264,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
 
     private static HostedPlan Plan(params string[] machines) => new()
     {
-        Machines = [.. machines.Select(static machine => machine.Replace("=", $"={Services} ", StringComparison.Ordinal))],
+        Machines = [.. machines.Select(static machine => machine.Replace("=", $"={QuotedServices} ", StringComparison.Ordinal))],
         RunTimeout = RealTime.NoTimeout,
         ChecksServices = true,
     };

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Processes;
@@ -74,7 +75,8 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
     {
         var lines = new List<string>();
         using WarmPool pool = WarmPool.Unchecked();
-        var plan = new HostedPlan { Machines = [$"m={string.Join(' ', command)}"], FindsRaces = true, RunTimeout = RealTime.NoTimeout };
+        string machine = HostedCommandText.Format(new("m", command[0], command[1..]));
+        var plan = new HostedPlan { Machines = [machine], FindsRaces = true, RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool, Print = lines.Add };
         RunResult result = scenario.Run(new ScenarioRequest { Seed = 1, Profile = Profiles.Performance }).Result;
         Assert.True(result.Violation is null, result.Violation?.Message);

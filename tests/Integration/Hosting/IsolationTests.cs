@@ -54,7 +54,7 @@ public sealed class IsolationTests(PatchingFixture fixture) : IDisposable
     public void An_unhandled_exception_raises_its_event_before_the_process_ends()
     {
         var lines = new List<string>();
-        var plan = new HostedPlan { Machines = [$"m={BuiltPrograms.Hosted} unhandled-event"], RunTimeout = RealTime.NoTimeout };
+        var plan = new HostedPlan { Machines = [$"m={BuiltPrograms.QuotedHosted} unhandled-event"], RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[^1]) };
         var request = new ScenarioRequest { Seed = 1, Profile = Profiles.Performance };
         Assert.Equal("unhandled.FormatException", scenario.Run(request).Result.Violation?.Name);

@@ -116,6 +116,7 @@ public sealed class NativeFileTests(PatchingFixture fixture)
 
     private (RunResult Result, List<string> Lines) Run(HostedService service, params HostedFault[] faults)
     {
+        InstalledPrograms.RequireTracing();
         var lines = new List<string>();
         var system = new HostedSystem([service], "m");
         HostedPlan plan = SystemPlan.Of(system, new HostedPlan { RunTimeout = RealTime.NoTimeout, Faults = faults });

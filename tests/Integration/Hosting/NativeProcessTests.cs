@@ -17,8 +17,16 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The processes, signals and time of native machines, and the ways in which their runs end.</summary>
-public sealed class NativeProcessTests(PatchingFixture fixture)
+public sealed class NativeProcessTests
 {
+    private readonly PatchingFixture _fixture;
+
+    public NativeProcessTests(PatchingFixture fixture)
+    {
+        InstalledPrograms.RequireTracing();
+        _fixture = fixture;
+    }
+
     [Fact]
     public void A_shell_forks_executes_signals_and_sleeps_in_virtual_time()
     {
@@ -192,7 +200,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
         const int OpenProcess = 434, Poll = 7, Readable = 1;
         using var folder = new TemporaryFolder();
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        string cache = Path.GetDirectoryName(Path.GetDirectoryName(fixture.Runtime.Dotnet))!;
+        string cache = Path.GetDirectoryName(Path.GetDirectoryName(_fixture.Runtime.Dotnet))!;
         Directory.CreateSymbolicLink(Path.Join(folder.Path, "simgraph"), cache);
         string script = $"(sleep 1; : {folder.Path}) & echo started; while :; do i=$((i + 1)); done";
         ProcessStartInfo start =
@@ -230,11 +238,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
         Assert.Equal(0, TrappedInstructions.Identify(7, 0).Ebx & (1 << 18));
     }
 
-    private static NativeCommand Shell(string script)
-    {
-        Assert.SkipUnless(RuntimeInformation.OSArchitecture == Architecture.X64, "native programs need x64");
-        return new NativeCommand("/bin/sh", ["-c", script], ["PATH=/usr/bin:/bin", "TZ=UTC"], "/");
-    }
+    private static NativeCommand Shell(string script) => new("/bin/sh", ["-c", script], ["PATH=/usr/bin:/bin", "TZ=UTC"], "/");
 
     private static (RunResult Result, List<string> Lines) RunShell(string script, ulong seed) => RunCommand(Shell(script), seed);
 
@@ -307,7 +311,7 @@ public sealed class NativeProcessTests(PatchingFixture fixture)
     private RunResult Run(TimeSpan limit, params string[] machines)
     {
         var plan = new HostedPlan { Machines = machines, RunTimeout = limit, ChecksServices = true };
-        return new HostedScenario(plan) { Runtime = fixture.Runtime }.Run(new ScenarioRequest { Seed = 1 }, plan).Result;
+        return new HostedScenario(plan) { Runtime = _fixture.Runtime }.Run(new ScenarioRequest { Seed = 1 }, plan).Result;
     }
 
     private sealed class Lines : List<string>, IProgramOutput

@@ -32,6 +32,7 @@ public sealed class NativeSocketTests(PatchingFixture fixture)
     public void Native_programs_resolve_names_and_suffer_the_faults_of_the_network()
     {
         InstalledPrograms.RequireThat(File.Exists(Redis), Redis);
+        InstalledPrograms.RequireTracing();
         TimeSpan second = TimeSpan.FromSeconds(1);
         HostedService[] services =
         [

@@ -1,5 +1,7 @@
+using System.Net.Sockets;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
 using Xunit;
@@ -32,6 +34,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
     [Fact, Slow]
     public Task Each_system_call_returns_the_same_on_a_native_machine_as_on_the_real_kernel()
     {
+        InstalledPrograms.RequireTracing();
         string[] command = SystemCallCases(Prefixes);
 
         // A real process inherits ignored and blocked signals: for example, a shell starts a background job with SIGINT ignored.
@@ -41,8 +44,9 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
     [Fact, Slow]
     public void The_random_device_of_Cpp_repeats()
     {
-        string command = string.Join(' ', SystemCallCases(["MemoryCases.RandomDeviceOfCpp"]));
-        var plan = new HostedPlan { Machines = [$"m={command}"], RunTimeout = RealTime.NoTimeout };
+        InstalledPrograms.RequireTracing();
+        string machine = MachineOf(SystemCallCases(["MemoryCases.RandomDeviceOfCpp"]));
+        var plan = new HostedPlan { Machines = [machine], RunTimeout = RealTime.NoTimeout };
         var scenario = new HostedScenario(plan) { Runtime = fixture.Runtime };
         var request = new ScenarioRequest { Seed = 1, Profile = Profiles.Performance };
         var first = scenario.Run(request).Result;
@@ -63,7 +67,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         var hostedLines = new List<string>();
         var plan = new HostedPlan
         {
-            Machines = [$"m={string.Join(' ', hostedCommand)}"],
+            Machines = [MachineOf(hostedCommand)],
             ChecksLeaks = true,
             RunTimeout = RealTime.NoTimeout,
         };
@@ -77,6 +81,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         List<string> problems =
         [
             .. real.Where(lines => violation is null || hosted.Contains(lines.Key))
+                .Where(static lines => IsComparable(lines.Key))
                 .SelectMany(lines => Compare(lines.Key, [.. lines], [.. hosted[lines.Key]])),
         ];
         if (violation is not null)
@@ -85,7 +90,13 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         }
 
         Assert.True(problems.Count == 0, string.Join('\n', problems));
+        Prerequisite.Require(real.All(static lines => IsComparable(lines.Key)), "the cases DualMode need IPv6; all others have passed");
     }
+
+    private static string MachineOf(string[] command) => HostedCommandText.Format(new("m", command[0], command[1..]));
+
+    // A simulated machine always has sockets for IPv6.
+    private static bool IsComparable(string name) => Socket.OSSupportsIPv6 || !name.EndsWith(".DualMode", StringComparison.Ordinal);
 
     private static IEnumerable<string> Compare(string name, string[] real, string[] hosted)
     {

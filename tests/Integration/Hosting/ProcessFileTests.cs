@@ -46,6 +46,7 @@ public sealed class ProcessFileTests
     public async Task A_script_sees_what_it_sees_on_Linux(string interpreter, string option, string script, string expected)
     {
         InstalledPrograms.Require("ps");
+        InstalledPrograms.RequireTracing();
         string path = InstalledPrograms.Require(interpreter);
         ChildResult real = await ChildProcess.RunAsync(
             new ChildCommand(path, [option, script], "/", RealTime.NoTimeout), TestContext.Current.CancellationToken);

@@ -30,6 +30,7 @@ public sealed class ServerErrorTests(PatchingFixture fixture)
     public void MariaDB_refuses_the_rest_of_an_XA_transaction_after_a_deadlock()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");
+        InstalledPrograms.RequireTracing();
         using TestAssembly assembly = Open("mariadb.yaml");
 
         Assert.Contains("ROLLBACK ONLY", AnswerAfterConflict(assembly, "Xa_write", "INSERT"), StringComparison.Ordinal);

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
@@ -15,7 +16,8 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>Microsoft.Data.Sqlite on simulated machines.</summary>
 public sealed class SqliteTests(PatchingFixture fixture)
 {
-    private static readonly string Clients = BuiltPrograms.Of("tests/Programs/DatabaseClients", "SimGraph.DatabaseClients");
+    private static readonly string Clients =
+        HostedCommandText.Quote(BuiltPrograms.Of("tests/Programs/DatabaseClients", "SimGraph.DatabaseClients"));
 
     [Fact, Slow]
     public void Each_process_has_its_own_files_clock_and_library_and_never_changes_a_real_database()
@@ -32,7 +34,7 @@ public sealed class SqliteTests(PatchingFixture fixture)
         var reports = new List<string>();
         var lines = new List<string>();
         using var pool = new WarmPool(reports.Add);
-        var plan = new HostedPlan { Machines = [$"m=TZ=Asia/Tokyo {Clients} sqlite-checks {path}"], RunTimeout = RealTime.NoTimeout };
+        var plan = new HostedPlan { Machines = [$"m=TZ=Asia/Tokyo {Clients} sqlite-checks '{path}'"], RunTimeout = RealTime.NoTimeout };
         var warm = new HostedScenario(plan) { Runtime = fixture.Runtime, Warm = pool };
         var fresh = new HostedScenario(plan) { Runtime = fixture.Runtime, Print = line => lines.Add(line.Split("| ", 2)[1]) };
         Assert.Null(Run(warm, plan, seed: 1).Violation);

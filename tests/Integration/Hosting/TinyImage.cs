@@ -1,5 +1,4 @@
 using System.Formats.Tar;
-using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -27,7 +26,7 @@ internal sealed partial class TinyImage
 
     public static async Task<TinyImage> OfAsync(string folder, string programs)
     {
-        Assert.SkipUnless(RuntimeInformation.OSArchitecture == Architecture.X64, "native programs need x64");
+        InstalledPrograms.RequireTracing();
         string[] paths = [.. programs.Split(' ').Select(static name => InstalledPrograms.Require(name, "/sbin"))];
         ChildResult listed = await ChildProcess.RunAsync(
             new ChildCommand(InstalledPrograms.Require("ldd"), paths, "/", RealTime.NoTimeout), TestContext.Current.CancellationToken);

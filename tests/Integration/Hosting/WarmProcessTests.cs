@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>A run in a warm process equals the run of the same seed in a new process.</summary>
 public sealed class WarmProcessTests(PatchingFixture fixture)
 {
-    private static readonly string Programs = BuiltPrograms.Hosted;
+    private static readonly string Programs = BuiltPrograms.QuotedHosted;
 
     [Fact]
     public void Ids_hash_codes_pools_locks_garbage_and_initializers_belong_to_one_process()

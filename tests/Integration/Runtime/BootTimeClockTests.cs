@@ -27,7 +27,7 @@ public sealed class BootTimeClockTests
     [Fact, Slow]
     public async Task Monotonic_time_includes_a_simulated_suspension()
     {
-        Assert.SkipUnless(await RunSuspendedAsync("true") == 0, "this system does not allow time namespaces");
+        Prerequisite.Require(await RunSuspendedAsync("true") == 0, "this system does not allow time namespaces");
         string test = $"{typeof(BootTimeClockTests).FullName}.{nameof(Monotonic_time_is_the_time_since_boot_including_suspensions)}";
         ProcessStartInfo run = TestProcess.Dotnet(typeof(BootTimeClockTests).Assembly.Location, "-method", test);
         Assert.Equal(0, await RunSuspendedAsync([run.FileName, .. run.ArgumentList]));

@@ -27,9 +27,15 @@ public sealed class ProcessTests
     [LinuxOnly("the test sends POSIX signals")]
     public async Task An_interrupt_ends_a_campaign_with_a_summary_and_130(string signal)
     {
-        Assert.SkipWhen(
-            signal == "INT" && IgnoresInterrupt(), "this process was started in the background, so its children ignore SIGINT");
-        using TestProcess process = Start(["run", "--scenario", "mailboxes", "--time", "1h", "--artifacts", "unused"]);
+        ProcessStartInfo start =
+            TestProcess.Dotnet("simgraph.dll", "run", "--scenario", "mailboxes", "--time", "1h", "--artifacts", "unused");
+        if (IgnoresInterrupt())
+        {
+            start = new ProcessStartInfo("env", ["--default-signal=INT", start.FileName, .. start.ArgumentList]);
+        }
+
+        start.WorkingDirectory = Path.GetTempPath();
+        using var process = new TestProcess(start);
         Assert.NotNull(await process.StandardOutput.ReadLineAsync(TestContext.Current.CancellationToken));
         await process.SignalAsync(signal);
         (int exitCode, string rest, _) = await process.ReadToExitAsync();

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
@@ -40,6 +41,19 @@ public sealed class HostedCommandTextTests
     public void A_missing_working_folder_is_refused() => Assert.Equal(
         "there is no working folder 'missing'",
         Assert.Throws<UsageException>(() => HostedCommandText.Parse($"n1=PWD=missing '{Program}'")).Message);
+
+    [Fact]
+    public void An_unquoted_path_with_spaces_is_refused_with_the_text_that_works()
+    {
+        using var folder = new TemporaryFolder();
+        string program = Path.Join(folder.Path, "my new app.dll");
+        File.WriteAllText(program, "");
+
+        string message = Assert.Throws<UsageException>(() => HostedCommandText.Parse($"n1={program} --flag")).Message;
+
+        Assert.EndsWith($"needs quotes of its own: \"n1='{program}'\"", message, StringComparison.Ordinal);
+        Assert.Equal(program, HostedCommandText.Parse($"n1='{program}' --flag").Program);
+    }
 
     [Theory]
     [InlineData("n1=A=1", "names no program")]

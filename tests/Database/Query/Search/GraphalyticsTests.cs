@@ -50,6 +50,7 @@ public sealed class GraphalyticsTests
     [InlineData("pr/dir", "output", """{"name":"page-rank","iterations":14}""")]
     public async Task An_imported_graph_has_the_published_results(string graph, string output, string algorithm)
     {
+        // This is no Prerequisite: no package has these files, so CI cannot install them.
         Assert.SkipUnless(
             Directory.Exists(Folder),
             $"copy graphalytics-validation/src/main/resources/validation-graphs of github.com/ldbc/ldbc_graphalytics to {Folder}");

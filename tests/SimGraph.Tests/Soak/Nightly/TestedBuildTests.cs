@@ -3,6 +3,7 @@ using Mono.Cecil.Cil;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Tests.Simulation;
@@ -76,7 +77,7 @@ public sealed class TestedBuildTests : IDisposable
 
     private static string IdOfSystem(string server, string client)
     {
-        var plan = new HostedPlan { Machines = [$"server={server}", $"client={client}"] };
+        var plan = new HostedPlan { Machines = [$"server={HostedCommandText.Quote(server)}", $"client={HostedCommandText.Quote(client)}"] };
         Dictionary<string, string> built = new[] { server, client }.Distinct().ToDictionary(Path.GetFullPath);
         return SessionPrograms.BuildOf(new HostedScenario(plan) { Programs = new ProgramFiles(static _ => { }, built) }, []).Id;
     }
