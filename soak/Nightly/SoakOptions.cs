@@ -15,6 +15,9 @@ internal sealed record SoakOptions
     /// <summary>The tests under Coyote and FsCheck that share the time with the scenarios.</summary>
     public IReadOnlyList<SuiteChoice> Suites { get; init; } = [];
 
+    /// <summary>The names of the suites that only a longer session would build and explore.</summary>
+    public IReadOnlyList<string> OmittedSuites { get; init; } = [];
+
     /// <summary>Runs at a time.</summary>
     public required int Jobs { get; init; }
 

@@ -170,6 +170,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         string[] tests = TestsOf(parsed);
         bool buildsItself = NeedsHosting(parsed)
             && !_hosted.MachinesOf(parsed).Any(static machine => machine.Contains(".dll", StringComparison.Ordinal));
+        SuiteChoice[] suites = NeedsHosting(parsed) ? [] : SuitesOf(parsed, isFleet);
+        bool omitsSuites = parsed.GetValue(_scenario) is not [_, ..] && parsed.GetValue(_time) < SuitesTimeMin;
         bool isOwn = assembly is null && !NeedsHosting(parsed);
         bool isNight = parsed.GetValue(_time) >= Night;
         bool plantsOwn = isNight && isOwn && parsed.GetResult(_scenario) is null;
@@ -179,7 +181,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         {
             Time = parsed.GetValue(_time),
             Methods = methods.Length > 0 ? methods : isNight && !isFleet && !IsHosted(parsed) ? Variant.Methods : [Variant.Run],
-            Suites = NeedsHosting(parsed) ? [] : SuitesOf(parsed, isFleet),
+            Suites = omitsSuites ? [] : suites,
+            OmittedSuites = omitsSuites ? [.. suites.Select(static choice => choice.Suite.Name)] : [],
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             FirstSeed = first,
             LastSeed = first + (1UL << Shard.SeedBits) - 1,
@@ -256,8 +259,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             return isFleet && named.Length > 0 ? throw new UsageException($"--postgres does not support {named[0]}; use --shard") : named;
         }
 
-        return !isFleet && parsed.GetValue(_assembly) is null && parsed.GetValue(_time) >= SuitesTimeMin
-            && Checkout.TryFind(Environment.CurrentDirectory) is { } checkout
+        return !isFleet && parsed.GetValue(_assembly) is null && Checkout.TryFind(Environment.CurrentDirectory) is { } checkout
             ? [.. TestSuite.All.Where(suite => TestProgram.FolderOf(checkout, suite.Program) is not null)
                 .Select(static suite => new SuiteChoice(suite, Test: null))]
             : [];

@@ -5,7 +5,7 @@ namespace SimGraph.Soak.Nightly.Reports;
 
 /// <summary>What a session was to explore, and has left out or barely begun. A pass says little about these.</summary>
 /// <param name="totals">What the session has run.</param>
-/// <param name="scenarios">The names of the chosen scenarios.</param>
+/// <param name="scenarios">The names of the chosen scenarios, and of the suites that were not even built.</param>
 /// <param name="tests">The chosen tests of the suites.</param>
 internal sealed class SessionGaps(
     IReadOnlyList<ScenarioTotals> totals, IReadOnlyList<string> scenarios, IReadOnlyList<(string Suite, string Test)> tests)

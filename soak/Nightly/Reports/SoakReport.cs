@@ -68,7 +68,7 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
 
     private CommandFailure? Failure { get; init; }
 
-    private SessionGaps Gaps => new(Totals, [.. Scenarios.Select(static scenario => scenario.Name)], [.. ChosenTests]);
+    private SessionGaps Gaps => new(Totals, [.. Options.OmittedSuites, .. Scenarios.Select(static one => one.Name)], [.. ChosenTests]);
 
     private IEnumerable<(string Suite, string Test)> ChosenTests =>
         from program in Programs.Suites
