@@ -50,13 +50,14 @@ internal sealed class MockedClone : IDisposable
     {
         var start = new ProcessStartInfo("sh", ["-ec", script]) { WorkingDirectory = Root };
         start.Environment["PATH"] = $"{Path.Join(_folder.Path, "programs")}:{start.Environment["PATH"]}";
-        return new TestProcess(start);
+        var process = new TestProcess(start);
+        process.StandardInput.Close();
+        return process;
     }
 
     public async Task<(int ExitCode, string Out, string Error)> RunAsync(string script)
     {
         using TestProcess process = Start(script);
-        process.StandardInput.Close();
         return await process.ReadToExitAsync();
     }
 
