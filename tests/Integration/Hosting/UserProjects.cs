@@ -1,3 +1,4 @@
+using System.Xml.Linq;
 using SimGraph.Soak.Processes;
 using Xunit;
 
@@ -6,6 +7,9 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>The projects in tests/Programs that are outside the solution, and have the settings of a user's project.</summary>
 internal sealed class UserProjects
 {
+    // Starting MSBuild costs more than building a small project, so the projects of this solution are built together.
+    private static readonly string Solution = RepositoryFiles.Find("tests", "Integration", "Hosting", "UserProjects.slnx");
+
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Task> _builds = new(StringComparer.Ordinal);
 
@@ -13,24 +17,27 @@ internal sealed class UserProjects
     public async Task<string> BuildAsync(string folder, params string[] options)
     {
         string project = RepositoryFiles.Find("tests", "Programs", folder);
-        string key = string.Join(' ', [folder, .. options]);
+        bool isListed = XDocument.Load(Solution).Descendants("Project")
+            .Any(listed => Path.GetDirectoryName((string?)listed.Attribute("Path")) == $"../../Programs/{folder}");
+        string target = isListed ? Solution : project;
+        string key = string.Join(' ', [target, .. options]);
         Task build;
         lock (_gate)
         {
-            build = _builds[key] = _builds.GetValueOrDefault(key) ?? RunBuildAsync(project, options);
+            build = _builds[key] = _builds.GetValueOrDefault(key) ?? RunBuildAsync(target, options);
         }
 
         await build;
         return Path.Join(project, "bin/Release/net10.0", $"{Path.GetFileName(folder)}.dll");
     }
 
-    private static async Task RunBuildAsync(string project, string[] options)
+    private static async Task RunBuildAsync(string target, string[] options)
     {
         // A plain `dotnet test` skips the analyzers here too (decision 55).
         bool isPlain = Environment.GetEnvironmentVariable("CI") is null && Environment.GetEnvironmentVariable("SIMGRAPH_TESTS") is null;
         string[] analyzers = isPlain ? ["-p:RunAnalyzers=false"] : [];
-        string[] arguments = ["build", "-c", "Release", "-m:1", "-v", "q", .. analyzers, .. options];
-        var command = new ChildCommand(ChildCommand.Dotnet, arguments, project, RealTime.NoTimeout);
+        string[] arguments = ["build", target, "-c", "Release", "-m:1", "-v", "q", .. analyzers, .. options];
+        var command = new ChildCommand(ChildCommand.Dotnet, arguments, RepositoryFiles.Find(), RealTime.NoTimeout);
         ChildResult built = await ChildProcess.RunAsync(command, TestContext.Current.CancellationToken);
         Assert.True(built.ExitCode == 0, string.Join('\n', built.Out.Concat(built.Error)));
     }
