@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -12,13 +13,12 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Injects faults into the calls of CallTests and ClientCallTests in tests/Programs/DatabaseTests.</summary>
 [Slow]
-public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
+[Collection(typeof(WarmAssemblies.OfDatabases))]
+public sealed class CallFaultTests(WarmAssemblies assemblies)
 {
-    private readonly TestAssembly _assembly = Open(fixture);
+    private readonly TestAssembly _assembly = Open(assemblies);
 
-    private IReadOnlyList<TestMethod> Tests => field ??= Execute(new TestRun([], TestRun.QuietSeed)).Found;
-
-    public void Dispose() => _assembly.Dispose();
+    private IReadOnlyList<TestMethod> Tests => field ??= TestFilter.Apply(["CallTests"], Execute(new TestRun([], TestRun.QuietSeed)).Found);
 
     [Fact]
     public void Each_fault_leaves_what_the_real_failure_would()
@@ -98,16 +98,10 @@ public sealed class CallFaultTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("40P01", results[^1].Message, StringComparison.Ordinal);
     }
 
-    private static TestAssembly Open(PatchingFixture fixture)
+    private static TestAssembly Open(WarmAssemblies assemblies)
     {
         InstalledPrograms.RequireServer("postgres");
-        CancellationToken cancellation = TestContext.Current.CancellationToken;
-        return new TestAssembly(
-            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
-            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml"))
-        {
-            Filters = ["CallTests"],
-        };
+        return assemblies.OpenDatabaseTests("compose.yaml");
     }
 
     private TestRun RunOf(string method) => new([Tests.Single(test => test.Method == method)], TestRun.QuietSeed);

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Rows;
@@ -10,7 +11,8 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Screens requests of tests/Programs/DatabaseTests. They share one test, because a warm process is much cheaper.</summary>
 [Slow]
-public sealed class CommittedRowsTests(PatchingFixture fixture)
+[Collection(typeof(WarmAssemblies.OfDatabases))]
+public sealed class CommittedRowsTests(WarmAssemblies assemblies)
 {
     private static readonly Expected Awkward = new(
         [
@@ -44,13 +46,9 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
     {
         InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(
-            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
-            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml"))
-        {
-            Filters = [.. Cases.Keys],
-        };
-        IReadOnlyList<TestMethod> tests = assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation).Found;
+        TestAssembly assembly = assemblies.OpenDatabaseTests("compose.yaml");
+        IReadOnlyList<TestMethod> tests =
+            TestFilter.Apply([.. Cases.Keys], assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation).Found);
 
         Assert.All(Cases.Keys, name =>
         {
@@ -75,9 +73,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(
-            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
-            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "mariadb.yaml"));
+        TestAssembly assembly = assemblies.OpenDatabaseTests("mariadb.yaml");
         var run = new TestRun([new("SimGraph.DatabaseTests.RowTests", "MariaDb")], TestRun.QuietSeed) { Requests = new() { Target = 0 } };
 
         TestRunResult result = assembly.Run(run, cancellation);
@@ -111,9 +107,7 @@ public sealed class CommittedRowsTests(PatchingFixture fixture)
     private void AssertPasses(string compose, string type, params string[] methods)
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(
-            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
-            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", compose));
+        TestAssembly assembly = assemblies.OpenDatabaseTests(compose);
         Assert.All(methods, method =>
         {
             var run = new TestRun([new($"SimGraph.DatabaseTests.{type}", method)], TestRun.QuietSeed) { Requests = new() };

@@ -4,7 +4,6 @@ using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Driver.Tests.Suites.Series;
 using SimGraph.Hosting.Model.Suites;
-using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using Xunit;
@@ -12,7 +11,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Explores tests/Programs/FlakyTests. The script .ci/check-flaky makes the complete check under every framework.</summary>
-public sealed class FlakyTestsTests(PatchingFixture fixture)
+public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies assemblies) : IClassFixture<WarmAssemblies>
 {
     private const string Prefix = "SimGraph.FlakyTests.";
     private const string ShowsOrder = "RunConfiguration.EnvironmentVariables.FLAKY_SHOWS_ORDER=1";
@@ -23,7 +22,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     [Fact]
     public async Task Each_flaky_test_is_reported_and_no_sound_one()
     {
-        using TestAssembly assembly = await BuildAsync("xunit2");
+        TestAssembly assembly = await BuildAsync("xunit2");
         TestMethod[] alone =
             [.. SuiteCampaign.List(assembly, Cancellation).Where(static test => test.Class is $"{Prefix}Flaky" or $"{Prefix}Leaky")];
         Assert.NotEmpty(alone);
@@ -62,17 +61,10 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);
     }
 
-    [Fact]
-    public async Task One_preemption_gives_exactly_two_further_orders()
-    {
-        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
-        Assert.Equal(["aabb", "abba bbaa"], NewOrdersByBound(assembly, "Two_tasks_take_two_steps", 1));
-    }
-
     [Fact, Slow]
     public async Task Each_bound_on_preemptions_gives_exactly_its_orders()
     {
-        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
 
         // To begin with b costs a preemption too, and a preempted task continues after the others.
         Assert.Equal(["aabb", "abba bbaa", "abab baab", "baba"], NewOrdersByBound(assembly, "Two_tasks_take_two_steps", 3));
@@ -84,7 +76,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     [Fact, Slow]
     public async Task A_thread_is_also_preempted_where_it_uses_shared_state_indirectly()
     {
-        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
         var options = new SuiteOptions
         {
             Selects = static test => test.Class == $"{Prefix}Indirect",
@@ -102,14 +94,14 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     [Fact, Slow]
     public async Task Preempted_threads_can_continue_in_another_order()
     {
-        using TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
         Assert.Contains("abcba", NewOrdersByBound(assembly, "Three_tasks_take_five_steps", 3, until: "abcba")[3], StringComparison.Ordinal);
     }
 
     [Fact, Slow]
     public async Task A_failed_schedule_is_explained_and_replays()
     {
-        using TestAssembly assembly = await BuildAsync("xunit2");
+        TestAssembly assembly = await BuildAsync("xunit2");
         using var tool = new HostedTool(fixture);
 
         string output = await tool.RunAsync(
@@ -124,7 +116,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     [Fact, Slow]
     public async Task A_baseline_of_584d7b08_accepts_its_findings()
     {
-        using TestAssembly assembly = await BuildAsync("xunit2");
+        TestAssembly assembly = await BuildAsync("xunit2");
         using var tool = new HostedTool(fixture);
         OldFiles.Copy("baseline.txt", tool.Folder);
 
@@ -142,7 +134,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     [InlineData("tunit")]
     public async Task An_engine_runs_rows_fixtures_and_orders_and_shows_a_race(string framework)
     {
-        using TestAssembly assembly = await BuildAsync(framework);
+        TestAssembly assembly = await BuildAsync(framework);
         IReadOnlyList<TestMethod> tests = SuiteCampaign.List(assembly, Cancellation);
 
         Assert.Equal("Computes", Assert.Single(TestFilter.Apply(["Category=Quick"], tests)).Method);
@@ -193,11 +185,10 @@ public sealed class FlakyTestsTests(PatchingFixture fixture)
     // A project reference cannot restore other packages for each framework, so the tests build the project.
     private async Task<TestAssembly> BuildAsync(string framework, params string[] further)
     {
-        PrivateRuntime runtime = fixture.Runtime;
         await fixture.Projects.BuildAsync("FlakyTests", $"-p:Framework={framework}");
         string project = RepositoryFiles.Find("tests", "Programs", "FlakyTests");
         string path = Path.Join(project, "bin", framework, "Release", "net10.0", "SimGraph.FlakyTests.dll");
         string[] settings = ["RunConfiguration.EnvironmentVariables.FLAKY_REGION=<a> b", "TestRunParameters.region=<a> b", .. further];
-        return new TestAssembly(path, runtime, Cancellation, new RunSettings(null, settings));
+        return assemblies.Open(path, settings);
     }
 }

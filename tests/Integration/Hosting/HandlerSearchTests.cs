@@ -9,10 +9,9 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Sweeps the mediator, the services and the gRPC call of tests/Programs/HandlerTests.</summary>
-[Collection(Project)]
-public sealed class HandlerSearchTests(PatchingFixture fixture)
+[Collection(typeof(WarmAssemblies.OfClub))]
+public sealed class HandlerSearchTests(WarmAssemblies assemblies)
 {
-    // Two builds of it must not run at once.
     public const string Project = "HandlerTests/Club.Tests";
 
     private static readonly string[] Errors =
@@ -24,8 +23,7 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
     [Fact, Slow]
     public async Task Both_databases_in_memory_show_the_same_bugs()
     {
-        CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(Project), fixture.Runtime, cancellation);
+        TestAssembly assembly = await assemblies.BuildAsync(Project);
 
         SuiteReport shared = Sweep("Shared_connection");
         Assert.Equal([Route.OfMessage("Send", "Found")], shared.Findings.Single(static found => found.IsMinor).Routes);
@@ -58,8 +56,7 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
     [Fact]
     public async Task What_a_test_replaces_or_skips_is_named_and_no_error()
     {
-        CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(Project), fixture.Runtime, cancellation);
+        TestAssembly assembly = await assemblies.BuildAsync(Project);
 
         SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Replacements");
 
@@ -75,8 +72,7 @@ public sealed class HandlerSearchTests(PatchingFixture fixture)
     [Fact, Slow]
     public async Task A_condition_that_can_be_tried_is_tried_and_each_cause_is_one_finding()
     {
-        CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(Project), fixture.Runtime, cancellation);
+        TestAssembly assembly = await assemblies.BuildAsync(Project);
 
         SuiteReport report = Run(assembly, static test => test.Class == "Club.Tests.Conditions");
 

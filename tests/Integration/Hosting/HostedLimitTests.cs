@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Exceeds those of the <see cref="CheckLimits"/> that need a hosted run, with tests/Programs/LimitTests.</summary>
 [Slow]
-public sealed class HostedLimitTests(PatchingFixture fixture)
+public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<WarmAssemblies>
 {
     private static readonly RequestPlan References = new() { Target = 0, OmitsTrials = true };
     private static readonly RequestPlan Copies = new() { Target = 0, Trial = new(new SimultaneousTrial()) };
@@ -21,7 +21,7 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
     [Fact]
     public async Task Each_limit_of_a_run_leaves_its_gap()
     {
-        using TestAssembly assembly = await BuildAsync();
+        TestAssembly assembly = await BuildAsync();
         (string Test, RequestPlan? Plan, CheckLimit[] Exceeded)[] cases =
         [
             ("Work.Within_all_limits", null, []),
@@ -56,7 +56,7 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
     [Fact]
     public async Task A_cached_read_with_a_third_writer_has_a_gap()
     {
-        using TestAssembly assembly = await BuildAsync();
+        TestAssembly assembly = await BuildAsync();
         var writer = new RequestMessage("POST", "http://localhost/visits/1", [], string.Empty)
         {
             Route = Route.Parse("POST /visits/{count}"),
@@ -78,7 +78,7 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
     [Fact]
     public async Task A_route_above_a_limit_is_partly_checked()
     {
-        using TestAssembly assembly = await BuildAsync();
+        TestAssembly assembly = await BuildAsync();
 
         Assert.Empty(LimitsOf("Short_loop_and_small_answer"));
         Assert.Equal([CheckLimits.LoopRounds.Gap, CheckLimits.AnswerBytes.Gap], LimitsOf("Long_loop_and_large_answer"));
@@ -90,7 +90,7 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
     [Fact]
     public async Task A_request_with_a_large_body_gets_simultaneous_copies()
     {
-        using TestAssembly assembly = await BuildAsync();
+        TestAssembly assembly = await BuildAsync();
 
         TestFinding race = Assert.Single(Search(assembly, "Large_upload").Findings);
 
@@ -116,6 +116,5 @@ public sealed class HostedLimitTests(PatchingFixture fixture)
         return new SuiteCampaign(assembly, options, TimeProvider.System).Run(Cancellation);
     }
 
-    private async Task<TestAssembly> BuildAsync() =>
-        new(await fixture.Projects.BuildAsync("LimitTests/Large.Tests"), fixture.Runtime, Cancellation);
+    private Task<TestAssembly> BuildAsync() => assemblies.BuildAsync("LimitTests/Large.Tests");
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Tests.Soak.Nightly;
 using Xunit;
@@ -56,6 +57,7 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
     private void WriteProject(string charge)
     {
         string libraries = Path.GetDirectoryName(BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"))!;
+        string platform = $"linux-{RuntimeInformation.ProcessArchitecture}".ToLowerInvariant();
         File.WriteAllText(Path.Join(_tool.Folder, "Bank.csproj"), $"""
             <Project Sdk="Microsoft.NET.Sdk.Web">
               <PropertyGroup>
@@ -69,7 +71,7 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
               <ItemGroup>
                 <Compile Include="Bank.cs" />
                 <Reference Include="{libraries}/*.dll" Exclude="{libraries}/SimGraph.*" />
-                <None Include="{libraries}/runtimes/linux-x64/native/*" Link="%(Filename)%(Extension)" CopyToOutputDirectory="Always" />
+                <None Include="{libraries}/runtimes/{platform}/native/*" Link="%(Filename)%(Extension)" CopyToOutputDirectory="Always" />
               </ItemGroup>
             </Project>
             """);

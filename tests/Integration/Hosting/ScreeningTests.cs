@@ -8,7 +8,8 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>Screens the requests of WalletTests in tests/Programs/DatabaseTests.</summary>
 [Slow]
-public sealed class ScreeningTests(PatchingFixture fixture)
+[Collection(typeof(WarmAssemblies.OfDatabases))]
+public sealed class ScreeningTests(WarmAssemblies assemblies)
 {
     private static readonly RequestPlan Plan = new() { Partners = [new("POST", "http://localhost/bonuses", [], string.Empty)] };
 
@@ -17,9 +18,7 @@ public sealed class ScreeningTests(PatchingFixture fixture)
     {
         InstalledPrograms.RequireServer("postgres");
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(
-            BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests"), fixture.Runtime, cancellation, settings: null,
-            RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml"));
+        TestAssembly assembly = assemblies.OpenDatabaseTests("compose.yaml");
         var run = new TestRun([new("SimGraph.DatabaseTests.WalletTests", "Sends")], TestRun.QuietSeed);
 
         RequestReport fee = Screen(0);

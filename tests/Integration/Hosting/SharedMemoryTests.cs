@@ -6,8 +6,8 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The races and deadlocks of tests/Programs/HandlerTests/Club.Tests/SharedMemory.cs. No seed is needed for any.</summary>
-[Collection(HandlerSearchTests.Project)]
-public sealed class SharedMemoryTests(PatchingFixture fixture)
+[Collection(typeof(WarmAssemblies.OfClub))]
+public sealed class SharedMemoryTests(WarmAssemblies assemblies)
 {
     private static readonly SuiteOptions Quiet = new() { Seeds = 0, Confirmations = 0, Comparisons = 0 };
 
@@ -15,7 +15,7 @@ public sealed class SharedMemoryTests(PatchingFixture fixture)
     public async Task Copies_and_steered_runs_show_what_the_application_shares_and_not_what_its_test_does()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;
-        using var assembly = new TestAssembly(await fixture.Projects.BuildAsync(HandlerSearchTests.Project), fixture.Runtime, cancellation);
+        TestAssembly assembly = await assemblies.BuildAsync(HandlerSearchTests.Project);
 
         SuiteReport routes = Run(Quiet with { InjectsFaults = true, OnlyTrials = true }, "Routes");
         Assert.Equal(
