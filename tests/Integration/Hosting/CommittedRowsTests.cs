@@ -72,6 +72,7 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
     public void MariaDB_shows_the_same_changes_after_every_restoration()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");
+        InstalledPrograms.RequireTracing();
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         TestAssembly assembly = assemblies.OpenDatabaseTests("mariadb.yaml");
         var run = new TestRun([new("SimGraph.DatabaseTests.RowTests", "MariaDb")], TestRun.QuietSeed) { Requests = new() { Target = 0 } };
@@ -93,6 +94,7 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
     public void Rows_of_MariaDB_are_copied_and_updated()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");
+        InstalledPrograms.RequireTracing();
         AssertPasses("mariadb.yaml", "EditTests", "MariaDb");
     }
 
