@@ -39,7 +39,7 @@ public sealed class OperationThreadTests
         }));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Schedules_that_end_with_blocked_and_unstarted_tasks_do_not_disturb_later_ones()
     {
         string before = Run(reusesThreads: true).Order;

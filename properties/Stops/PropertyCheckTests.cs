@@ -31,7 +31,7 @@ public sealed class PropertyCheckTests
         Assert.Equal((smallest, "wanted"), (plan, violation.Name));
     }
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(PlanProperties.Names), MemberType = typeof(PlanProperties))]
     public void Shrinking_ends_and_its_plans_run(string name)
     {

@@ -16,7 +16,7 @@ internal static class StopProperties
     /// <summary>The trait lets a planted defect name the one component that must fail.</summary>
     public static TheoryData<string> NamesOf(StopSubject[] subjects) => new(
         from subject in subjects
-        select SlowAttribute.MarkIf(subject.IsSlow, new TheoryDataRow<string>(subject.Name) { Traits = { ["case"] = [subject.Name] } }));
+        select new TheoryDataRow<string>(subject.Name) { Traits = { ["case"] = [subject.Name] } });
 
     public static void Check(StopSubject[] subjects, string component)
     {
@@ -28,9 +28,7 @@ internal static class StopProperties
             return;
         }
 
-        SuiteBatch batch = Explore(
-            subject, TestSeed.Take("SIMGRAPH_STOPS_SEED"),
-            StopsEach * NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1), met);
+        SuiteBatch batch = Explore(subject, TakeSeed(), StopsEach * NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1), met);
         Assert.True(batch.Failure is null, $"{component}: {batch.Failure?.Message}");
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{component}: {string.Join(", ", met.Select(state => $"{state.Value} {state.Key}"))}");
@@ -38,8 +36,10 @@ internal static class StopProperties
         Assert.All(subject.States, state => Assert.True(met.ContainsKey(state), $"no stop occurred in the state '{state}'"));
     }
 
-    // Also counts the states that the component was in when it was stopped.
-    private static SuiteBatch Explore(StopSubject subject, ulong seed, int plans, SortedDictionary<string, long> met)
+    public static ulong TakeSeed() => TestSeed.Take("SIMGRAPH_STOPS_SEED");
+
+    /// <summary>Also counts the states that the component was in when it was stopped.</summary>
+    public static SuiteBatch Explore(StopSubject subject, ulong seed, int plans, SortedDictionary<string, long> met)
     {
         var batch = new SuiteBatch(0, TimeSpan.Zero, Failure: null);
         void Count(RunResult result)

@@ -19,18 +19,20 @@ public sealed class StopScheduleTests
     [
         (new WorkerPoolStops(), 5, "working"),
         (new ChangeFeedStops(), 5, "telling"),
-        (new WriteAheadLogStops { IsSlow = true }, 5, "appending"),
+        (new WriteAheadLogStops(), 5, "appending"),
         (new VectorIndexStops(), 5, "building"),
         (new MessageServerStops(), 40, "answering"),
         (new ConnectionRaceStops(), 5, "running"),
         (new ImportStops(), 5, "running"),
-        (new ExportStops { IsSlow = true }, 5, "exporting"),
-        (new LsmTreeStops { IsSlow = true }, 5, "compacting"),
-        (new AuditLogStops { IsSlow = true }, 5, "writing"),
-        (new KeyValueStoreStops { IsSlow = true }, 5, "writing"),
+        (new ExportStops(), 5, "exporting"),
+        (new LsmTreeStops(), 5, "compacting"),
+        (new AuditLogStops(), 5, "writing"),
+        (new KeyValueStoreStops(), 5, "writing"),
     ];
 
-    public static TheoryData<string> SmallComponents => StopProperties.NamesOf([.. Stops.Select(static stop => stop.Subject)]);
+    public static TheoryData<string> SmallComponents => new(
+        from stop in Stops
+        select SlowAttribute.MarkIf(stop.Subject is not WorkerPoolStops, new TheoryDataRow<string>(stop.Subject.Name)));
 
     [Theory]
     [MemberData(nameof(SmallComponents))]

@@ -20,9 +20,6 @@ internal abstract class StopSubject
     /// <summary>The name in reports.</summary>
     public abstract string Name { get; }
 
-    /// <summary>See <see cref="SlowAttribute"/>.</summary>
-    public bool IsSlow { get; init; }
-
     /// <summary>
     /// The time, on the component's own clock, within which a stop must return or throw a StopTimeoutException that lists the live tasks.
     /// </summary>

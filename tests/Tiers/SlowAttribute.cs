@@ -4,7 +4,7 @@ using Xunit.v3;
 namespace SimGraph;
 
 /// <summary>
-/// Marks a test that <c>dotnet test</c> runs only with <c>SIMGRAPH_TESTS=all</c>, because it is expensive or needs more than the SDK.
+/// Marks a test that the quick tier omits, because it is expensive or needs more than the SDK. Tiers.props says when it runs.
 /// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 public sealed class SlowAttribute : Attribute, ITraitAttribute
@@ -22,9 +22,6 @@ public sealed class SlowAttribute : Attribute, ITraitAttribute
 
         return row;
     }
-
-    public static bool IsAmong(IReadOnlyDictionary<string, IReadOnlyCollection<string>> traits) =>
-        traits.TryGetValue(Trait, out IReadOnlyCollection<string>? values) && values.Contains(Value);
 
     public IReadOnlyCollection<KeyValuePair<string, string>> GetTraits() => [new(Trait, Value)];
 }

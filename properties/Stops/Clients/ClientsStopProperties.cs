@@ -5,12 +5,12 @@ namespace SimGraph.Tests.Stops.Clients;
 
 public sealed class ClientsStopProperties
 {
-    private static readonly StopSubject[] Subjects =
+    internal static readonly StopSubject[] Subjects =
         [ClientStops.Graph, ClientStops.Shared, ClientStops.Administrator];
 
     public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void A_stop_at_any_moment_ends_in_time_leaks_nothing_and_completes_every_call(string component) =>
         StopProperties.Check(Subjects, component);

@@ -5,7 +5,7 @@ namespace SimGraph.Tests.Stops.Services;
 
 public sealed class ServicesStopProperties
 {
-    private static readonly StopSubject[] Subjects =
+    internal static readonly StopSubject[] Subjects =
     [
         new TokenFileStops(), new TaskGrowthAlertStops(), new MetricsPageStops(), new VectorIndexStops(), new MessageServerStops(),
         new ExportStops(), new ImportStops(), new ConnectionRaceStops(), new DiscoveringNodeStops(),
@@ -13,7 +13,7 @@ public sealed class ServicesStopProperties
 
     public static TheoryData<string> Names => StopProperties.NamesOf(Subjects);
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Names))]
     public void A_stop_at_any_moment_ends_in_time_leaks_nothing_and_completes_every_call(string component) =>
         StopProperties.Check(Subjects, component);

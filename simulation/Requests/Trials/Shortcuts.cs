@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Requests.Trials;
 
-/// <summary>The ways in which a search saves time. None may change a finding, which .ci/check-shortcuts checks.</summary>
+/// <summary>The ways in which a search saves time. None may change a finding, which ApplicationTests checks.</summary>
 [Flags]
 internal enum Shortcuts
 {

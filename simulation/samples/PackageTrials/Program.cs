@@ -1,4 +1,4 @@
-// .ci/package-trials starts a client, and the server that the first word of its name selects: a file in Systems, or else "serve".
+// .ci/measure/package-trials starts a client, and the server that the first word of its name selects: a file in Systems, or else "serve".
 using KnownBugs;
 using PackageTrials.Findings;
 using PackageTrials.Servers;

@@ -32,7 +32,7 @@ public sealed class ClosureSearchTests
     }
 
     /// <summary>With a limit, the plain search stops after the states that have the shortest schedules.</summary>
-    [Theory]
+    [Theory, Slow]
     [InlineData(1, 0, 0, int.MaxValue)]
     [InlineData(1, 1, 0, 2_000)]
     [InlineData(2, 0, 1, 3_000)]

@@ -119,7 +119,7 @@ public sealed class ConsensusScriptTests
         Assert.StartsWith("The failure needs a partition between n3 and the others: ", lines[^1], StringComparison.Ordinal);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_long_run_of_nine_nodes_is_shrunk_to_a_few_steps_before_its_cause_is_searched()
     {
         ConsensusPlan large = Enumerable.Range(1, 100).Select(static seed => new ConsensusPlan(seed, 7, 3000, HasLeases: false, 0))

@@ -12,6 +12,7 @@ namespace SimGraph.Tests.Conformance;
     nameof(A_full_backlog_makes_connects_wait_until_they_are_cancelled_or_the_listener_accepts),
     nameof(Bytes_and_end_of_stream_that_arrived_before_a_reset_can_still_be_read),
     nameof(The_address_of_a_disposed_listener_can_be_reused_while_its_connection_is_open))]
+[Slow]
 public sealed class TlsNetworkConformance : NetworkConformance
 {
     protected override int Backlog => 64;

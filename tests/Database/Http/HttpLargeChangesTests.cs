@@ -44,7 +44,7 @@ public sealed class HttpLargeChangesTests
         Assert.Equal("no-such-index", (await lab.AskAsync(1, "POST", "/commands", drop)).Code);
     });
 
-    [Fact]
+    [Fact, Slow]
     public void An_interrupted_change_resumes_when_it_is_requested_again() => HttpLab.Run(2, async lab =>
     {
         await CreateManyAsync(lab);
@@ -70,7 +70,7 @@ public sealed class HttpLargeChangesTests
         Assert.Equal(5, (await lab.AskAsync(1, "GET", "/nodes?property=number&is=1")).Json.GetProperty("nodes").GetArrayLength());
     });
 
-    [Fact]
+    [Fact, Slow]
     public void A_deletion_that_exceeds_the_time_limit_does_not_claim_that_nothing_was_applied()
     {
         // Some limits end during a write, and others during the read of the next edge.

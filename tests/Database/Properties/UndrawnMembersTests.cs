@@ -10,7 +10,7 @@ public sealed class UndrawnMembersTests
 {
     private const string Exemptions = "properties/undrawn.txt";
 
-    [Fact]
+    [Fact, Slow]
     public void Every_public_option_and_operation_is_drawn_or_exempt()
     {
         string[] undrawn = FindUndrawn();

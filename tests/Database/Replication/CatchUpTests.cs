@@ -15,7 +15,7 @@ public sealed class CatchUpTests
     private const int LogBytesMax = 256 * 1024;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    [Fact]
+    [Fact, Slow]
     public void The_log_is_kept_for_an_interrupted_snapshot_until_the_follower_has_been_silent_for_long() =>
         RunWithInterruptedSnapshot(async (cluster, leader, start) =>
         {

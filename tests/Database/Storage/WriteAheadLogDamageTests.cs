@@ -245,7 +245,7 @@ public sealed partial class WriteAheadLogDamageTests
         Assert.InRange(allocated, 1, 2 << 20);
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task Mutated_and_random_segments_are_opened_or_refused_as_corrupt()
     {
         (MemoryDisk disk, _, _) = await WriteSampleAsync(LogSample.SmallSegments);

@@ -149,7 +149,7 @@ public sealed class GraphMlTests
         Assert.StartsWith($"g.graphml, {message}", refusal.Message, StringComparison.Ordinal);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("<node id='a'><data key='d'>", "<a>", XmlCursor.DepthMax, "the depth of nested elements")]
     [InlineData("<desc>", "<a>", XmlCursor.DepthMax, "the depth of nested elements")]
     [InlineData("<node", " a#=''", XmlCursor.AttributesMax + 1, "256 attributes")]

@@ -19,7 +19,7 @@ public sealed class ImportedIndexTests
         {"index":"node","key":"n"}
         """);
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_resumed_import_finishes_the_index()
     {
         await using StoreUnderTest store = await OpenAsync(lastValue: "b");

@@ -128,7 +128,7 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
         TransientError => "once b:order-refused, once a:order-missing, never b:order-reset",
         Hold => "once b:order-late, once a:order-overtaken, never b:silence",
 
-        // It waits for a broker, which only .ci/check-broker-faults has.
+        // It waits for a broker, which only ApplicationTests has.
         Redelivery => "never a:order-overtaken, never b:order-refused, never b:order-reset",
         _ => throw new ArgumentOutOfRangeException(nameof(kind), kind, "describe the effect of this fault"),
     };

@@ -9,7 +9,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>A short form of <c>.ci/check-databases</c>, with the same Compose files.</summary>
+/// <summary>A short form of <c>.ci/checks/databases</c>, with the same Compose files.</summary>
 [Slow]
 public sealed class ServerLedgerTests(PatchingFixture fixture)
 {

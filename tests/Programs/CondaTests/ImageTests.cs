@@ -8,7 +8,7 @@ using Xunit;
 
 namespace Conda.Tests;
 
-/// <summary>Servers that run from the archives of .ci/build-images.</summary>
+/// <summary>Servers that run from the archives of .ci/images/build.</summary>
 public sealed class ImageTests
 {
     [Fact]

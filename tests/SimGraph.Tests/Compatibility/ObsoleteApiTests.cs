@@ -59,7 +59,7 @@ public sealed class ObsoleteApiTests
         Assert.Equal((Second, $"{kind}", 1, 2, 3 * Second), (at, $"{planned}", machine, other, duration));
     });
 
-    [Fact]
+    [Fact, Slow]
     public void The_static_run_of_a_cluster_reports_its_history()
     {
         List<string> history = [];
@@ -69,7 +69,7 @@ public sealed class ObsoleteApiTests
         Assert.True(report is { Verdict: Verdict.Linearizable, Operations: > 0 });
     }
 
-    [Fact]
+    [Fact, Slow]
     public void Each_scenario_has_a_static_run()
     {
         ScenarioOutcome[] outcomes =

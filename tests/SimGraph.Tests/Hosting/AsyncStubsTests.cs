@@ -18,7 +18,7 @@ namespace SimGraph.Tests.Hosting;
 
 /// <summary>
 /// .NET 10 refuses the flag of runtime-async, so these tests set it on ordinary methods, and remove it before they load the code.
-/// <c>.ci/check-runtime</c> runs the real thing.
+/// <c>.ci/platforms/runtime</c> runs the real thing.
 /// </summary>
 public sealed class AsyncStubsTests : IDisposable
 {

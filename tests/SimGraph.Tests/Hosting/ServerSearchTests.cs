@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Scripts that only print a version stand for the installed servers. .ci/check-conda uses real ones.</summary>
+/// <summary>Scripts that only print a version stand for the installed servers. ApplicationTests uses real ones.</summary>
 [LinuxOnly("installed servers")]
 public sealed class ServerSearchTests : IDisposable
 {

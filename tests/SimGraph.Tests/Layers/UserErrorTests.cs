@@ -19,14 +19,14 @@ public sealed class UserErrorTests
     ];
 
     // These types decode a format, and their callers add the name of the file or of the peer. For anything else, throw UsageException.
-    [Fact]
+    [Fact, Slow]
     public void Only_decoders_create_a_FormatException() => Assert.Equal(
         ["ArtifactCodec", "ArtifactReader", "CoyoteTrace", "MessageStream", "ViolationCodec", "ZoomCall", "ZoomFile"],
         TypesWith(static body => body.Instructions.Any(static instruction =>
             instruction.OpCode == OpCodes.Newobj && IsFormatException(((MethodReference)instruction.Operand).DeclaringType))));
 
     // Each of these guards one call of a decoder. Around more code, such a handler would blame the user for our defects.
-    [Fact]
+    [Fact, Slow]
     public void Only_callers_of_decoders_catch_a_FormatException() => Assert.Equal(
         [
             "ContainerEngine", "FullEdition", "ImageArchive", "MessageLink", "PlainScalar", "PlanText", "ProgrammingErrors", "RunArtifact",

@@ -6,7 +6,7 @@ using Xunit;
 namespace SimGraph.Tests.Packaging;
 
 /// <summary>
-/// Checks that the sample of the SimGraph.Simulation package behaves as its README describes. <c>.ci/package</c> builds and runs the sample
+/// Checks that the sample of the SimGraph.Simulation package behaves as its README describes. <c>.ci/checks/packages</c> builds and runs it
 /// against the packages.
 /// </summary>
 public sealed class LockServiceSampleTests

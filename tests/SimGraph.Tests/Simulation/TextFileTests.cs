@@ -11,7 +11,7 @@ public sealed class TextFileTests
     // In UTF-16, U+4E0A and U+0D0A contain the bytes of line breaks. The long line does not fit into the first buffer.
     private static readonly string[] Sample = ["a = größe", string.Empty, "b = \u4E0A\u0D0A\U0001F4A9\uFFFD", new('c', 40_000), "d = 1"];
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("\n")]
     [InlineData("\r\n")]
     [InlineData("\r")]

@@ -2,7 +2,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak;
 
-/// <summary>The command line of <c>install.cs --minimal</c>. The script <c>.ci/package</c> tests its real build.</summary>
+/// <summary>The command line of <c>install.cs --minimal</c>. The script <c>.ci/checks/packages</c> tests its real build.</summary>
 public sealed class MinimalEditionTests
 {
     [Fact]

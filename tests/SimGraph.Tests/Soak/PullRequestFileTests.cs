@@ -16,7 +16,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak;
 
-/// <summary>Tests <c>--sarif</c> and <c>--markdown</c>. .ci/check-action validates real output against the schema.</summary>
+/// <summary>Tests <c>--sarif</c> and <c>--markdown</c>. .ci/checks/action validates real output against the schema.</summary>
 public sealed class PullRequestFileTests : IDisposable
 {
     private static readonly Finding Lost = Finding.Of(new Violation(ViolationClass.Safety, "lost", "gone"), "shop");
@@ -142,7 +142,7 @@ public sealed class PullRequestFileTests : IDisposable
         Assert.Matches("(?s)^error: SAFETY lost.* … .*simgraph repro 7$", message);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData(5001, 0)]
     [InlineData(500, 3900)]
     public void Findings_beyond_the_limits_of_code_scanning_are_counted_and_errors_stay(int count, int length)

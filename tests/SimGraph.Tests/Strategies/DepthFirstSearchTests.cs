@@ -61,7 +61,7 @@ public sealed class DepthFirstSearchTests
         Assert.Equal($"interleavings.{name["interleavings-".Length..]}", Assert.Single(report.Strategies[0].Findings).First.Name);
     }
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(StrategyCampaignTests.Repaired), MemberType = typeof(StrategyCampaignTests))]
     public void Every_repaired_twin_finishes_the_bound_3(string name)
     {

@@ -117,7 +117,7 @@ public sealed class HnswGraphTests
         Assert.Equal([2ul, 5, 8, 11], graph.Search([7], 4, 4, None).Select(static near => near.Node.Value));
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_graph_is_worn_after_most_of_it_is_replaced()
     {
         HnswGraph graph = Graph(

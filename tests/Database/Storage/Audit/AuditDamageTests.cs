@@ -33,7 +33,7 @@ public sealed class AuditDamageTests
     private static async Task<AuditDefect?> CheckAsync(MemoryDisk disk) =>
         (await AuditLog.VerifyFolderAsync(disk, "audit", CancellationToken.None)).FirstBad;
 
-    [Fact]
+    [Fact, Slow]
     public async Task Every_flipped_byte_of_a_plain_file_is_noticed_and_its_line_is_named()
     {
         MemoryDisk disk = await FilledAsync(compress: false);

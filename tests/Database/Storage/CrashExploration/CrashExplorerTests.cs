@@ -11,7 +11,7 @@ public sealed class CrashExplorerTests
 {
     private static readonly StorageLimits Limits = StorageLimits.Of(Profiles.Swarm);
 
-    [Fact]
+    [Fact, Slow]
     public void A_correct_component_passes_every_explorer()
     {
         Assert.Null(ExploreCrashes(ToyDefect.None).Violation);

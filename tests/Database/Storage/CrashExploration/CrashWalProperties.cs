@@ -13,7 +13,7 @@ public sealed class CrashWalProperties
 {
     private static readonly StorageLimits Limits = StorageLimits.Of(Profiles.Lite);
 
-    [Fact]
+    [Fact, Slow]
     public void Every_crash_in_any_workload_preserves_acknowledged_entries() =>
         Check(
             30, StorageSize.Small,

@@ -40,7 +40,7 @@ public sealed class GraphStoreTests
         await store.AssertSoundAsync();
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task A_cascade_is_bounded_and_refused_at_the_same_operation_as_by_the_model()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(LargeTables);

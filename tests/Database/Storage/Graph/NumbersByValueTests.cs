@@ -90,7 +90,7 @@ public sealed class NumbersByValueTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task An_index_finds_the_numbers_between_any_two_bounds_across_pages()
     {
         GraphState model = new();

@@ -178,7 +178,7 @@ public sealed class TableDamageTests
     }
 
     // A bug in the writer or deliberate tampering can leave damaged data with valid checksums.
-    [Fact]
+    [Fact, Slow]
     public async Task Garbage_with_valid_checksums_causes_at_most_a_corruption_error()
     {
         byte[] intact = await BytesAsync(Sample());

@@ -46,7 +46,7 @@ public sealed class TreeFaultTests
         }
     }
 
-    [Fact]
+    [Fact, Slow]
     public async Task After_any_single_disk_failure_the_tree_continues_or_refuses_and_loses_nothing()
     {
         long callMax = await CallMaxAsync();

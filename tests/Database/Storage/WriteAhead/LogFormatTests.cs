@@ -118,7 +118,7 @@ public sealed class LogFormatTests
     }
 
     // Checksums catch ordinary damage. This test recomputes them to exercise the validation that follows.
-    [Fact]
+    [Fact, Slow]
     public async Task A_log_with_damaged_fields_and_valid_checksums_opens_or_is_refused_as_corrupt()
     {
         byte[] golden = (await WriteSampleAsync(Everything)).Get(First);

@@ -1,5 +1,5 @@
 // This service is sound. Each line that ends with the word "guard" prevents one bug, and reaches its route in another way: as code, a
-// declaration, a setting or the schema. .ci/check-reuse removes them one at a time.
+// declaration, a setting or the schema. ApplicationTests removes them one at a time.
 using System.Reflection;
 using Ledger;
 

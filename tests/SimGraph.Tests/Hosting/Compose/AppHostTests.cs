@@ -6,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting.Compose;
 
-/// <summary>The translation of application models. <c>.ci/check-aspire</c> reads one from a real AppHost.</summary>
+/// <summary>The translation of application models. <c>ApplicationTests</c> reads one from a real AppHost.</summary>
 public sealed class AppHostTests : IDisposable
 {
     private const string Settings = "services: { test: { build: ../App } }\nx-simgraph: { workload: test, script: [{ wait: 1s }] }\n";

@@ -16,7 +16,7 @@ public sealed class HookGapsTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Theory]
+    [Theory, Slow]
     [MemberData(nameof(Libraries))]
     public void Each_renamed_member_is_a_gap_that_names_the_loss_the_library_and_its_version(string library)
     {

@@ -7,7 +7,7 @@ using Xunit;
 namespace SimGraph.Tests.Hosting.Suites;
 
 /// <summary>
-/// Edits an assembly of a third party. The nightly .ci/check-reuse edits the sources of a service, and compares findings.
+/// Edits an assembly of a third party. The nightly ApplicationTests edits the sources of a service, and compares findings.
 /// </summary>
 public sealed class CodeHashesTests : IDisposable
 {

@@ -34,7 +34,7 @@ public sealed class TestedBuildTests : IDisposable
         Assert.Throws<BuildChangedException>(build.RequireUnchanged);
     }
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("/a/much/longer/clone/Shop.cs", "text", 1, true)]
     [InlineData("/clone/Other.cs", "text", 1, false)]
     [InlineData("/clone/Shop.cs", "next", 1, false)]
@@ -43,7 +43,7 @@ public sealed class TestedBuildTests : IDisposable
         string source, string text, byte data, bool isSame) =>
         Assert.Equal(isSame, IdOfAssembly("a", "/clone/Shop.cs", "text", 1) == IdOfAssembly("b", source, text, data));
 
-    [Theory]
+    [Theory, Slow]
     [InlineData("/a/longer/clone/Shop.cs", 7, true)]
     [InlineData(@"C:\clone\Shop.cs", 7, true)]
     [InlineData("/clone/Other.cs", 7, false)]
@@ -51,11 +51,11 @@ public sealed class TestedBuildTests : IDisposable
     public void An_attribute_counts_without_the_folder_of_its_source(string source, int line, bool isSame) =>
         Assert.Equal(isSame, IdOfAttribute("a", "/clone/Shop.cs", 7) == IdOfAttribute("b", source, line));
 
-    [Fact]
+    [Fact, Slow]
     public void A_folder_whose_length_needs_two_bytes_is_also_left_out() =>
         Assert.Equal(IdOfAttribute("a", "/clone/Shop.cs", 7), IdOfAttribute("b", $"/{new string('x', 300)}/Shop.cs", 7));
 
-    [Fact]
+    [Fact, Slow]
     public void A_native_library_counts_also_if_its_name_ends_with_a_version()
     {
         string program = Create("a");
@@ -66,7 +66,7 @@ public sealed class TestedBuildTests : IDisposable
         Assert.NotEqual(before, new TestedBuild([program]).Id);
     }
 
-    [Fact]
+    [Fact, Slow]
     public void A_system_is_another_build_if_its_services_exchange_programs_of_one_name()
     {
         string old = Write("1/Shop.dll", "old"), next = Write("2/Shop.dll", "new"), copy = Write("3/Shop.dll", "new");
