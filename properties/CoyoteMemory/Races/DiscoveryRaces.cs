@@ -69,7 +69,7 @@ public sealed class DiscoveryRaces
         await node.StopAsync();
     });
 
-    [Fact, Slow]
+    [Fact]
     public void DiscoveryServer_serves_one_connection_and_refuses_others() => Race.Explore([typeof(DiscoveryServer)], async () =>
     {
         var node = new NodeFixture();

@@ -43,7 +43,7 @@ public sealed class FanoutRaces
         Assert.Empty(backlog.Read(1, 100));
     });
 
-    [Fact, Slow]
+    [Fact]
     public void ForwardRequestHandler_accepts_a_ticket_again_after_its_reply() =>
         Race.Explore([typeof(ForwardRequestHandler)], async () =>
         {

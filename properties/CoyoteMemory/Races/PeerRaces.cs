@@ -84,7 +84,7 @@ public sealed class PeerRaces
         await node.StopAsync();
     });
 
-    [Fact, Slow]
+    [Fact]
     public void PeerSender_reports_a_snapshot_and_releases_its_state() => Race.Explore([typeof(PeerSender)], async () =>
     {
         var node = new NodeFixture();

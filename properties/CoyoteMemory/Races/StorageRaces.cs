@@ -54,7 +54,7 @@ public sealed class StorageRaces
         Assert.Equal(2, counters.Stalls().Count);
     });
 
-    [Fact, Slow]
+    [Fact]
     public void TreeCore_is_read_during_a_flush_and_a_compaction() =>
         Race.Explore([typeof(TreeCore), typeof(CompactionWorker)], async () =>
         {

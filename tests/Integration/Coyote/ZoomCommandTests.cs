@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Coyote;
 /// <summary>The <c>zoom</c> command replays the calls to one component of a simulated run under Coyote.</summary>
 public sealed class ZoomCommandTests
 {
-    [Theory, Slow]
+    [Theory]
     [InlineData("wal", "--scenario storage-wal", "storage")]
     [InlineData("inbox", "--scenario cluster --until 700", "n1")]
     public void A_correct_component_passes_under_Coyote(string component, string run, string machine)
@@ -26,7 +26,7 @@ public sealed class ZoomCommandTests
         Assert.DoesNotContain("simulated run", again.Out, StringComparison.Ordinal);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("1 --component wal", "--machine NAME")]
     [InlineData("1 --machine storage", "--component wal|inbox")]
     [InlineData("1 --machine storage --component disk", "there is no 'disk'; there are: wal, inbox")]
@@ -48,7 +48,7 @@ public sealed class ZoomCommandTests
         Zoom($"{file} --no-build").AssertIsUsageError("a damaged file of calls: line 1: ");
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Unsupported_calls_are_refused()
     {
         using var folder = new TemporaryFolder();

@@ -15,11 +15,7 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
     private const double Margin = 1.2;
     private const double Last = Witness.Seconds - 0.1;
 
-    public static TheoryData<MachineFaultKind, FaultWay> All => new(
-        from kind in Enum.GetValues<MachineFaultKind>()
-        from way in Enum.GetValues<FaultWay>()
-        let isSlow = !IsLibrary(way) && way != FaultWay.AddedMachines
-        select SlowAttribute.MarkIf(isSlow, new TheoryDataRow<MachineFaultKind, FaultWay>(kind, way)));
+    public static MatrixTheoryData<MachineFaultKind, FaultWay> All => new(Enum.GetValues<MachineFaultKind>(), Enum.GetValues<FaultWay>());
 
     public static MatrixTheoryData<MachineFaultKind, FaultWay> Overlapping => new(
         [Crash, Pause, CutOff, Partition, Clog, DiskFull, DiskStall, FailingDevice, DnsFailure],
@@ -57,12 +53,12 @@ public sealed class FaultEffectTests(FaultWays ways) : IClassFixture<FaultWays>
             seen.Where(times => times.Any(at => at > from && at < to)).Select(static times => times.Key).Order(StringComparer.Ordinal);
     }
 
-    [Theory, Slow]
+    [Theory]
     [MemberData(nameof(Overlapping))]
     public void A_short_fault_does_not_end_a_long_one(MachineFaultKind kind, FaultWay way) =>
         Check(ways.Run(way, FaultOf(kind), FaultOf(kind, Begin + 0.2, Begin + 0.4)), EffectOf(kind, way));
 
-    [Theory, Slow]
+    [Theory]
     [InlineData(FaultWay.AddedMachines)]
     [InlineData(FaultWay.SystemFault)]
     public void A_hosted_fault_has_one_meaning(FaultWay way)

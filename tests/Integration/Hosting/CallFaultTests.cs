@@ -12,7 +12,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Injects faults into the calls of CallTests and ClientCallTests in tests/Programs/DatabaseTests.</summary>
-[Slow]
 [Collection(typeof(WarmAssemblies.OfDatabases))]
 public sealed class CallFaultTests(WarmAssemblies assemblies)
 {

@@ -10,7 +10,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Screens requests of tests/Programs/DatabaseTests. They share one test, because a warm process is much cheaper.</summary>
-[Slow]
 [Collection(typeof(WarmAssemblies.OfDatabases))]
 public sealed class CommittedRowsTests(WarmAssemblies assemblies)
 {

@@ -5,7 +5,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Restarts, crashes and replicates the hosts of tests/Programs/HandlerTests/Depot.</summary>
-[Slow]
 public sealed class DeploymentTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =

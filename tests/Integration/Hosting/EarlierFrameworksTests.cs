@@ -10,7 +10,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Programs for earlier versions of .NET use their own libraries.</summary>
-[Slow]
 public sealed class EarlierFrameworksTests(PatchingFixture fixture)
 {
     [Fact]

@@ -10,7 +10,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Explores tests/Programs/FlakyTests. The script .ci/check-flaky makes the complete check under every framework.</summary>
+/// <summary>Explores tests/Programs/FlakyTests. The script .ci/checks/flaky makes the complete check under every framework.</summary>
 public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies assemblies) : IClassFixture<WarmAssemblies>
 {
     private const string Prefix = "SimGraph.FlakyTests.";
@@ -61,7 +61,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
             .Select(static finding => finding.Result.Test!).Distinct().Order(StringComparer.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Each_bound_on_preemptions_gives_exactly_its_orders()
     {
         TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
@@ -73,7 +73,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
         Assert.Equal(["abc", "acb bac bca cab cba"], NewOrdersByBound(assembly, "Three_tasks_take_one_step", 1));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_thread_is_also_preempted_where_it_uses_shared_state_indirectly()
     {
         TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
@@ -91,14 +91,14 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
         Assert.DoesNotContain(report.Findings, static finding => finding.Repeats == false);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Preempted_threads_can_continue_in_another_order()
     {
         TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
         Assert.Contains("abcba", NewOrdersByBound(assembly, "Three_tasks_take_five_steps", 3, until: "abcba")[3], StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_failed_schedule_is_explained_and_replays()
     {
         TestAssembly assembly = await BuildAsync("xunit2");
@@ -113,7 +113,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
         Assert.Contains("SWITCH", replay, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_baseline_of_584d7b08_accepts_its_findings()
     {
         TestAssembly assembly = await BuildAsync("xunit2");
@@ -127,7 +127,7 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
         Assert.Contains("0 errors, 0 warnings, 3 accepted", output, StringComparison.Ordinal);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("xunit3")]
     [InlineData("nunit")]
     [InlineData("mstest")]

@@ -20,7 +20,7 @@ public sealed class HandlerSearchTests(WarmAssemblies assemblies)
         "Wallets.TransferAsync partial-write",
     ];
 
-    [Fact, Slow]
+    [Fact]
     public async Task Both_databases_in_memory_show_the_same_bugs()
     {
         TestAssembly assembly = await assemblies.BuildAsync(Project);
@@ -69,7 +69,7 @@ public sealed class HandlerSearchTests(WarmAssemblies assemblies)
             report.Search!.Coverage.Single(static one => one.Gaps.Contains(RequestGaps.Direct)).Route);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_condition_that_can_be_tried_is_tried_and_each_cause_is_one_finding()
     {
         TestAssembly assembly = await assemblies.BuildAsync(Project);

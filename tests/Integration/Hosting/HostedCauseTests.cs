@@ -48,7 +48,7 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
         Assert.True(expected.SequenceEqual(found), string.Join('\n', found));
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_power_loss_explains_each_later_wait_for_the_rest_of_an_answer()
     {
         var script = new HostedScript(Fault(MachineFaultKind.PowerLoss, "web") with { Delay = TimeSpan.FromSeconds(0.5) });
@@ -58,7 +58,7 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
         Assert.EndsWith("power loss of web", Assert.Single(HostedChecks.ToleratedIn(result.Counters)).Key, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void An_exit_is_tolerated_only_if_the_program_has_started_before_its_dependency_was_healthy()
     {
         InstalledPrograms.RequireTracing();
@@ -96,7 +96,7 @@ public sealed class HostedCauseTests(PatchingFixture fixture)
         Assert.Null(Run(new HostedSystem([Service("me", "write", "awaited")], "me")).Violation);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void The_strict_check_reports_idle_leftovers_with_their_place() => Assert.Contains(
         "Task.Delay that is not awaited, created by SimGraph.HostedServices.Leftovers.AbandonDelay",
         Run(new HostedSystem([Service("me", "leave")], "me"), checksLeaks: true).Violation!.Message, StringComparison.Ordinal);

@@ -15,7 +15,7 @@ public sealed class HostedDeliveryTests(PatchingFixture fixture)
 
     private readonly List<string> _lines = [];
 
-    [Fact, Slow]
+    [Fact]
     public void Bytes_sent_just_before_the_end_of_a_process_arrive()
     {
         Assert.Null(Run(new HostedPlan
@@ -25,7 +25,7 @@ public sealed class HostedDeliveryTests(PatchingFixture fixture)
         Assert.Equal(["a: 60000", "b: 60000"], _lines);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Bytes_of_a_killed_or_lingering_sender_arrive_after_a_partition()
     {
         var incident = new HostedScript(

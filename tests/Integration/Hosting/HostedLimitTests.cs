@@ -10,7 +10,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Exceeds those of the <see cref="CheckLimits"/> that need a hosted run, with tests/Programs/LimitTests.</summary>
-[Slow]
 public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<WarmAssemblies>
 {
     private static readonly RequestPlan References = new() { Target = 0, OmitsTrials = true };

@@ -11,7 +11,7 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>What <see cref="OracleTests"/> cannot compare with the real runtime.</summary>
 public sealed class HostedNativeCallTests(PatchingFixture fixture)
 {
-    [Theory, Slow]
+    [Theory]
     [InlineData("too-few", "libc!read", "that the program declares")]
     [InlineData("narrow-pointer", "libc!open", "that the program declares")]
     [InlineData("floating-point", "libc!close", "that the program declares")]

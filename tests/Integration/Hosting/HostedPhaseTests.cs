@@ -55,7 +55,7 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
             lines.Where(static line => line.StartsWith("client-2: ", StringComparison.Ordinal)).Select(static line => line[10..]));
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_service_that_gives_up_during_an_outage_restarts_and_the_healing_ends_the_outage()
     {
         HostedService[] services =
@@ -114,7 +114,7 @@ public sealed class HostedPhaseTests(PatchingFixture fixture)
         Assert.Equal(["real", "real"], [File.ReadAllText(file), File.ReadAllText(Path.Join(source.Path, "link"))]);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("never healthy", "hosted.unhealthy", "start", "answers with the status 503")]
     [InlineData("no fault", "unhandled.IOException", "workload", "thrown on purpose")]
     [InlineData("unrelated fault", "hosted.exit-code", "workload", "the program of db ended with exit code 3")]

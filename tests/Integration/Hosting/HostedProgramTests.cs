@@ -156,7 +156,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains(report ?? string.Empty, found?.Message ?? string.Empty, StringComparison.Ordinal);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("race", true, true)]
     [InlineData("race", false, false)]
     [InlineData("race locked", true, false)]
@@ -170,7 +170,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Equal(isFound ? ["hosted.exit-code"] : [], report.Violations.Select(static group => group.First.Name));
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_stopped_run_reports_where_its_threads_are()
     {
         HostedScenario scenario = ScenarioOf($"server={Programs} echo", $"m={Programs} caller server");
@@ -182,7 +182,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Contains(output, static line => line.Contains("On server, main waits for", StringComparison.Ordinal));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_violation_exception_includes_a_repro_command()
     {
         HostedWorld world = new HostedWorld { Runtime = fixture.Runtime, RunLimit = RealTime.NoTimeout, ShrinkTime = TimeSpan.Zero }
@@ -206,7 +206,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Null(ScenarioOf([.. plan.Machines]).Run(new ScenarioRequest { Seed = Seed }, plan).Result.Violation);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("statics", 6, 0)]
     [InlineData("hash-codes", 2, 0)]
     [InlineData("interned", 2, 1)]
@@ -224,7 +224,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.True(reports.Count == differences, string.Concat(reports));
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Timers_do_not_depend_on_the_uptime_of_the_real_machine()
     {
         HostedScenario scenario = ScenarioOf($"m={Programs} timer-queue");
@@ -233,7 +233,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Equal(first.Hash, scenario.Run(new ScenarioRequest { Seed = Seed }).Result.Hash);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Forwarded_choices_decide_a_run_instead_of_its_seed()
     {
         HostedScenario scenario = ScenarioOf($"m={Programs} clock");
@@ -242,7 +242,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
         Assert.Equal(hash, scenario.Run(new ScenarioRequest { Seed = Seed + 1, Choices = new SeededChoices(Seed) }).Result.Hash);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void The_cause_of_a_failure_is_found_in_a_warm_process()
     {
         var reports = new List<string>();

@@ -100,7 +100,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         Assert.Equal([1, 2, 4, 8, 16], drawn.Select(static one => one.Processors).Distinct().Order());
     }
 
-    [Fact, Slow]
+    [Fact]
     public void The_cases_of_the_differential_suite_hold_on_a_realistic_machine()
     {
         var plan = new HostedPlan { Machines = [$"m={Programs} oracle '{_folder}' ThreadCases PoolCases TimerCases"] };
@@ -110,7 +110,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(quiet, realistic);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Races_are_found_in_an_assembly_that_counts_as_a_package()
     {
         string command = $"m='{CopyProgramAsPackage()}' shared";
@@ -123,7 +123,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         Assert.InRange(result.Steps, 1_000, 20_000);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_computation_in_a_package_takes_little_virtual_time_and_hides_no_later_race_or_timer()
     {
         RunResult result = RunWithFrequentSwitches($"m='{CopyProgramAsPackage()}' shared computed quick spin", out List<string[]> lines);
@@ -131,7 +131,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(["computed"], lines.Select(static line => line[^1]));
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Only_unsynchronized_use_of_a_collection_that_is_not_thread_safe_is_reported()
     {
         Violation found = RunWithFrequentSwitches(
@@ -157,7 +157,7 @@ public sealed class HostedSchedulingTests(PatchingFixture fixture) : IDisposable
         }
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Warm_processes_schedule_like_new_ones()
     {
         var reports = new List<string>();

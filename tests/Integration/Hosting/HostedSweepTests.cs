@@ -20,7 +20,7 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => _pool.Dispose();
 
-    [Fact, Slow]
+    [Fact]
     public void A_lost_answer_at_one_of_200_calls_is_found_within_16_seeds_and_shrinks_to_that_call()
     {
         var smallest = (HostedPlan)FindAndShrink(16, ScenarioOf("server", "procedures 150", "call-procedures server 200")).Plan;

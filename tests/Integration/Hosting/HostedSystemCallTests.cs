@@ -30,7 +30,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
         AssertPrints("list", ".hidden", "both", "both/real", "both/written", "written");
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Each_kind_of_wait_lets_other_threads_run_and_takes_virtual_time()
     {
         string[] lines =
@@ -154,7 +154,7 @@ public sealed class HostedSystemCallTests(PatchingFixture fixture) : IDisposable
             restarts.Where(static pair => pair.Store == "lost").Select(static pair => pair.End).Distinct());
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("native", "libc", null)]
     [InlineData("native", "libc!getpgrp", null)]
     [InlineData("native", "libc!getsid", "hosted.unsupported-call")]

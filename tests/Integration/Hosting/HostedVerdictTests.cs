@@ -47,7 +47,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         Assert.Equal(expected, world.ToleratedExceptions.Select(static one => $"{one.Value} {Regex.Replace(one.Key, ":[0-9]+", "")}"));
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_listener_sees_plaintext_spans_log_entries_and_stacks_without_changing_the_run()
     {
         const string Shop = "SimGraph.HostedServices.TracedShop";
@@ -76,7 +76,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         }
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Harmless_faults_do_not_explain_an_exception()
     {
         var harmless = new NetworkFaultOptions { PartialReadPartsPerMillion = 1_000_000 };
@@ -85,7 +85,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         AssertViolation(result, HostedChecks.HandlerException, "on web, the handler of GET /io threw", "System.IO.IOException");
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_fault_explains_an_inner_exception_but_never_a_null_reference()
     {
         var refusing = new NetworkFaultOptions { ConnectRefusedPartsPerMillion = 1_000_000 };
@@ -97,7 +97,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
             Assert.Single(HostedChecks.ToleratedIn(result.Counters)).Key);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_background_service_that_throws_is_a_violation_and_so_is_the_end_of_its_host()
     {
         HostedPlan plan = Plan("worker=worker", "me=sleep 5");
@@ -131,7 +131,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
     public void A_start_that_a_stop_cancels_is_not_a_violation() =>
         Assert.Null(Run(Plan("slow=slow-start", "me=sleep 0") with { ChecksLeaks = true }).Violation);
 
-    [Fact, Slow]
+    [Fact]
     public void Ignored_leaks_and_hangs_are_not_violations()
     {
         HostedPlan plan = Plan("me=sleep 0") with { ChecksLeaks = true, IgnoredChecks = [HostedChecks.Leak] };
@@ -161,7 +161,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         Assert.Contains(error, run.Error, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Idle_connections_connection_attempts_and_allowed_leaks_are_not_reported()
     {
         HostedPlan plan = Plan("web=web plain", "me=leak")
@@ -220,7 +220,7 @@ public sealed class HostedVerdictTests(PatchingFixture fixture)
         Assert.InRange(result.Faults.Values.Sum(), 1, 30);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void An_endless_computation_is_reported_with_its_step_and_stack()
     {
         RunResult result = Run(Plan("me=compute") with { RunTimeout = TimeSpan.FromSeconds(2) });

@@ -40,7 +40,7 @@ public sealed class ImageBootTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(cold.Hash, Run(plan, []).Hash);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_server_that_looks_up_a_name_shared_with_a_peer_initializes_in_the_run()
     {
         List<string> printed = [];
@@ -50,7 +50,7 @@ public sealed class ImageBootTests(PatchingFixture fixture) : IDisposable
     }
 
     // The dependency saves the time of a first boot.
-    [Theory, Slow]
+    [Theory]
     [InlineData("entrypoint: [sleep, '1'], healthcheck: { test: exit 1 }", "has ended with exit code 0 before its health check")]
     [InlineData("healthcheck: { test: echo not yet; exit 3 }", "ends with exit code 3 (not yet)")]
     [InlineData("environment: [ONCE=1]", "exit code 0")]

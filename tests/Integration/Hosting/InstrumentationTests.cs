@@ -17,7 +17,7 @@ public sealed class InstrumentationTests(PatchingFixture fixture) : IDisposable
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
     /// <summary>To compare other packages, set <c>SIMGRAPH_REFLECT</c> to a folder with their assemblies.</summary>
-    [Fact, Slow]
+    [Fact]
     public Task Reflection_shows_the_original_assemblies()
     {
         string[] names = ["AsyncIO", "CsvHelper", "Dapper", "K4os.Compression.LZ4", "NaCl", "SQLitePCLRaw.core", "System.CommandLine"];

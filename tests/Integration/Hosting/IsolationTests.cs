@@ -61,7 +61,7 @@ public sealed class IsolationTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(["throwing", "received on purpose"], lines.Take(2));
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData(false, "app /home/app 0 0 UTC 1.5 2000 /app/bin/ /app old+ in out True Surroundings.cs")]
     [InlineData(true, "app /home/app 0 0 Asia/Tokyo 1.5 2000 /app/ /app old+ - - True Surroundings.cs")]
     public void A_run_is_the_same_in_another_clone(bool isContainer, string expected)
@@ -83,7 +83,7 @@ public sealed class IsolationTests(PatchingFixture fixture) : IDisposable
         }
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_program_changes_copies_of_real_files_as_it_would_change_the_files()
     {
         string[] names = "a b c d e f g h one/inner/file two/inner/file three/inner/file".Split(' ');

@@ -7,7 +7,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Disturbs the work that outlives the requests of tests/Programs/HandlerTests/Station.</summary>
-[Slow]
 public sealed class LateWorkTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =

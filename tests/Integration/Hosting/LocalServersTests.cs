@@ -5,7 +5,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs LocalhostTests of tests/Programs/DatabaseTests. They share one test, because a warm process is much cheaper.</summary>
-[Slow]
 public sealed class LocalServersTests(PatchingFixture fixture)
 {
     [Fact]

@@ -13,7 +13,7 @@ public sealed class MissingHookTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => _tool.Dispose();
 
-    [Fact, Slow]
+    [Fact]
     public async Task Test_names_the_gap_everywhere_also_with_a_warm_cache()
     {
         const string Gap = "other orders of the tests, because xunit.execution.dotnet 2.9.3 lacks TestMethodTestCase.uniqueID";
@@ -31,7 +31,7 @@ public sealed class MissingHookTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("--fail-on incomplete forbids", again, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Host_names_the_gap_of_a_library_that_its_program_uses()
     {
         const string Gap = "because Microsoft.Data.Sqlite 10.0.11 lacks SqliteConnectionFactory";

@@ -19,7 +19,7 @@ public sealed class NativeFileTests(PatchingFixture fixture)
 {
     private const string Python = "/usr/bin/python3";
 
-    [Fact, Slow]
+    [Fact]
     public void Real_files_never_change_and_neither_their_metadata_nor_their_neighbors_enter_the_run()
     {
         using var folder = new TemporaryFolder();
@@ -83,7 +83,7 @@ public sealed class NativeFileTests(PatchingFixture fixture)
             Run(service, At(MachineFaultKind.DiskFull, 1), At(MachineFaultKind.ReadError, 3), At(MachineFaultKind.FailedFlush, 5)).Lines);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void Processes_share_views_and_locks_and_a_crash_keeps_their_stores()
     {
         InstalledPrograms.RequireThat(File.Exists(Python), Python);

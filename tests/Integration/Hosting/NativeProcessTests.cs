@@ -107,7 +107,7 @@ public sealed class NativeProcessTests
     }
 
     // The general registers and flags repeat in each round of these countdowns from rax.
-    [Theory, Slow]
+    [Theory]
     [InlineData("48C1E008 50 48812C2400010000 75F6")] // shl rax, 8; push rax; again: sub [rsp], 256; jnz again
     [InlineData("66480F6EC0 660F6CC0 660F76C9 660FD4C1 660F3817C0 75F5")] // xmm0 = rax, rax; xmm1 = -1; again: paddq; ptest; jnz again
     public void A_run_does_not_depend_on_how_long_a_thread_computes_before_it_spins(string countdown)

@@ -10,7 +10,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Names, connections and network faults as a real server and its client see them.</summary>
-[Slow]
 public sealed class NativeSocketTests(PatchingFixture fixture)
 {
     private const string Redis = "/usr/bin/redis-server";

@@ -7,7 +7,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Uses the <see cref="OldFiles"/> that <c>host --machine</c> and <c>soak --compose</c> have written in another folder.</summary>
-[Slow]
 public sealed class OldHostedFilesTests : IDisposable
 {
     private const string OfMachines = "host-swarm-1.simgraph";

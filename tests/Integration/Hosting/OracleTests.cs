@@ -31,7 +31,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         return CompareRunsAsync(program, [ChildCommand.Dotnet, .. program]);
     }
 
-    [Fact, Slow]
+    [Fact]
     public Task Each_system_call_returns_the_same_on_a_native_machine_as_on_the_real_kernel()
     {
         InstalledPrograms.RequireTracing();
@@ -41,7 +41,7 @@ public sealed class OracleTests(PatchingFixture fixture) : IDisposable
         return CompareRunsAsync(command, [InstalledPrograms.Require("env"), "--default-signal", .. command]);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void The_random_device_of_Cpp_repeats()
     {
         InstalledPrograms.RequireTracing();

@@ -12,7 +12,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>The installed PostgreSQL, Redis and NATS in place of their official images. The tests share the result of one initdb.</summary>
-[Slow]
 public sealed class PresetTests : IDisposable
 {
     private static readonly string Clients = BuiltPrograms.Of("tests/Programs/DatabaseClients", "SimGraph.DatabaseClients");

@@ -5,7 +5,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>What entry scripts learn about other processes. Each script prints the same on Linux and in the simulator.</summary>
-[Slow]
 public sealed class ProcessFileTests
 {
     private const string Processes = """

@@ -24,7 +24,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_source_folder_is_built_and_its_output_is_found_in_each_form()
     {
         Write("Greeter.csproj", Project);
@@ -49,7 +49,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("b | hello again in 2026", await world.RunAsync(1, Cancellation), StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_build_runs_source_generators_and_leaves_analyzers_to_the_next_build_that_asks_for_them()
     {
         Write("Checked.csproj", Project);
@@ -69,7 +69,7 @@ public sealed class ProgramFilesTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("error CA2200", failure.Message, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_program_starts_with_stale_files_the_settings_of_native_AOT_and_its_own_trusted_certificates()
     {
         foreach (string file in Directory.GetFiles(Path.GetDirectoryName(BuiltPrograms.Hosted)!))

@@ -14,7 +14,7 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
 
     public void Dispose() => _tool.Dispose();
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_recording_without_the_content_of_requests_repeats_its_finding_until_it_is_repaired()
     {
         WriteProject("""Sql($"update accounts set balance = {Sql("select balance from accounts")} - 1")""");
@@ -28,7 +28,7 @@ public sealed class RepairTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("Fixed: POST /fees", await _tool.RunAsync(0, "repro", recording), StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_fleet_sweeps_each_route_once_and_all_its_machines_report_the_finding()
     {
         await using var server = new PostgresServer();

@@ -7,7 +7,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Screens the requests of WalletTests in tests/Programs/DatabaseTests.</summary>
-[Slow]
 [Collection(typeof(WarmAssemblies.OfDatabases))]
 public sealed class ScreeningTests(WarmAssemblies assemblies)
 {

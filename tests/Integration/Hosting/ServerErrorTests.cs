@@ -26,7 +26,7 @@ public sealed class ServerErrorTests(PatchingFixture fixture)
         Assert.DoesNotContain("hunter2", report, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void MariaDB_refuses_the_rest_of_an_XA_transaction_after_a_deadlock()
     {
         InstalledPrograms.Require("mariadbd", "/usr/sbin");
@@ -37,7 +37,7 @@ public sealed class ServerErrorTests(PatchingFixture fixture)
         Assert.Contains("ROLLBACK ONLY", AnswerAfterConflict(assembly, "Xa_commit", "XA END"), StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public void PostgreSQL_repeats_a_serialization_failure_after_a_savepoint()
     {
         InstalledPrograms.RequireServer("postgres");

@@ -11,7 +11,7 @@ public sealed class SharedMemoryTests(WarmAssemblies assemblies)
 {
     private static readonly SuiteOptions Quiet = new() { Seeds = 0, Confirmations = 0, Comparisons = 0 };
 
-    [Fact, Slow]
+    [Fact]
     public async Task Copies_and_steered_runs_show_what_the_application_shares_and_not_what_its_test_does()
     {
         CancellationToken cancellation = TestContext.Current.CancellationToken;

@@ -4,7 +4,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Runs the unmodified sample web service and its client while the service's machine fails.</summary>
-[Slow]
 public sealed class ShopSampleTests(PatchingFixture fixture)
 {
     [Fact]

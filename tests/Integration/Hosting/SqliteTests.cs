@@ -19,7 +19,7 @@ public sealed class SqliteTests(PatchingFixture fixture)
     private static readonly string Clients =
         HostedCommandText.Quote(BuiltPrograms.Of("tests/Programs/DatabaseClients", "SimGraph.DatabaseClients"));
 
-    [Fact, Slow]
+    [Fact]
     public void Each_process_has_its_own_files_clock_and_library_and_never_changes_a_real_database()
     {
         using var folder = new TemporaryFolder();

@@ -5,7 +5,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Tries the states, actors and orders that the tests of tests/Programs/HandlerTests/Market lack.</summary>
-[Slow]
 public sealed class StateTrialTests(PatchingFixture fixture)
 {
     private static readonly string[] Findings =

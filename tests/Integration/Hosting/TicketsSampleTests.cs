@@ -3,7 +3,6 @@ using Xunit;
 namespace SimGraph.Tests.Hosting;
 
 /// <summary>Follows the README and the guide on a copy of their sample, with the commands, edits and outputs that they show.</summary>
-[Slow]
 public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
 {
     private const string Sample = "simulation/samples/Tickets";
@@ -20,7 +19,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
     public async Task The_guide_leads_from_the_finding_of_the_readme_to_its_repair()
     {
         Guide.Copy("Api", "Tests");
-        Assert.Contains($"    dotnet run -c Release --project soak -- {string.Join(' ', Guide.FirstCommand("test"))}", Readme.Lines);
+        Assert.Contains($"    ./simgraph {string.Join(' ', Guide.FirstCommand("test"))}", Readme.Lines);
 
         string report = await _tool.RunAsync(2, Guide.FirstCommand("test"));
 

@@ -45,7 +45,7 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
         Assert.Equal(2 * 8, lines.Where(static line => line.StartsWith("seeded ", StringComparison.Ordinal)).Distinct().Count());
     }
 
-    [Fact, Slow]
+    [Fact]
     public void A_difference_is_reported_with_its_first_event_and_both_stacks()
     {
         var reports = new List<string>();
@@ -59,7 +59,7 @@ public sealed class WarmProcessTests(PatchingFixture fixture)
         Assert.Equal(Run(ScenarioOf(pool: null, $"m={Programs} survivors interned"), seed: 3).Hash, hashes[2]);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("separate", 1)]
     [InlineData("resolved", 2)]
     [InlineData("default", 2)]

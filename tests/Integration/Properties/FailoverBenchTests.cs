@@ -4,7 +4,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties;
 
-[Slow]
 public sealed class FailoverBenchTests
 {
     /// <summary>Uses virtual time, so the results depend only on the seeds, not on the machine.</summary>

@@ -5,7 +5,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties;
 
-[Slow]
 public sealed class LogManeuverTests
 {
     private const int Seeds = 3;

@@ -4,7 +4,6 @@ using Xunit;
 namespace SimGraph.Tests.RealCluster;
 
 /// <summary>A short version of the real-cluster test, with real processes, real sockets and kill -9.</summary>
-[Slow]
 public sealed class RealClusterTests(ITestOutputHelper output)
 {
     [Fact]

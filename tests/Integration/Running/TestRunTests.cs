@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Running;
 /// <summary>Runs the explicit tests of this class in a child test process, and checks how that process behaves.</summary>
 public sealed class TestRunTests
 {
-    [Fact, Slow]
+    [Fact]
     public async Task Tests_that_hang_fail_one_by_one_and_the_run_ends_with_a_summary()
     {
         ProcessStartInfo start = TestRun(nameof(Hangs));
@@ -20,7 +20,7 @@ public sealed class TestRunTests
         Assert.Equal(1, exitCode);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("true", 0)]
     [InlineData("kill -KILL $PPID", 137)]
     public async Task No_child_and_no_daemon_outlives_the_test_process(string lastCommand, int expectedExitCode)
@@ -39,7 +39,7 @@ public sealed class TestRunTests
         Assert.DoesNotContain(ids, static id => IsRunning(int.Parse(id, CultureInfo.InvariantCulture)));
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("", 0, "Failed: 0, Skipped: 1,")]
     [InlineData("1", 1, "Failed: 1, Skipped: 0,")]
     public async Task A_test_names_its_absent_program_and_is_skipped_unless_programs_are_required(string required, int code, string summary)
@@ -59,7 +59,7 @@ public sealed class TestRunTests
     public void The_time_limit_counts_only_the_share_of_a_core_that_a_test_gets(string loadAverages, double share) =>
         Assert.Equal(share, TimeLimitedTestRunner.CoreShare(loadAverages, cores: 2));
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_recorded_cpu_time_of_a_test_includes_its_children()
     {
         using var folder = new TemporaryFolder();
@@ -75,7 +75,7 @@ public sealed class TestRunTests
     }
 
     /// <summary>Fields 14 and 15 of the stat file are the shell's CPU time, in hundredths of a second.</summary>
-    [Fact(Explicit = true), Slow]
+    [Fact(Explicit = true)]
     public async Task Uses_a_cpu_second_in_a_child()
     {
         const string Script = "while read -r stat </proc/$$/stat; set -- $stat; [ $((${14} + ${15})) -le 100 ]; do :; done";
@@ -83,7 +83,7 @@ public sealed class TestRunTests
         Assert.Equal(0, (await TestProcess.RunAsync(new ProcessStartInfo("sh", ["-c", Script]))).ExitCode);
     }
 
-    [Theory(Explicit = true), Slow]
+    [Theory(Explicit = true)]
     [InlineData(true)]
     [InlineData(false)]
     public async Task Hangs(bool blocksThread)
@@ -94,10 +94,10 @@ public sealed class TestRunTests
         static bool Block(SemaphoreSlim semaphore) => semaphore.Wait(Timeout.Infinite, CancellationToken.None);
     }
 
-    [Fact(Explicit = true), Slow]
+    [Fact(Explicit = true)]
     public Task Needs_an_absent_program() => TestProcess.RunAsync(new ProcessStartInfo("absent-program"));
 
-    [Fact(Explicit = true), Slow]
+    [Fact(Explicit = true)]
     public async Task Leaves_processes()
     {
         const string Script = """

@@ -24,7 +24,7 @@ public sealed class BootTimeClockTests
         Assert.InRange(clock.Elapsed(), before - Tolerance, SinceBoot() + Tolerance);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Monotonic_time_includes_a_simulated_suspension()
     {
         Prerequisite.Require(await RunSuspendedAsync("true") == 0, "this system does not allow time namespaces");

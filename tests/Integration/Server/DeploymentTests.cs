@@ -17,7 +17,7 @@ public sealed class DeploymentTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_unit_starts_a_node_in_its_state_directory_and_does_not_restart_it_with_invalid_options()
     {
         const string Unit = "simgraph-server.service";

@@ -36,7 +36,7 @@ public sealed class DiscoveryServerTests : IDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Servers_find_each_other_through_seeds_even_after_an_address_change()
     {
         for (int node = 1; node <= Size; node++)

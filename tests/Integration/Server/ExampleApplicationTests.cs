@@ -9,7 +9,6 @@ using Xunit;
 namespace SimGraph.Tests.Server;
 
 /// <summary>Runs the Python example against a real node and a read replica.</summary>
-[Slow]
 public sealed class ExampleApplicationTests : IDisposable
 {
     private const string Expected = """

@@ -59,7 +59,7 @@ public sealed class HttpConnectionTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_malformed_or_stalled_body_is_reported()
     {
         using ServerProcess server = Start("127.0.0.1");
@@ -74,7 +74,7 @@ public sealed class HttpConnectionTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_stop_does_not_wait_for_incomplete_requests()
     {
         using ServerProcess server = Start("127.0.0.1");
@@ -93,7 +93,7 @@ public sealed class HttpConnectionTests : IDisposable
         Assert.Contains("\"stopping\"", await ReadAsync(follower), StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_body_without_a_length_may_be_as_long_as_the_limit_and_no_longer()
     {
         using ServerProcess server = Start("127.0.0.1");

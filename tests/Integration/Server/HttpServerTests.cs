@@ -52,7 +52,7 @@ public sealed class HttpServerTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_audit_log_can_be_read_online_and_verified_offline()
     {
         using ServerProcess server = Start("--audit");
@@ -76,7 +76,7 @@ public sealed class HttpServerTests : IDisposable
         Assert.False(Directory.Exists(Path.Combine(_directory, "elsewhere")));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task With_tls_only_clients_with_a_certificate_are_served()
     {
         using var authority = new TestAuthority();
@@ -93,7 +93,7 @@ public sealed class HttpServerTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_port_in_use_is_reported()
     {
         using ServerProcess server = Start();

@@ -57,7 +57,7 @@ public sealed class HttpTokensServerTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task An_invalid_token_file_prevents_the_start()
     {
         await File.WriteAllTextAsync(_file, "# tokens\nada admin x", Cancellation);

@@ -30,7 +30,7 @@ public sealed class ProtectedPublishingTests : IDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("none", null, true)]
     [InlineData("none", "--publish-writes=false", false)]
     [InlineData("tls", null, false)]
@@ -57,7 +57,7 @@ public sealed class ProtectedPublishingTests : IDisposable
         Assert.DoesNotContain("bypasses", server.Output, StringComparison.Ordinal);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Configured_keys_admit_the_listed_replica_and_writer_but_no_other_replica()
     {
         await ServerCommandLine.AssertRunsAsync(0, "node.pub", "generate-key", "--file", PathOf("node"));

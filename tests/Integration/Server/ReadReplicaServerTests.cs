@@ -23,7 +23,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_read_replica_applies_earlier_and_later_writes_and_both_processes_stop_cleanly()
     {
         (NetworkAddress address, NetworkAddress publish) = Addresses();
@@ -59,7 +59,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
         Assert.Equal(0, await replica.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_read_replica_rejects_data_of_another_cluster_and_names_both_clusters()
     {
         (NetworkAddress address, NetworkAddress publish) = Addresses();
@@ -81,7 +81,7 @@ public sealed partial class ReadReplicaServerTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Invalid_fan_out_addresses_are_reported()
     {
         string[] node = ["--id", "1", "--data", Path.Combine(_directory, "data"), "--member", $"1={Addresses().Server}"];

@@ -19,7 +19,7 @@ public sealed class ServerProcessTests : IAsyncDisposable
         .Select((port, index) => (Node: new NodeId(index + 1), Address: new NetworkAddress("127.0.0.1", port)))
         .ToImmutableSortedDictionary(member => member.Node, member => member.Address);
 
-    [Fact, Slow]
+    [Fact]
     public async Task Acknowledged_writes_survive_the_kill_of_the_leader_and_the_restart_of_all()
     {
         CancellationToken cancellationToken = TestContext.Current.CancellationToken;

@@ -27,14 +27,14 @@ public sealed class StalledReaderTests : IDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_node_responds_and_stops_while_its_log_is_not_read()
     {
         TestProcess server = await StartUnreadAsync("--log-format", "json");
         Assert.Equal(0, await TerminateAsync(server));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task The_number_of_dropped_messages_is_reported_when_reading_resumes()
     {
         TestProcess server = await StartUnreadAsync();

@@ -50,7 +50,7 @@ public sealed class TelemetryTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_collector_that_never_answers_does_not_hold_up_the_stop()
     {
         using var collector = new TcpListener(IPAddress.Loopback, 0);

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Soak;
 /// <summary>Runs the built <c>simgraph</c> tool in child processes.</summary>
 public sealed class ProcessTests
 {
-    [Theory, Slow]
+    [Theory]
     [InlineData("mailboxes")]
     [InlineData("cluster")]
     public async Task A_seed_gives_the_same_hash_in_every_process(string scenario)
@@ -43,7 +43,7 @@ public sealed class ProcessTests
         Assert.Equal(130, exitCode);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task Planted_defects_are_listed_only_inside_a_checkout()
     {
         string[] args = ["mutants", "--list", "--only", "C02"];
@@ -53,7 +53,7 @@ public sealed class ProcessTests
         Assert.Equal((1, string.Empty), await RunAsync(args));
     }
 
-    [Theory, Slow]
+    [Theory]
     [InlineData("GITHUB_ACTIONS")]
     [InlineData("TF_BUILD")]
     public async Task Redirected_output_has_no_escape_sequences(string variableOfCiService)
@@ -64,7 +64,7 @@ public sealed class ProcessTests
         Assert.DoesNotContain('\e', run.Out);
     }
 
-    [Fact, Slow]
+    [Fact]
     public async Task A_missing_program_and_a_folder_outside_of_a_repository_are_usage_errors()
     {
         using var folder = new TemporaryFolder();

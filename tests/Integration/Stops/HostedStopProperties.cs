@@ -41,7 +41,7 @@ public sealed class HostedStopProperties(PatchingFixture fixture)
     /// <summary>The trait lets a planted defect name the one component that must fail.</summary>
     public static TheoryData<string> Names => new(
         from name in Components
-        select SlowAttribute.MarkIf(name != "TlsConnection", new TheoryDataRow<string>(name) { Traits = { ["case"] = [name] } }));
+        select new TheoryDataRow<string>(name) { Traits = { ["case"] = [name] } });
 
     private static Gen<HostedStopPlan> Plans =>
         from seed in Gen.Choose(1, 1_000_000)

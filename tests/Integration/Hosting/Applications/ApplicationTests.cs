@@ -6,7 +6,6 @@ namespace SimGraph.Tests.Hosting.Applications;
 /// Runs the tool on whole applications, and compares its reports with the expected findings. A row takes minutes, and some need image
 /// archives or conda-forge, so they run only on request: <c>.ci/checks/applications NAME</c> selects a row, or a part of the nightly job.
 /// </summary>
-[Slow]
 public sealed class ApplicationTests(ITestOutputHelper output)
 {
     private static readonly Dictionary<string, (string Part, Func<ToolSession, Task> Check)> Checks = new(StringComparer.Ordinal)

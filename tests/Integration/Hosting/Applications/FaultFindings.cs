@@ -78,6 +78,7 @@ internal static class FaultFindings
 
     public static Task MongoAsync(ToolSession tool)
     {
+        InstalledPrograms.RequireTracing();
         tool.Variables["MONGOD"] = InstalledPrograms.Require("mongod");
         return NoSqlAsync(tool, "mongo", "MongoTests");
     }

@@ -29,6 +29,7 @@ internal sealed class ToolSession : IDisposable
     /// <summary>Ends the test unless <c>SIMGRAPH_IMAGES</c> has these archives.</summary>
     public static void RequireImages(params string[] names)
     {
+        InstalledPrograms.RequireTracing();
         string? folder = Environment.GetEnvironmentVariable("SIMGRAPH_IMAGES");
         foreach (string name in names)
         {

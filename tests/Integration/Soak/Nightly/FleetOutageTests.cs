@@ -5,7 +5,6 @@ using Xunit;
 namespace SimGraph.Tests.Soak.Nightly;
 
 /// <summary>A <see cref="RunGate"/> holds the workers in the middle of their blocks while the server or a worker fails.</summary>
-[Slow]
 public sealed class FleetOutageTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -3,7 +3,6 @@ using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;
 
-[Slow]
 public sealed class FleetTests
 {
     [Fact]

@@ -5,7 +5,6 @@ using Xunit;
 namespace SimGraph.Tests.Soak.Nightly;
 
 /// <summary>Sessions of several builds and machines. No folder is a repository, so all have the same commit.</summary>
-[Slow]
 public sealed class SoakBuildTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;

@@ -14,7 +14,6 @@ namespace SimGraph.Tests.Soak.Nightly;
 /// Runs sessions with the real test programs. The projects of the temporary checkout build nothing, because other tests run these programs
 /// concurrently.
 /// </summary>
-[Slow]
 public sealed class SuiteTests : IDisposable
 {
     private readonly TemporaryFolder _checkout = new();

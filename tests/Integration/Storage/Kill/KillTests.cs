@@ -21,7 +21,7 @@ public sealed class KillTests(ITestOutputHelper output)
 
     private static readonly int KillsInLane = Math.Max(1, NightlySettings.Read("SIMGRAPH_KILLS", 200) / Lanes);
 
-    [Fact, Slow]
+    [Fact]
     public async Task After_many_kills_no_acknowledged_write_is_lost_and_nothing_leaks()
     {
         Lane[] lanes = await Task.WhenAll(Enumerable.Range(0, Lanes).Select(lane => Task.Run(() => KillLoopAsync(new Random(lane)))));
