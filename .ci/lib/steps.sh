@@ -46,11 +46,9 @@ together() {
     local output second code=0
     output=$(mktemp -p "$work")
 
-    # Without job control, the processes of a background job would ignore SIGINT.
-    set -m
-    "$2" > "$output" 2>&1 < /dev/null &
+    # A background job ignores these signals by default. Job control would also restore them, but stop sudo when it asks for a password.
+    (trap - INT QUIT; "$2") > "$output" 2>&1 < /dev/null &
     second=$!
-    set +m
     "$1"
     wait "$second" || code=$?
     cat "$output"
