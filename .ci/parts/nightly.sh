@@ -12,12 +12,16 @@ nightly_exploration() {
 
 # The seed of the FsCheck properties is the date. SIMGRAPH_TEST_SEED repeats an earlier night.
 nightly_seeds() {
-    local project tests=(with_test_settings SIMGRAPH_TEST_SEED="${SIMGRAPH_TEST_SEED:-$(date -u +%Y%m%d)}" dotnet test -c Release --project)
+    local project setting=SIMGRAPH_TEST_SEED=${SIMGRAPH_TEST_SEED:-$(date -u +%Y%m%d)}
+    local tests=("$setting" dotnet test -c Release --project)
     get_programs
-    for project in tests/{SimGraph.Tests,Database,Requests} properties/Stops; do
-        step "new seeds in $project" "${tests[@]}" "$project"
+    for project in tests/{SimGraph.Tests,Database,Requests}; do
+        step "new seeds in $project" with_test_settings "${tests[@]}" "$project"
     done
-    step "new seeds in tests/Integration" "${tests[@]}" tests/Integration --filter-class '*Properties'
+
+    # These fail if their cases miss a listed state. Some states occur in 2 of 100 stops, so an arbitrary seed needs more cases.
+    step "new seeds in properties/Stops" with_test_settings SIMGRAPH_STOPS_FACTOR=4 SIMGRAPH_PLANS_FACTOR=2 "${tests[@]}" properties/Stops
+    step "new seeds in tests/Integration" with_test_settings "${tests[@]}" tests/Integration --filter-class '*Properties'
 }
 
 nightly_newcomer() {
