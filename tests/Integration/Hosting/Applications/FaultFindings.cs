@@ -62,7 +62,7 @@ internal static class FaultFindings
     public static async Task JobsAsync(ToolSession tool)
     {
         InstalledPrograms.RequireServer("postgres");
-        InstalledPrograms.RequireServer("mariadb");
+        InstalledPrograms.Require("mariadbd", "/usr/sbin");
         tool.Enter("tests/Programs/JobTests");
         ToolReport report = await tool.SearchAsync(2, "Jobs.Tests", "--seeds", "1", "--time", "1h", "--route", "POST /*");
         report.HasFindingsOf(Path.Join(tool.Folder, "findings.txt"));
