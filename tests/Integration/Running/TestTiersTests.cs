@@ -12,6 +12,7 @@ public sealed class TestTiersTests
     [InlineData("test", ".", "slow", "slow")]
     [InlineData("test", ".", "all", "all")]
     [InlineData("test", "properties/Coyote", null, "all")]
+    [InlineData("test -c Release properties/Coyote", ".", null, "all")]
     [InlineData("test --filter-class KillTests", ".", null, "all")]
     [InlineData("run --project properties/Coyote", ".", "slow", "all")]
     public async Task Only_dotnet_test_on_the_solution_omits_the_slow_tests(string command, string folder, string? setting, string tier)
