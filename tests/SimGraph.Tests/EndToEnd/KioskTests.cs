@@ -27,7 +27,9 @@ public sealed class KioskTests(ToolFolder tool) : IClassFixture<ToolFolder>
     [Fact]
     public async Task Other_schedules_reveal_a_flaky_test_and_work_that_outlives_its_stop()
     {
-        string report = await tool.RunAsync(exitCode: 2, "test", Kiosk, "--filter", "ThreadTests", "--preemptions", "1", "--jobs", "1");
+        // The search ends with its last schedule. The default limit of a minute could end it earlier on a busy machine.
+        string report = await tool.RunAsync(
+            exitCode: 2, "test", Kiosk, "--filter", "ThreadTests", "--preemptions", "1", "--time", "1h", "--jobs", "1");
 
         Assert.Contains("error: Kiosk.ThreadTests.Two_visitors_are_counted fails", report);
         Assert.Contains("Printer.PrintAsync still runs after Printer.Stop has returned", report);
