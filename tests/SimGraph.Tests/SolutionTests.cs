@@ -16,8 +16,9 @@ public sealed class SolutionTests
             select Path.GetFileName(project);
         Assert.All(projects, project => Assert.Contains(project, solution, StringComparison.Ordinal));
 
+        string setting = OperatingSystem.IsWindows() ? "$env:SIMGRAPH_TESTS = 'all';" : "SIMGRAPH_TESTS=all";
         Assert.SkipWhen(
             Environment.CommandLine.Contains("--filter-not-trait tier=slow", StringComparison.Ordinal),
-            "These are only the quick tests. To run all tests: SIMGRAPH_TESTS=all dotnet test -c Release");
+            $"These are only the quick tests. To run all tests: {setting} dotnet test -c Release");
     }
 }
