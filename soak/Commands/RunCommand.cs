@@ -87,6 +87,7 @@ internal static class RunCommand
     {
         string simgraph = ReproduceCommand.Invocation();
         output.WriteLine();
+        output.WriteLine("A seed decides everything in its run, and the profile sets how many faults the runs get.");
         output.WriteLine($"The runs are a sample, so other seeds may fail. `{simgraph} scenarios` lists what else can run.");
         output.WriteLine("Next, see a failure. This finds a planted bug within seconds, and explains it:");
         output.WriteLine($"  {simgraph} {DemoCommand.Name}");

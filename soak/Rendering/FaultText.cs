@@ -17,6 +17,7 @@ internal static class FaultText
         {
             "chance-point" => $"code {count}: the program is made to take a rare but legal path",
             "lasting" => $"outage {count}: some machines stay faulty while the others must work",
+            "consensus" => WithKinds($"nodes and network {count}", KindsOf(family, faults), width),
             _ => WithKinds($"{FaultNouns.Words(family)} {count}", KindsOf(family, faults), width),
         };
     }
