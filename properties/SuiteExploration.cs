@@ -21,7 +21,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
     public int Processor => request.Processor;
 
     /// <summary>Whether the running test must begin no further schedule. Read it only after a schedule has ended.</summary>
-    public bool IsOutOfTime => _time?.IsUp() ?? false;
+    public bool CheckTimeIsUp() => _time?.IsUp() ?? false;
 
     /// <summary>Reports the test to the session, and explores it if the session requested that.</summary>
     /// <param name="name">The test's name. A session explores a test whose name begins with "planted" only if the user names it.</param>
@@ -53,7 +53,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
             {
                 Batch = batch,
                 CpuTime = Environment.CpuUsage.TotalTime - before,
-                IsLast = batch.Failure is not null || (request.CutsBatches ? IsOutOfTime : clock.Elapsed >= request.Time),
+                IsLast = batch.Failure is not null || (request.CutsBatches ? CheckTimeIsUp() : clock.Elapsed >= request.Time),
             };
             Write(reply);
         }

@@ -22,14 +22,19 @@ internal static class Overview
     {
         IEnumerable<string> others = root.Subcommands.Where(static command => !command.Hidden).Select(static command => command.Name)
             .Except(MainCommands.Select(static command => command.Name));
+
+        // The launcher's path is valid only in the current folder.
+        string start = Launcher.IsUsed ? $"Start with your integration tests:   {Launcher.Command} test FOLDER --faults"
+            : "Start in the folder of your integration tests:   simgraph test --faults";
+        string tool = Launcher.Command ?? "simgraph";
         output.WriteLine(
             $"""
             Tests distributed .NET systems in virtual time, with faults that a seed repeats.
 
-            Start in the folder of your integration tests:   simgraph test --faults
+            {start}
             It makes each call of each request fail, and checks what the database keeps.
 
-            Usage: simgraph COMMAND [options]   simgraph COMMAND --help   simgraph --version
+            Usage: {tool} COMMAND [options]   {tool} COMMAND --help   {tool} --version
 
             {string.Join(Environment.NewLine, MainCommands.Select(static command => $"  {command.Name,-8}{command.Summary}"))}
 

@@ -124,7 +124,7 @@ internal static class CoyoteRunner
                 .WithTestingIterations(Math.Min((uint)limits.SchedulesPerEngine, wanted - made))
                 .WithRandomGeneratorSeed(unchecked(seed + made));
             outcome = outcome.Then(Run(configuration, scenario, session));
-            if (session is { IsOutOfTime: true })
+            if (session?.CheckTimeIsUp() == true)
             {
                 break;
             }
@@ -151,7 +151,7 @@ internal static class CoyoteRunner
         engine.RegisterEndIterationCallBack(schedule =>
         {
             // After engine.Stop(), Run would return before the report has the verdict of this schedule.
-            if (session is { IsOutOfTime: true })
+            if (session?.CheckTimeIsUp() == true)
             {
                 configuration.WithTestingIterations(schedule + 1);
             }
