@@ -30,6 +30,7 @@ public sealed class NativeFileTests(PatchingFixture fixture)
             echo changed >>a; chmod 700 b; mv b c; echo * $(cat a c); rm a; mv ../real ../moved; echo ../*/*
             cd /usr/share; ls | xargs; cat a; echo more >>a; cat a | xargs
             cd /tmp; test -e {Path.GetFileName(neighbor.Path)} || echo hidden
+            mkdir {Path.GetFileName(neighbor.Path)}; cd {Path.GetFileName(neighbor.Path)}
             printf '#!/bin/sh\necho script\n' >s; chmod +x s; ln s t; rm s; ./t
             """) with { Volumes = [new("/usr/share", volume)] };
 
