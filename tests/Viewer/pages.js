@@ -34,7 +34,7 @@ export function writeStaleRead(folder) {
         "{'process':0,'type':'invoke','f':'write','value':'<b>value</b>'}", "{'process':0,'type':'ok','f':'write'}",
         "{'process':1,'type':'invoke','f':'read'}", "{'process':1,'type':'ok','f':'read'}",
     ];
-    const machine = `<b>name<b>=${programOf('CheckedPrograms')} once ${history.map(line => `"${line}"`).join(' ')}`;
+    const machine = `<b>name<b>="${programOf('CheckedPrograms')}" once ${history.map(line => `"${line}"`).join(' ')}`;
     return picture(folder, 'stale-read.html', 2, 'host', '--machine', machine, '--history', 'register', '--seed', '1');
 }
 
