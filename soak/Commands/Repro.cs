@@ -6,6 +6,7 @@ using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer;
@@ -244,6 +245,11 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         else
         {
             string passed = _question is null && !_isInconclusive ? "All held." : "This one run passes.";
+            if (result.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter) > 0)
+            {
+                passed = "No check has failed, but the history was not decided within the limits: it may not be linearizable.";
+            }
+
             terminal.Out.WriteLine(
                 result.Stopped ? $"Stopped before step {Quantity.Count(options.Until)}. No check has failed so far." : passed);
         }

@@ -108,8 +108,7 @@ public sealed record CampaignReport
             FormattableString.Invariant($"dfs has not finished the bound {bound}"),
         _ when Counters.GetValueOrDefault(WorkloadModels.ObservationsCounter, -1) == 0 =>
             "no history has a successful read: this proves nothing",
-        _ when Counters.ContainsKey(WorkloadModels.ObservationsCounter)
-            && Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter) == Runs =>
+        _ when Counters.GetValueOrDefault(WorkloadModels.DecidedCounter, -1) == 0 =>
             "no history was decided within the limits: this proves nothing",
         { Profile: Profiles.Swarm, RequiredProbesMissed.Count: > 0 } when ShouldHitAllProbes =>
             $"required, and never hit: {string.Join(", ", RequiredProbesMissed)}. These situations were not tested",

@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Exploration;
 
-/// <summary>A scenario that explains itself and its probes in plain words, for the summary of a campaign.</summary>
+/// <summary>A scenario that describes its probes in plain words, for the summary of a campaign.</summary>
 internal interface IDescribedProbes
 {
     /// <summary>Returns the situation in plain words; null to show the name.</summary>

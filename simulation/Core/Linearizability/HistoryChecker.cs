@@ -18,7 +18,7 @@ internal sealed class HistoryChecker<TState, TAction>(ISequentialModel<TState, T
     public HistoryVerdict<TState, TAction> Judge(IReadOnlyList<Operation<TAction>> history)
     {
         limits.Validate();
-        IReadOnlyList<Partition<TState, TAction>> partitions = model.Split(InOrderOfCalls(history));
+        IReadOnlyList<Partition<TState, TAction>> partitions = model.Split(model.WithoutUnobserved(InOrderOfCalls(history)));
         var verdicts = new PartitionVerdict<TState, TAction>[partitions.Count];
         SearchInTurns<TState, TAction>? searches = null;
         for (int i = 0; i < verdicts.Length; i++)

@@ -5,6 +5,12 @@ internal interface ISequentialModel<TState, TAction>
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
 {
+    /// <summary>
+    /// Removes operations with an unknown outcome that no response depends on. That keeps the verdict and the order of the others. Each
+    /// such write can double the search, and an outage causes hundreds.
+    /// </summary>
+    IReadOnlyList<Operation<TAction>> WithoutUnobserved(IReadOnlyList<Operation<TAction>> history) => history;
+
     /// <summary>Splits a history, given in call order, into independent partitions.</summary>
     IReadOnlyList<Partition<TState, TAction>> Split(IReadOnlyList<Operation<TAction>> history);
 

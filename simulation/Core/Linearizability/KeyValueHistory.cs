@@ -56,7 +56,7 @@ public sealed class KeyValueHistory(World world)
 
     /// <summary>
     /// Fails the run with an explanation if the history is not linearizable. A history that exceeds the search limits is counted as
-    /// <c>history.unknown</c>.
+    /// <c>history.unknown</c>. A test is inconclusive if none of its histories is decided, or if none has a successful read.
     /// </summary>
     public void Check() => HistoryJudge.Judge(world, new KeyValueModel(), Limits, _operations, _times, "call");
 

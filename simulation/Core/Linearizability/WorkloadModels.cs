@@ -13,6 +13,9 @@ internal static class WorkloadModels
     /// <summary>The counter of histories that were not decided within the limits.</summary>
     public const string UndecidedCounter = "history.unknown";
 
+    /// <summary>The counter of the other histories. A run may check several.</summary>
+    public const string DecidedCounter = "history.decided";
+
     /// <summary>The number of lines in which the first event must appear for the format to be recognized as JSON.</summary>
     private const int PreambleLinesMax = 100_000;
 

@@ -53,6 +53,10 @@ public sealed class CheckCommandTests
                     client =>
                         (string[])[$"INFO jepsen.util - {client} :invoke :write {client}",
                         $"INFO jepsen.util - {client} :info :write :timed-out"]),
+
+                // Any of the unknown writes may explain this refusal, so the search must try them all.
+                "INFO jepsen.util - 100 :invoke :cas [1 2]",
+                "INFO jepsen.util - 100 :fail :cas [1 2]",
                 "INFO jepsen.util - 100 :invoke :read nil",
                 "INFO jepsen.util - 100 :ok :read 777",
             ]);

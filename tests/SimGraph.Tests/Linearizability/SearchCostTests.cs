@@ -32,7 +32,7 @@ public sealed class SearchCostTests
     public void A_partition_can_use_the_memory_of_the_others()
     {
         // Each of the two partitions needs more than half of this memory to be proven non-linearizable.
-        const long Memory = 12L << 20;
+        const long Memory = 2L << 20;
         IReadOnlyList<PartitionVerdict<KeyValueState, KeyValueAction>> parts = Judge(ManyClients.History(5), new CheckLimits()).Partitions;
         List<Operation<KeyValueAction>> history = [.. parts[1].Partition.Operations, .. parts[2].Partition.Operations];
 

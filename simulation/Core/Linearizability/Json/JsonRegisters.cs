@@ -19,25 +19,7 @@ internal sealed class JsonRegisters
     {
         var registers = new JsonRegisters();
         Operation<RegisterAction>[] all = [.. history.Operations.Select(operation => operation.With(registers.ActionOf(operation)))];
-        return JudgedHistory.Of(new RegisterModel(registers._values), WithoutUnobserved(all), title, limits, history.Legend);
-    }
-
-    // Each write with an unknown outcome can double the search, and an outage causes hundreds. If no operation that can follow it needs
-    // its value, any valid order stays valid without it. That would not hold with refused operations, which this format does not have.
-    private static Operation<RegisterAction>[] WithoutUnobserved(Operation<RegisterAction>[] all)
-    {
-        var neededUntil = new Dictionary<(string? Key, long? Value), long>();
-        foreach ((_, RegisterAction action, _, long end) in all)
-        {
-            if (action is { Kind: RegisterActionKind.CompareAndSet } or { Kind: RegisterActionKind.Read, Outcome: Outcome.Done })
-            {
-                (string?, long?) needed = (action.Key, action.Kind == RegisterActionKind.Read ? action.Value : action.Expected);
-                neededUntil[needed] = Math.Max(end, neededUntil.GetValueOrDefault(needed));
-            }
-        }
-
-        return Array.FindAll(all, operation => !operation.IsPending || (operation.Action.Kind != RegisterActionKind.Read
-            && neededUntil.GetValueOrDefault((operation.Action.Key, operation.Action.Value)) > operation.CalledAt));
+        return JudgedHistory.Of(new RegisterModel(registers._values), all, title, limits, history.Legend);
     }
 
     private RegisterAction ActionOf(Operation<JsonCall> operation)

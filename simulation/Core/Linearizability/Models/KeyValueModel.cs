@@ -6,6 +6,29 @@ internal sealed class KeyValueModel : ISequentialModel<KeyValueState, KeyValueAc
     private const int ShownMax = 48;
     private const int BytesPerPiece = 48;
 
+    /// <summary>The characters that may be searched for parts of values. After that, unknown writes are left to the search.</summary>
+    private const long SearchedCharactersMax = 1L << 30;
+
+    // A write with an unknown outcome whose text no get has returned can count as failed.
+    public IReadOnlyList<Operation<KeyValueAction>> WithoutUnobserved(IReadOnlyList<Operation<KeyValueAction>> history)
+    {
+        long characters = SearchedCharactersMax;
+        var unobserved = new HashSet<Operation<KeyValueAction>>(ReferenceEqualityComparer.Instance);
+        foreach (IGrouping<string, Operation<KeyValueAction>> key in history.GroupBy(static one => one.Action.Key, StringComparer.Ordinal))
+        {
+            HashSet<string> seen = [.. key.Where(static one => one.Action is { Kind: KeyValueActionKind.Get, Outcome: Outcome.Done })
+                .Select(static one => one.Action.Text)];
+            long length = seen.Sum(static text => text.Length + 1L);
+            bool hasAppends = key.Any(static one => one.Action.Kind == KeyValueActionKind.Append);
+            unobserved.UnionWith(key.Where(one => one.IsPending && (IsRead(one.Action) || !MayBeSeen(one.Action.Text))));
+
+            bool MayBeSeen(string text) => seen.Contains(text)
+                || (hasAppends && ((characters -= length) < 0 || seen.Any(value => value.Contains(text, StringComparison.Ordinal))));
+        }
+
+        return [.. history.Where(operation => !unobserved.Contains(operation))];
+    }
+
     public IReadOnlyList<Partition<KeyValueState, KeyValueAction>> Split(IReadOnlyList<Operation<KeyValueAction>> history) =>
     [
         .. history.GroupBy(static operation => operation.Action.Key, StringComparer.Ordinal)

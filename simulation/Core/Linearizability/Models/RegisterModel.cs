@@ -6,6 +6,26 @@ namespace SimGraph.Simulation.Linearizability.Models;
 /// <param name="values">The text of each value, if the numbers in the history only stand for values.</param>
 internal sealed class RegisterModel(IReadOnlyList<string>? values = null) : ISequentialModel<RegisterState, RegisterAction>
 {
+    // If no operation that can follow a write needs its value, any valid order stays valid without it. A refused compare-and-set may
+    // need any value, so its register keeps all writes.
+    public IReadOnlyList<Operation<RegisterAction>> WithoutUnobserved(IReadOnlyList<Operation<RegisterAction>> history)
+    {
+        HashSet<string?> keysWithRefusal = [.. from one in history where one.Action.Outcome == Outcome.Refused select one.Action.Key];
+        var neededUntil = new Dictionary<(string? Key, long? Value), long>();
+        foreach ((_, RegisterAction action, _, long end) in history)
+        {
+            if (action is { Kind: RegisterActionKind.CompareAndSet } or { Kind: RegisterActionKind.Read, Outcome: Outcome.Done })
+            {
+                (string?, long?) needed = (action.Key, action.Kind == RegisterActionKind.Read ? action.Value : action.Expected);
+                neededUntil[needed] = Math.Max(end, neededUntil.GetValueOrDefault(needed));
+            }
+        }
+
+        bool MayBeNeeded(Operation<RegisterAction> write) => keysWithRefusal.Contains(write.Action.Key)
+            || (neededUntil.TryGetValue((write.Action.Key, write.Action.Value), out long until) && until >= write.CalledAt);
+        return [.. history.Where(operation => !operation.IsPending || (!IsRead(operation.Action) && MayBeNeeded(operation)))];
+    }
+
     public IReadOnlyList<Partition<RegisterState, RegisterAction>> Split(IReadOnlyList<Operation<RegisterAction>> history) =>
     [
         .. history.GroupBy(static operation => operation.Action.Key, StringComparer.Ordinal)

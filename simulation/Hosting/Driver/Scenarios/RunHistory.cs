@@ -133,6 +133,7 @@ internal sealed class RunHistory(string? model, Action<string> print)
                 ["history.operations"] = report.Operations,
                 [WorkloadModels.ObservationsCounter] = report.Observations,
                 [WorkloadModels.UndecidedCounter] = report.Verdict == Verdict.Unknown ? 1 : 0,
+                [WorkloadModels.DecidedCounter] = report.Verdict == Verdict.Unknown ? 0 : 1,
             },
         };
         if (report.Verdict == Verdict.NotLinearizable)
