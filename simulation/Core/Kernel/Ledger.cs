@@ -44,16 +44,23 @@ public sealed class Ledger
     }
 
     /// <summary>Registers a live resource.</summary>
-    public LedgerEntry Add(LedgerKind kind, string name)
+    public LedgerEntry Add(LedgerKind kind, string name) => Add(kind, name, CurrentCreator());
+
+    /// <summary>The running task, and its stack if the world captures stacks.</summary>
+    internal (string Task, string? Stack) CurrentCreator()
+    {
+        bool keepsStack = _world.Options.CaptureStacks && _world.Scheduler.Steps >= _world.Options.StacksFromStep;
+        return (_world.Scheduler.Current?.Path ?? "the harness", keepsStack ? CallSites.Capture() : null);
+    }
+
+    internal LedgerEntry Add(LedgerKind kind, string name, (string Task, string? Stack) creator)
     {
         LedgerEntry entry = _free ?? new LedgerEntry();
         _free = entry.Next;
         entry.Kind = kind;
         entry.Name = name;
-        entry.CreatedBy = _world.Scheduler.Current?.Path ?? "the harness";
+        (entry.CreatedBy, entry.CreationStack) = creator;
         entry.CreatedAt = _world.Now;
-        bool keepsStack = _world.Options.CaptureStacks && _world.Scheduler.Steps >= _world.Options.StacksFromStep;
-        entry.CreationStack = keepsStack ? CallSites.Capture() : null;
         entry.Previous = _head.Previous;
         entry.Next = _head;
         _head.Previous!.Next = entry;

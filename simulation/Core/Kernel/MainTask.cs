@@ -24,6 +24,16 @@ internal sealed class MainTask(
 
         task.HasEnded = true;
         task.Incarnation.Ledger.Remove(entry);
+
+        // The program may end inside the call that completes its last await. Task.WaitAsync disposes its timer only after that call.
+        Scheduler scheduler = machine.World.Scheduler;
+        bool isCleanEnd = failure is null or OperationCanceledException;
+        if (isCleanEnd && scheduler.Current == task && task.Incarnation.Ledger.CountOf(LedgerKind.Timer) > 0)
+        {
+            scheduler.AtEndOfStep = () => machine.MainEnded(task.Incarnation, failure);
+            return;
+        }
+
         machine.MainEnded(task.Incarnation, failure);
     }
 }

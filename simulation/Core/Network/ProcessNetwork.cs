@@ -16,7 +16,7 @@ internal sealed class ProcessNetwork(SimulatedNetwork network, Incarnation proce
             return ValueTask.FromCanceled<IListener>(cancellationToken);
         }
 
-        if (network.Options.ResolvesNames && address.Host != "*" && address.Host != process.Machine.Name)
+        if (network.Options.ResolvesNames && !SimulatedListener.CanBind(process.Machine, address))
         {
             return ListenByNameAsync(address, cancellationToken);
         }

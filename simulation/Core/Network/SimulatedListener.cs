@@ -13,6 +13,9 @@ internal sealed class SimulatedListener : IListener
     private readonly LedgerEntry _entry;
     private readonly Queue<SimulatedConnection> _backlog = new();
     private readonly PendingCall<IConnection> _accepting = new();
+
+    // A connection arrives in an event of the network, but belongs to the code that has called accept.
+    private (string Task, string? Stack)? _acceptor;
     private int _inHandshake;
     private bool _isClosed;
 
@@ -37,6 +40,10 @@ internal sealed class SimulatedListener : IListener
     /// <summary>False while the backlog is full; connects then get no response.</summary>
     public bool HasRoom => _backlog.Count + _inHandshake < _network.Options.BacklogConnections;
 
+    /// <summary>Whether the address names this machine, or is a wildcard for all its addresses.</summary>
+    public static bool CanBind(Machine machine, NetworkAddress address) =>
+        address.Host is "*" or "0.0.0.0" or "::" || address.Host == machine.Name;
+
     public ValueTask<IConnection> AcceptAsync(CancellationToken cancellationToken)
     {
         Invariant.Check(!_accepting.IsWaiting, "a listener has one caller of accept at a time");
@@ -51,6 +58,7 @@ internal sealed class SimulatedListener : IListener
         }
 
         Host.Machine.CheckStopToken("accept at", LocalAddress, cancellationToken);
+        _acceptor = _process.Ledger.CurrentCreator();
 
         if (_backlog.TryDequeue(out SimulatedConnection? waiting))
         {
@@ -129,7 +137,9 @@ internal sealed class SimulatedListener : IListener
 
     private SimulatedConnection HandOut(SimulatedConnection end)
     {
-        end.HandOut(_process.Ledger.Add(LedgerKind.Connection, $"{end.LocalAddress} from {end.RemoteAddress}"));
+        Ledger ledger = _process.Ledger;
+        string name = $"{end.LocalAddress} from {end.RemoteAddress}";
+        end.HandOut(ledger.Add(LedgerKind.Connection, name, _acceptor ?? ledger.CurrentCreator()));
         return end;
     }
 

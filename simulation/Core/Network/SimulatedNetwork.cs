@@ -172,7 +172,7 @@ public sealed class SimulatedNetwork : MachineDevice
     internal SimulatedListener Listen(Incarnation process, NetworkAddress address)
     {
         NetworkHost host = HostOf(process.Machine);
-        if (address.Host != host.Machine.Name && address.Host != "*")
+        if (!SimulatedListener.CanBind(host.Machine, address))
         {
             throw new NetworkException(NetworkError.AddressInUse, $"listen on {address}: not an address of machine {host.Machine.Name}");
         }
