@@ -29,10 +29,16 @@ public static class SimulationTest
         ArgumentException.ThrowIfNullOrEmpty(test);
         options ??= new SimulationTestOptions();
         options.Validate();
+        if (time is not null && options.Seeds is not null)
+        {
+            throw new ArgumentException("pass either a time or a number of seeds, not both", nameof(time));
+        }
+
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
         if (!TryRunSelected(scenario, options, test, variables))
         {
-            new TimedTest(scenario, options, test).Run(variables.Time ?? time ?? DefaultTime);
+            TimeSpan? limit = variables.Time ?? time ?? (options.Seeds is null ? DefaultTime : null);
+            Console.WriteLine($"{test}: {new TimedTest(scenario, options, test).Run(limit)}");
         }
     }
 

@@ -18,6 +18,11 @@ public sealed record SimulationTestOptions
     /// <summary>The time limit for shrinking the plan of a failed run; zero to skip shrinking. Default 5 seconds.</summary>
     public TimeSpan ShrinkTime { get; init; } = FailureAnalysis.DefaultShrinkTime;
 
+    /// <summary>
+    /// The number of seeds that <c>Run</c> tries, from 1 upwards, so that every machine tests the same. It replaces the time.
+    /// </summary>
+    public long? Seeds { get; init; }
+
     /// <summary>The number of concurrent runs, each on its own thread. Default: the number of cores.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
@@ -28,5 +33,6 @@ public sealed record SimulationTestOptions
         Profiles.Check(Profile);
         ArgumentOutOfRangeException.ThrowIfLessThan(ShrinkTime, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfLessThan(Jobs, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(Seeds ?? 1, 1, nameof(Seeds));
     }
 }

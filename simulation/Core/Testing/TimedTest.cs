@@ -3,6 +3,7 @@ using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Strategies;
 
@@ -11,11 +12,20 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>Runs the campaign of a test within its time, and reports the first failure.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, string test)
 {
-    /// <summary>Runs seeds from 1 upwards, and their sweeps.</summary>
-    public void Run(TimeSpan time)
+    /// <summary>Runs seeds from 1 upwards, and their sweeps. Returns a sentence about what has passed.</summary>
+    /// <param name="time">Null to run the number of seeds in the options.</param>
+    public string Run(TimeSpan? time)
     {
-        ExplorerOptions limits = LimitsOf(time) with { Sweeps = Sweep.PlannerFor(scenario, options.Profile) };
-        Judge(new Explorer(scenario, limits).Run(CancellationToken.None), time);
+        ExplorerOptions limits = LimitsOf(time) with
+        {
+            Seeds = time is null ? options.Seeds : null,
+            Sweeps = Sweep.PlannerFor(scenario, options.Profile),
+        };
+        CampaignReport report = new Explorer(scenario, limits).Run(CancellationToken.None);
+        Judge(report, time ?? report.WallTime);
+        string passed = report.Runs == 1 ? "1 seed passed." : $"{report.Runs} seeds passed.";
+        long undecided = report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter);
+        return undecided == 0 ? passed : $"{passed} Histories that were not decided within the limits: {undecided}.";
     }
 
     /// <summary>Runs every schedule of a seed up to a bound on preemptions.</summary>
@@ -28,7 +38,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         return report.Schedules! with { ProbesMissed = report.RequiredProbesMissed };
     }
 
-    private ExplorerOptions LimitsOf(TimeSpan time)
+    private ExplorerOptions LimitsOf(TimeSpan? time)
     {
         var limits = new ExplorerOptions { Time = time, Jobs = options.Jobs, Profile = options.Profile };
 

@@ -1,0 +1,85 @@
+using System.Collections.Concurrent;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Linearizability;
+using SimGraph.Simulation.Testing;
+using Xunit;
+
+namespace SimGraph.Tests.Testing;
+
+/// <summary>The verdicts that small programs of a library user get.</summary>
+public sealed class LibraryVerdictTests
+{
+    private static readonly SimulationTestOptions OneSeed = new() { Seeds = 1, Jobs = 1 };
+
+    [Fact]
+    public void A_lost_write_is_found_after_many_failed_writes() => Assert.Contains("not-linearizable", FailureOf(async (world, _, _) =>
+    {
+        KeyValueHistory history = await AfterFailedWritesAsync(world);
+        await history.PutAsync("client", "key", "confirmed", () => Task.CompletedTask);
+        await history.GetAsync("client", "key", () => Task.FromResult(""));
+        history.Check();
+    }));
+
+    [Fact]
+    public void A_store_that_never_answers_is_inconclusive() => Assert.Contains(
+        "no history has a successful read", FailureOf(async (world, _, _) => (await AfterFailedWritesAsync(world)).Check()));
+
+    [Fact]
+    public void A_test_can_demand_a_number_of_seeds_instead_of_a_time()
+    {
+        var seeds = new ConcurrentBag<ulong>();
+        SimulationTestOptions options = OneSeed with { Seeds = 3 };
+        var scenario = new FunctionScenario("seeds", async (world, _) => seeds.Add(world.Options.Seed), options.Network);
+
+        SimulationTest.Run(scenario, options: options);
+
+        Assert.Equal([1ul, 2, 3], seeds.Distinct().Order().ToArray());
+        Assert.Equal("3 seeds passed.", new TimedTest(scenario, options, "test").Run(time: null));
+        Assert.Throws<ArgumentException>(() => SimulationTest.Run(scenario, TimeSpan.FromSeconds(1), options));
+    }
+
+    [Theory]
+    [InlineData("m")]
+    [InlineData("0.0.0.0")]
+    [InlineData("::")]
+    public void A_leaked_connection_names_the_code_that_accepted_it(string host)
+    {
+        string? failure = FailureOf(async (_, platform, stop) =>
+        {
+            await using IListener listener = await platform.Network.ListenAsync(new(host, 1), stop);
+            Task accepted = AcceptAndForgetAsync(listener, stop);
+            await using IConnection client = await platform.Network.ConnectAsync(new("m", 1), stop);
+            await accepted;
+        });
+
+        Assert.Contains("created by main", failure);
+        Assert.Contains(nameof(AcceptAndForgetAsync), failure);
+    }
+
+    [Fact]
+    public void A_program_may_end_with_a_wait_that_has_a_timeout() => Assert.Null(FailureOf(async (_, platform, stop) =>
+    {
+        async Task WorkAsync() => await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), stop);
+        await WorkAsync().WaitAsync(TimeSpan.FromSeconds(9), platform.Clock, stop);
+    }));
+
+    private static async Task AcceptAndForgetAsync(IListener listener, CancellationToken stop) => await listener.AcceptAsync(stop);
+
+    private static async Task<KeyValueHistory> AfterFailedWritesAsync(World world)
+    {
+        var history = new KeyValueHistory(world);
+        for (int i = 0; i < 30; i++)
+        {
+            await Assert.ThrowsAsync<IOException>(() => history.PutAsync("client", "key", $"{i}", () => throw new IOException()));
+        }
+
+        return history;
+    }
+
+    private static string? FailureOf(Func<World, IPlatform, CancellationToken, Task> program) => Record.Exception(() => SimulationTest.Run(
+        (world, _) => world.AddMachine("m", new()).Boot((platform, stop) => program(world, platform, stop)).Exited,
+        options: OneSeed))?.Message;
+}
