@@ -27,7 +27,7 @@ internal static class HistoryJudge
         world.Count("history.partitions-searched", verdict.Searched);
         world.Count(WorkloadModels.UndecidedCounter, verdict.Verdict == Verdict.Unknown ? 1 : 0);
         world.Count(WorkloadModels.DecidedCounter, verdict.Verdict == Verdict.Unknown ? 0 : 1);
-        world.Count(WorkloadModels.ObservationsCounter, history.Count(operation => !operation.IsPending && model.IsRead(operation.Action)));
+        world.Count(WorkloadModels.ObservationsCounter, history.Count(one => !one.IsPending && model.IsRead(one.Action)));
         if (verdict.Broken?.Explanation is { } explanation)
         {
             world.Fail(new(ViolationClass.Safety, "history.not-linearizable", $"{ExplanationText.Write(explanation, model, unit)}{hint}")
