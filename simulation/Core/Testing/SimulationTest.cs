@@ -22,6 +22,7 @@ public static class SimulationTest
     /// <param name="options">Further options; null for the defaults.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
+    [TestEntryPoint]
     public static void Run(
         IScenario scenario, TimeSpan? time = null, SimulationTestOptions? options = null, [CallerMemberName] string test = "")
     {
@@ -32,6 +33,11 @@ public static class SimulationTest
         if (time is not null && options.Seeds is not null)
         {
             throw new ArgumentException("pass either a time or a number of seeds, not both", nameof(time));
+        }
+
+        if (ScenarioCollector.TryCollect(scenario))
+        {
+            return;
         }
 
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
@@ -50,6 +56,7 @@ public static class SimulationTest
     /// <param name="options">Further options; null for the defaults.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
+    [TestEntryPoint]
     public static void Run(
         Func<World, IPlatform, Task> scenario,
         TimeSpan? time = null,
