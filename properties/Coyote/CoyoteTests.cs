@@ -2,7 +2,7 @@ using Microsoft.Coyote.Random;
 using Microsoft.Coyote.Runtime;
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Coyote.Tests.Refused;
-using SimGraph.Soak.Tools.Coyote;
+using SimGraph.Simulation.Suites;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests;

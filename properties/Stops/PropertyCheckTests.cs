@@ -3,7 +3,7 @@ using FsCheck.Fluent;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Simulation.Suites;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Stops.Plans;
 using Xunit;

@@ -1,4 +1,4 @@
-using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Simulation.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Stops;

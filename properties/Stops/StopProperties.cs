@@ -1,5 +1,5 @@
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Simulation.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Stops;
@@ -24,7 +24,8 @@ internal static class StopProperties
         var met = new SortedDictionary<string, long>(StringComparer.Ordinal);
         if (SuiteExploration.Current is { } session)
         {
-            session.Serve(component, seed => Explore(subject, seed, StopsEach, met));
+            string method = $"{TestContext.Current.TestClass?.TestClassName}.{TestContext.Current.TestMethod?.MethodName}";
+            session.Serve(component, method, seed => Explore(subject, seed, StopsEach, met));
             return;
         }
 

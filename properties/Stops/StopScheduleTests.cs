@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Strategies;
+using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Testing;
-using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Tests.Stops.Components;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Simulation.Suites;
 using SimGraph.Tests.Stops.Components;
 using Xunit;
 

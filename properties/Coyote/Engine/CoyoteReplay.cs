@@ -2,7 +2,7 @@
 
 using System.Reflection;
 using Microsoft.Coyote.Rewriting;
-using SimGraph.Soak.Tools.Coyote;
+using SimGraph.Simulation.Suites;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;

@@ -9,8 +9,7 @@ using System.Globalization;
 using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
 using Microsoft.Coyote.SystematicTesting;
-using SimGraph.Soak.Nightly.Suites;
-using SimGraph.Soak.Tools.Coyote;
+using SimGraph.Simulation.Suites;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Engine;
@@ -98,7 +97,7 @@ internal static class CoyoteRunner
     private static CoyoteOutcome Serve(
         SuiteExploration session, string name, int schedules, Func<Task> scenario, CoyoteLimits limits, VisitedStates? states)
     {
-        session.Serve(name, seed =>
+        session.Serve(name, $"{TestContext.Current.TestClass?.TestClassName}.{TestContext.Current.TestMethod?.MethodName}", seed =>
         {
             CoyoteOutcome outcome = SearchFrom((uint)(seed >> 32), CountOf(schedules), scenario, limits, session);
 

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
-using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Simulation.Suites;
 
 namespace SimGraph.Coyote.Tests.Engine;
 

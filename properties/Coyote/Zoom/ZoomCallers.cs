@@ -4,7 +4,7 @@
 // the last few calls that preceded it. Coyote chooses how many are exempt, which may be all of them.
 
 using Microsoft.Coyote.Random;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 
 namespace SimGraph.Coyote.Tests.Zoom;
 

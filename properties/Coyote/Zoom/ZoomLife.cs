@@ -1,7 +1,7 @@
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Coyote.Tests.Zoom.Inbox;
 using SimGraph.Coyote.Tests.Zoom.Log;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 
 namespace SimGraph.Coyote.Tests.Zoom;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using SimGraph.Coyote.Tests.Engine;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 
 namespace SimGraph.Coyote.Tests.Zoom;
 

@@ -7,7 +7,7 @@ using SimGraph.Properties.Queries;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Simulation.Suites;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Plans;

@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Coyote;
 

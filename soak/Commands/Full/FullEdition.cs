@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Properties.Bench;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Tools.Coyote;
 

@@ -1,8 +1,8 @@
 using System.CommandLine;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Suites.Zoom;
 using SimGraph.Soak.Scenarios;
-using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Commands.Full;
 

@@ -1,10 +1,10 @@
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Suites.Zoom;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Tools.Coyote;
-using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Commands.Full;
 

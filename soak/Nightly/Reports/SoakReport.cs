@@ -2,11 +2,11 @@ using System.Globalization;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Reports;
 

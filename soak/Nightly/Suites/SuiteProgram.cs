@@ -1,9 +1,9 @@
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Nightly.Suites;

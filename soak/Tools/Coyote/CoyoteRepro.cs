@@ -1,6 +1,7 @@
 // A Coyote schedule can be replayed only by rewritten code, so the rewritten test program replays it in a child process.
 
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Coyote;

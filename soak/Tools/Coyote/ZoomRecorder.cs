@@ -3,7 +3,7 @@
 
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Inputs;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 
 namespace SimGraph.Soak.Tools.Coyote;
 

@@ -1,7 +1,8 @@
 using System.Globalization;
+using SimGraph.Simulation.Suites;
+using SimGraph.Simulation.Suites.Zoom;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Tools.Coyote.Zoom;
 
 namespace SimGraph.Soak.Tools.Coyote;
 

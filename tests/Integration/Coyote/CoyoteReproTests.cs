@@ -1,5 +1,5 @@
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Processes;
-using SimGraph.Soak.Tools.Coyote;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Soak;
 using Xunit;

@@ -1,5 +1,5 @@
 using SimGraph.Properties;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Soak;
 using Xunit;

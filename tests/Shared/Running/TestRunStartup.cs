@@ -1,4 +1,4 @@
-using SimGraph.Soak.Nightly.Suites;
+using SimGraph.Simulation.Suites;
 using SimGraph.Tests.Running;
 using Xunit.Sdk;
 using Xunit.v3;

@@ -1,5 +1,5 @@
-using SimGraph.Soak.Tools.Coyote;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites;
+using SimGraph.Simulation.Suites.Zoom;
 using Xunit;
 
 namespace SimGraph.Tests.Coyote;

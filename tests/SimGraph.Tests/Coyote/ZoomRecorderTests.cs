@@ -1,7 +1,7 @@
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Inputs;
+using SimGraph.Simulation.Suites.Zoom;
 using SimGraph.Soak.Tools.Coyote;
-using SimGraph.Soak.Tools.Coyote.Zoom;
 using Xunit;
 
 namespace SimGraph.Tests.Coyote;

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Nightly;
-using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

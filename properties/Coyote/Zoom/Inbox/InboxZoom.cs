@@ -6,7 +6,7 @@
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Concurrency;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Zoom.Inbox;

@@ -4,7 +4,7 @@
 using SimGraph.Coyote.Tests.Engine;
 using SimGraph.Properties.Storage.Wal;
 using SimGraph.Runtime.Tasks;
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 using SimGraph.Storage.Log;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using SimGraph.Soak.Tools.Coyote.Zoom;
+using SimGraph.Simulation.Suites.Zoom;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Coyote.Tests.Zoom.Log;

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands.Full;
 using SimGraph.Soak.Nightly.State;

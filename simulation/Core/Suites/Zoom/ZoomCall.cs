@@ -1,4 +1,4 @@
-namespace SimGraph.Soak.Tools.Coyote.Zoom;
+namespace SimGraph.Simulation.Suites.Zoom;
 
 /// <summary>One call of a component in the simulated run, stored as one line of the file.</summary>
 internal sealed record ZoomCall

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 
-namespace SimGraph.Soak.Tools.Coyote.Zoom;
+namespace SimGraph.Simulation.Suites.Zoom;
 
 /// <summary>The result of replaying the calls.</summary>
 /// <param name="Schedules">The number of schedules that were run.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Soak.Tools.Coyote.Zoom;
+namespace SimGraph.Simulation.Suites.Zoom;
 
 /// <summary>How a call ended in the simulated run. Informational, except that a cancelled call is also cancelled under Coyote.</summary>
 internal enum ZoomOutcome

@@ -1,5 +1,5 @@
-// A trace file consists of header lines that identify the test, followed by Coyote's trace. The rewritten test programs, which compile this
-// source too, write it; they and `simgraph repro` read it.
+// A trace file consists of header lines that identify the test, followed by Coyote's trace. A failed test writes it;
+// the test and `simgraph repro` read it.
 //
 // To replay it, `repro` runs the test with the file's path in an environment variable. The test then runs only that schedule, and writes
 // the result to the file that a second variable names.
@@ -7,7 +7,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 
-namespace SimGraph.Soak.Tools.Coyote;
+namespace SimGraph.Simulation.Suites;
 
 /// <summary>A failing schedule and the test that it belongs to.</summary>
 internal sealed record CoyoteTrace

@@ -1,4 +1,4 @@
-namespace SimGraph.Soak.Tools.Coyote.Zoom;
+namespace SimGraph.Simulation.Suites.Zoom;
 
 /// <summary>The first line of a zoom file, which identifies the run and the window.</summary>
 internal sealed record ZoomHead

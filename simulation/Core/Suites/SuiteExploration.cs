@@ -1,10 +1,9 @@
-// Compiled into each test program that `simgraph soak` explores.
+#pragma warning disable RS0030 // The exchange with a session takes real time and real files, outside of any run.
 
 using System.Diagnostics;
 using System.Text.Json;
-using Xunit;
 
-namespace SimGraph.Soak.Nightly.Suites;
+namespace SimGraph.Simulation.Suites;
 
 /// <summary>Runs a test on the seeds that a soak session requests, instead of on its fixed seed.</summary>
 internal sealed class SuiteExploration(SuiteRequest request)
@@ -25,11 +24,12 @@ internal sealed class SuiteExploration(SuiteRequest request)
 
     /// <summary>Reports the test to the session, and explores it if the session requested that.</summary>
     /// <param name="name">The test's name. A session explores a test whose name begins with "planted" only if the user names it.</param>
+    /// <param name="method">The test method with its class, by which the session selects it.</param>
     /// <param name="runBatch">Runs one batch with a well-distributed 64-bit seed.</param>
-    public void Serve(string name, Func<ulong, SuiteBatch> runBatch)
+    public void Serve(string name, string method, Func<ulong, SuiteBatch> runBatch)
     {
         string test = string.Join('-', name.Split([' ', ','], StringSplitOptions.RemoveEmptyEntries));
-        var reply = new SuiteReply(test, $"{TestContext.Current.TestClass?.TestClassName}.{TestContext.Current.TestMethod?.MethodName}");
+        var reply = new SuiteReply(test, method);
         string[] earlier = [.. File.ReadAllLines(request.ReplyFile).Select(line => JsonSerializer.Deserialize<SuiteReply>(line)!.Test)];
         if (earlier.Contains(test))
         {

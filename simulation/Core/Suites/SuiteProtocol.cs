@@ -1,7 +1,6 @@
 // A session passes a request to a test program in an environment variable. The program appends its replies to a file, as lines of JSON.
-// The test programs compile this file too.
 
-namespace SimGraph.Soak.Nightly.Suites;
+namespace SimGraph.Simulation.Suites;
 
 /// <summary>Asks a test program to explore new seeds.</summary>
 /// <param name="FirstSeeds">The tests to explore, each with the seed of its first batch. Other tests only report their names.</param>
@@ -31,7 +30,7 @@ internal sealed class ScheduleTime(TimeSpan time, TimeProvider clock)
 
 /// <summary>A test replies once without a batch when it begins, and then once for each batch.</summary>
 /// <param name="Test">Its name in commands and reports.</param>
-/// <param name="Method">Its xunit method, with the class.</param>
+/// <param name="Method">Its method, with the class.</param>
 internal sealed record SuiteReply(string Test, string Method)
 {
     public SuiteBatch? Batch { get; init; }

@@ -1,12 +1,12 @@
 // The calls of a component in a window of a simulated run, as JSON lines: the header, then the calls in order. `simgraph zoom` writes and
-// reads the file. The rewritten test program, which compiles this source too, reads it and replays the calls.
+// reads the file. The rewritten test program reads it and replays the calls.
 //
 // Environment variables pass the path of the file, the path for the verdict, and the number of schedules to the test program.
 
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
-namespace SimGraph.Soak.Tools.Coyote.Zoom;
+namespace SimGraph.Simulation.Suites.Zoom;
 
 /// <summary>The calls of one component of one machine.</summary>
 internal sealed record ZoomFile(ZoomHead Head, IReadOnlyList<ZoomCall> Calls)
