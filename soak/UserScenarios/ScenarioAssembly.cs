@@ -16,11 +16,6 @@ internal static class ScenarioAssembly
     /// <exception cref="UsageException">There is no such assembly, it cannot be used, or it has no scenarios.</exception>
     public static IReadOnlyList<IScenario> Load(string path)
     {
-        if (!File.Exists(path))
-        {
-            throw Problem($"there is no file {path}; give the path of a built assembly, such as bin/Release/net10.0/My.Tests.dll");
-        }
-
         Type[] types = [.. ExportedTypes(path).Where(IsScenario)];
         IEnumerable<IScenario> created = types.Select(type => Create(type, path));
         IScenario[] scenarios = [.. created.OrderBy(static scenario => scenario.Name, StringComparer.Ordinal)];
@@ -42,8 +37,15 @@ internal static class ScenarioAssembly
     public static string? PathOf(IScenario scenario) =>
         (AssemblyLoadContext.GetLoadContext(scenario.GetType().Assembly) as ScenarioLoadContext)?.Path;
 
-    private static Type[] ExportedTypes(string path)
+    /// <summary>Loads a user's assembly, and returns its public types.</summary>
+    /// <exception cref="UsageException">There is no such assembly, or it cannot be used.</exception>
+    public static Type[] ExportedTypes(string path)
     {
+        if (!File.Exists(path))
+        {
+            throw Problem($"there is no file {path}; give the path of a built assembly, such as bin/Release/net10.0/My.Tests.dll");
+        }
+
         string file = Path.GetFullPath(path);
         try
         {
