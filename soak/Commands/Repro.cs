@@ -14,6 +14,7 @@ using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
+using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
 
@@ -286,7 +287,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     /// <summary>A changed scenario may turn the same choices into other steps, which miss a defect that is still there.</summary>
     private bool IsInconclusive(ReplayReport report) => scenario is not HostedScenario
         && report is { Artifact.Violation: not null, HashCameBack: false, ViolationCameBack: false }
-        && report.ChangedAssemblies.Contains(scenario.GetType().Assembly.GetName().Name);
+        && report.ChangedAssemblies.Contains(TestScenario.AssemblyOf(scenario).GetName().Name);
 
     private void WriteReplayVerdict(ReplayReport report)
     {

@@ -78,7 +78,11 @@ internal static class ReproCommand
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };
             RunArtifact artifact = HostedPrograms.LoadRecording(wanted, choice, terminal.Interrupted);
-            Check(parsed, what.Scenario, artifact.Scenario);
+            if (choice.Name is null || ScenarioNames.FindTest(choice.All, choice.Name)?.Name != artifact.Scenario)
+            {
+                Check(parsed, what.Scenario, artifact.Scenario);
+            }
+
             Check(parsed, profile, artifact.Profile);
             bool eventsSuffice = options is { Events: true, StopsEarly: false, Break: false };
             IScenario scenario = choice.Of(artifact, eventsSuffice ? null : terminal.WriteProgramOutput, terminal.Interrupted);

@@ -11,7 +11,7 @@ internal sealed class ScenarioArguments(IReadOnlyList<IScenario> own)
 {
     public Option<string?> Assembly { get; } = new("--assembly")
     {
-        Description = "Take the scenarios of this assembly: public classes that implement IScenario and need no arguments.",
+        Description = "Take the scenarios of this assembly: those of its tests, and its public classes that implement IScenario.",
         HelpName = "FILE.dll",
     };
 
@@ -29,6 +29,7 @@ internal sealed class ScenarioArguments(IReadOnlyList<IScenario> own)
 
         // The default scenario is a built-in one, so it does not apply to another assembly.
         bool isNamed = parsed.GetResult(Scenario) is { Implicit: false };
-        return new ScenarioChoice(ScenarioAssembly.Load(path), isNamed ? parsed.GetValue(Scenario) : null);
+        IReadOnlyList<IScenario> all = ScenarioAssembly.Load(path, parsed.InvocationConfiguration.Error);
+        return new ScenarioChoice(all, isNamed ? parsed.GetValue(Scenario) : null);
     }
 }

@@ -8,6 +8,7 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
 
@@ -23,6 +24,11 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         if (testFile is not null && target.Case.Plan is HostedPlan { Test: not null })
         {
             throw new UsageException("--test: this run is a test already; `simgraph test` checks its repair");
+        }
+
+        if (testFile is not null && target.Scenario is TestScenario)
+        {
+            throw new UsageException("--test: this scenario is a test already; SIMGRAPH_REPLAY=FILE makes it replay the shrunk run");
         }
 
         if (testFile is not null && !RegressionTestFile.Supports(target.Case))

@@ -22,7 +22,7 @@ internal static class HostedPrograms
     /// <exception cref="UsageException">Its plan cannot be read, or its tests do not build.</exception>
     public static RunArtifact LoadRecording(string path, ScenarioChoice scenarios, CancellationToken cancellation)
     {
-        RunArtifact artifact = RunArtifact.Load(path);
+        RunArtifact artifact = scenarios.Adopt(RunArtifact.Load(path));
         if (scenarios.Has(artifact.Scenario) || !IsHosted(artifact))
         {
             return artifact;

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Demo;
+using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Scenarios;
 
@@ -8,10 +9,15 @@ internal static class ScenarioNames
 {
     // Only a minimal installation has no scenarios, because --assembly refuses a file without any.
     public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
-        scenarios.Concat(DemoScenario.All).FirstOrDefault(scenario => scenario.Name == name)
+        scenarios.Concat(DemoScenario.All).FirstOrDefault(scenario => scenario.Name == name) ?? FindTest(scenarios, name)
         ?? throw new UsageException(scenarios is []
             ? $"there is no scenario '{name}': {MinimalInstallation.Lacks("the built-in scenarios")}"
             : $"there is no scenario '{name}'; there are: {Join(scenarios)}");
+
+    /// <summary>The name of a test is long, so any part that only one test has will do. Returns null if there is no such test.</summary>
+    public static IScenario? FindTest(IReadOnlyList<IScenario> scenarios, string part) =>
+        scenarios.OfType<TestScenario>().Where(test => test.Name.Contains(part, StringComparison.OrdinalIgnoreCase)).ToArray() is [var only]
+            ? only : null;
 
     /// <summary>The names for an error message.</summary>
     public static string Join(IReadOnlyList<IScenario> scenarios) =>

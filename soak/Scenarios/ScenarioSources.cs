@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Scenarios;
 
@@ -14,5 +15,5 @@ internal sealed class ScenarioSources(params IEnumerable<IScenario> scenarios)
         finding with { Locations = finding.Story.Prepend(finding.Violation.Message).SelectMany(_files.In) };
 
     private static IEnumerable<string> ProgramsOf(IScenario scenario) =>
-        scenario is HostedScenario hosted ? hosted.Programs.Built.Values : [scenario.GetType().Assembly.Location];
+        scenario is HostedScenario hosted ? hosted.Programs.Built.Values : [TestScenario.AssemblyOf(scenario).Location];
 }

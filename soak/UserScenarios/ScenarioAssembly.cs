@@ -5,6 +5,8 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Testing;
+using SimGraph.Simulation.Testing.Discovery;
 
 namespace SimGraph.Soak.UserScenarios;
 
@@ -12,18 +14,51 @@ internal static class ScenarioAssembly
 {
     private const string ScenarioClass = "public class that implements IScenario and has a public constructor without parameters";
 
-    /// <summary>Creates an instance of each public scenario type that has a parameterless constructor, ordered by name.</summary>
+    /// <summary>Returns the public scenario classes, ordered by name, and then the scenarios of the tests.</summary>
+    /// <param name="path">The assembly.</param>
+    /// <param name="notes">Receives a line for each test whose scenario cannot be used; null to drop them.</param>
     /// <exception cref="UsageException">There is no such assembly, it cannot be used, or it has no scenarios.</exception>
-    public static IReadOnlyList<IScenario> Load(string path)
+    public static IReadOnlyList<IScenario> Load(string path, TextWriter? notes = null)
     {
-        Type[] types = [.. ExportedTypes(path).Where(IsScenario)];
-        IEnumerable<IScenario> created = types.Select(type => Create(type, path));
-        IScenario[] scenarios = [.. created.OrderBy(static scenario => scenario.Name, StringComparer.Ordinal)];
-        if (scenarios.Length == 0)
+        (IReadOnlyList<IScenario> scenarios, _) = Read(path, notes);
+        return scenarios is [] ? throw Problem($"{path} has no scenario: no test that calls SimulationTest.Run, and no {ScenarioClass}")
+            : scenarios;
+    }
+
+    /// <summary>Like <see cref="Load"/>, but accepts an assembly without scenarios, and adds the tests that run something else.</summary>
+    public static (IReadOnlyList<IScenario> Scenarios, IReadOnlyList<CollectedTest> Others) Read(string path, TextWriter? notes)
+    {
+        (Type[] types, IReadOnlyList<CollectedTest> tests) = Open(path, static one => (one.GetExportedTypes(), TestDiscovery.Collect(one)));
+        foreach (var problem in tests.Where(static test => test.Problem is not null).DistinctBy(static test => (test.Test, test.Problem)))
         {
-            throw Problem($"{path} has no scenario: no {ScenarioClass}");
+            notes?.WriteLine($"Left out: the test {problem.Name}, because {problem.Problem}");
         }
 
+        List<IScenario> scenarios = [.. ClassesOf(types, path)];
+        (Type, ScenarioIdentity)[] classes = [.. scenarios.Select(static one => (one.GetType(), ScenarioIdentity.Of(one)))];
+        foreach (CollectedTest test in tests)
+        {
+            if (test.Subject is IScenario passed && !classes.Contains((passed.GetType(), ScenarioIdentity.Of(passed))))
+            {
+                scenarios.Add(TestScenario.Of(test, passed));
+            }
+        }
+
+        return (scenarios, [.. tests.Where(static test => test.Subject is not (null or IScenario))]);
+    }
+
+    /// <summary>The path that the user gave for a scenario's assembly; null for a built-in scenario.</summary>
+    public static string? PathOf(IScenario scenario) =>
+        (AssemblyLoadContext.GetLoadContext(TestScenario.AssemblyOf(scenario)) as ScenarioLoadContext)?.Path;
+
+    /// <summary>Loads a user's assembly, and returns its public types.</summary>
+    /// <exception cref="UsageException">There is no such assembly, or it cannot be used.</exception>
+    public static Type[] ExportedTypes(string path) => Open(path, static assembly => assembly.GetExportedTypes());
+
+    private static IScenario[] ClassesOf(Type[] types, string path)
+    {
+        IEnumerable<IScenario> created = types.Where(IsScenario).Select(type => Create(type, path));
+        IScenario[] scenarios = [.. created.OrderBy(static scenario => scenario.Name, StringComparer.Ordinal)];
         if (scenarios.GroupBy(static scenario => scenario.Name).FirstOrDefault(static group => group.Count() > 1) is { } twice)
         {
             IEnumerable<string?> classes = twice.Select(static scenario => scenario.GetType().FullName);
@@ -33,13 +68,7 @@ internal static class ScenarioAssembly
         return scenarios;
     }
 
-    /// <summary>The path that the user gave for a scenario's assembly; null for a built-in scenario.</summary>
-    public static string? PathOf(IScenario scenario) =>
-        (AssemblyLoadContext.GetLoadContext(scenario.GetType().Assembly) as ScenarioLoadContext)?.Path;
-
-    /// <summary>Loads a user's assembly, and returns its public types.</summary>
-    /// <exception cref="UsageException">There is no such assembly, or it cannot be used.</exception>
-    public static Type[] ExportedTypes(string path)
+    private static T Open<T>(string path, Func<Assembly, T> read)
     {
         if (!File.Exists(path))
         {
@@ -59,7 +88,7 @@ internal static class ScenarioAssembly
             context.EnterContextualReflection();
             Assembly assembly = context.LoadFromAssemblyPath(file);
             CheckRuntime(path, assembly);
-            return assembly.GetExportedTypes();
+            return read(assembly);
         }
         catch (BadImageFormatException)
         {

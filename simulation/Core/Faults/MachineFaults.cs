@@ -28,6 +28,9 @@ public sealed class MachineFaults(
     /// </summary>
     public IReadOnlyList<MachineFaultKind>? SweptKinds { get; init; }
 
+    /// <summary>Changes each fault before it is played.</summary>
+    internal Func<Fault, Fault> Adjust { get; init; } = static fault => fault;
+
     private MachineFaultPlayer Player => field ??= new(world, harness.Clock, () => run.Machines, stopLimit, run.Boot);
 
     /// <summary>Starts the script. Its times are relative to this call.</summary>
@@ -68,7 +71,7 @@ public sealed class MachineFaults(
             bool keepsDisk = kind == MachineFaultKind.Wipe && !run.MayLoseDisk(machine);
             Machine peer = run.Machines[Math.Abs(other % run.Machines.Count)];
             Fault fault = Player.Translate(keepsDisk ? MachineFaultKind.Crash : kind, machine, duration, other, peer);
-            await Player.PlayAsync(fault with { Task = task }, cancellationToken);
+            await Player.PlayAsync(Adjust(fault with { Task = task }), cancellationToken);
         }
         finally
         {

@@ -1,6 +1,7 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Faults;
@@ -11,8 +12,9 @@ public static class RandomFaults
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// For the given time, the machines repeatedly crash, lose power, stop, pause or are cut off at random moments, and restart from their
-    /// disks. Then everything heals: the network has no more faults, and all the machines are running.
+    /// For the given time, the machines repeatedly crash, lose power, stop, pause or are cut off in one or both directions, and
+    /// restart from their disks. Faults strike at random moments, and at events such as a flush. Then everything heals: the network has no
+    /// more faults, and all the machines are running. If the scenario is a function, a failure is shrunk to the faults that it needs.
     /// </summary>
     /// <param name="world">The run's world.</param>
     /// <param name="harness">The scenario's own platform.</param>
@@ -23,17 +25,17 @@ public static class RandomFaults
         ArgumentNullException.ThrowIfNull(world);
         ArgumentNullException.ThrowIfNull(harness);
         ArgumentNullException.ThrowIfNull(machines);
-        var player = new MachineFaultPlayer(world, harness.Clock, () => machines, StopTimeout, static ended => ended.Restart());
+        RandomFaultSource source = world.Options.RandomFaults ?? new(Profiles.Swarm, given: null);
+        RandomFaultPlan plan = source.Take(world, duration, machines.Count);
         await using (var faults = new TaskScope(harness.Tasks, "faults"))
         {
-            foreach (Machine machine in machines)
+            new MachineFaults(world, harness, plan.Faults, StopTimeout, new Restarted(machines), faults)
             {
-                var random = new RandomMachineFaults(machine, "machine.fault");
-                var trigger = new FaultTrigger([machine]) { NextPause = () => random.DrawTime(RandomMachineFaults.PauseMax) };
-                Fault Draw() => new(random.DrawKind(), [machine], random.DrawTime(RandomMachineFaults.DurationMax));
-                faults.Run(machine.Name, token => trigger.PlayAsync(harness.Clock, _ => player.PlayAsync(Draw(), token), token));
-            }
-
+                Triggers = plan.Triggers,
+                SweptKinds = RandomMachineFaults.Kinds,
+                Adjust = fault =>
+                    fault.Kind == MachineFaultKind.OneWayCut ? fault with { Others = world.Machines, IsDetached = false } : fault,
+            }.Start();
             await harness.Clock.DelayAsync(duration, CancellationToken.None);
         }
 
@@ -45,5 +47,12 @@ public static class RandomFaults
                 machine.Restart();
             }
         }
+    }
+
+    private sealed record Restarted(IReadOnlyList<Machine> Machines) : IFaultyMachines
+    {
+        public bool MayLoseDisk(Machine machine) => false;
+
+        public void Boot(Machine machine) => machine.Restart();
     }
 }

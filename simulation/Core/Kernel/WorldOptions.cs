@@ -67,6 +67,9 @@ public sealed record WorldOptions
     /// <summary>Collects the points at which sweeps can inject faults. It does not change the run.</summary>
     internal RunWindows? Windows { get; init; }
 
+    /// <summary>Supplies the faults of <see cref="Faults.RandomFaults"/>; null to draw them.</summary>
+    internal RandomFaultSource? RandomFaults { get; init; }
+
     /// <summary>Creates the observer of each machine's stop paths.</summary>
     internal Func<Machine, IStopObserver?>? StopObserverOf { get; init; }
 

@@ -1,12 +1,18 @@
+// A function decides only while it runs which machines get faults, and for how long. So its plan is found by running it: the plan is what
+// RandomFaults has drawn. Drawing changes nothing else in a run, so a run that is given this plan is the same run.
+
+using System.Reflection;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Simulation.Testing;
 
 /// <summary>Wraps a test's function as a scenario.</summary>
-internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task> play, NetworkOptions network) : IScenario
+internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task> play, NetworkOptions network) : IShrinkingScenario
 {
     public string Name => name;
 
@@ -14,6 +20,48 @@ internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task>
 
     public IReadOnlyList<string> RequiredProbes => [];
 
-    public ScenarioOutcome Run(ScenarioRequest request) =>
-        new(new World(request.ToWorldOptions() with { Network = network }).Run(play), []);
+    public Type PlanType => typeof(RandomFaultPlan);
+
+    public Assembly Assembly => play.Method.Module.Assembly;
+
+    public BuildIdentity Build => BuildIdentity.Of(Assembly);
+
+    /// <summary>Computed before any run, which may change the captured variables.</summary>
+    public ScenarioIdentity Identity { get; } = ScenarioIdentity.Of(play, network);
+
+    public ScenarioOutcome Run(ScenarioRequest request) => Run(request, new RandomFaultSource(request.Profile, given: null));
+
+    public ScenarioOutcome Run(ScenarioRequest request, object plan) =>
+        Run(request, new RandomFaultSource(request.Profile, (RandomFaultPlan)plan));
+
+    public object Plan(ScenarioRequest request)
+    {
+        var faults = new RandomFaultSource(request.Profile, given: null);
+        Run(new ScenarioRequest { Seed = request.Seed, Profile = request.Profile, Choices = request.Choices }, faults);
+        return faults.Played;
+    }
+
+    public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation) => loop.Run(new Passes(), cancellation);
+
+    private ScenarioOutcome Run(ScenarioRequest request, RandomFaultSource faults)
+    {
+        RunResult result = new World(request.ToWorldOptions() with { Network = network, RandomFaults = faults }).Run(play);
+        return new(result, Identity.AddTo(result.Violation is null ? [] : PlanListing.Of(faults.Played)));
+    }
+
+    /// <summary>A run without faults has nothing to remove, so its test fails at once.</summary>
+    private sealed class Passes : IShrinkPasses
+    {
+        private readonly PlanPasses _general = new();
+
+        public long StepsMax(ShrinkLoop loop) => _general.StepsMax(loop);
+
+        public void Apply(ShrinkLoop loop)
+        {
+            if (loop.First.Result.Faults.Count > 0 || loop.Smallest.Plan is not RandomFaultPlan { Faults: [], Triggers: [], Next: null })
+            {
+                _general.Apply(loop);
+            }
+        }
+    }
 }

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -27,9 +28,16 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
     public void RunRecording(string path, long? breakAtStep)
     {
         var artifact = RunArtifact.Load(path);
-        if (artifact.Scenario != scenario.Name)
+        (ScenarioIdentity own, ScenarioIdentity recorded) = (ScenarioIdentity.Of(scenario), ScenarioIdentity.Of(artifact));
+        if (artifact.Scenario != scenario.Name && recorded.Code != own.Code)
         {
             throw new ArtifactException($"{path}: the recorded run is of scenario {artifact.Scenario}, not of {scenario.Name}");
+        }
+
+        // A filter selects all rows of a theory. The other rows ask for other choices, so they take only the seed and the plan.
+        if (recorded.Code == own.Code && recorded != own)
+        {
+            artifact = artifact with { Choices = new ChoiceRecording { Omitted = long.MaxValue } };
         }
 
         ScenarioRequest request = RequestOf(artifact.Seed, breakAtStep) with { Profile = artifact.Profile };

@@ -80,6 +80,7 @@ public static class SimulationTest
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <returns>What was covered, which is also printed. It has no bound if an environment variable has selected a single run.</returns>
     /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
+    [TestEntryPoint]
     public static ScheduleCoverage RunSchedules(
         IScenario scenario,
         int preemptions = 2,
@@ -93,6 +94,11 @@ public static class SimulationTest
         ArgumentException.ThrowIfNullOrEmpty(test);
         options ??= new SimulationTestOptions();
         options.Validate();
+        if (ScenarioCollector.TryCollect(scenario))
+        {
+            return new ScheduleCoverage { Obstacle = "the scenario was only collected" };
+        }
+
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
         if (TryRunSelected(scenario, options, test, variables))
         {
@@ -114,6 +120,7 @@ public static class SimulationTest
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <returns>What was covered, which is also printed. It has no bound if an environment variable has selected a single run.</returns>
     /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
+    [TestEntryPoint]
     public static ScheduleCoverage RunSchedules(
         Func<World, IPlatform, Task> scenario,
         int preemptions = 2,

@@ -12,7 +12,7 @@ public sealed record SimulationTestOptions
     /// </summary>
     public NetworkOptions Network { get; init; } = new();
 
-    /// <summary>The fault profile; one of <see cref="Profiles"/>. A scenario given as a function ignores it.</summary>
+    /// <summary>The fault profile; one of <see cref="Profiles"/>. In a function, it sets how often random faults strike.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
 
     /// <summary>The time limit for shrinking the plan of a failed run; zero to skip shrinking. Default 5 seconds.</summary>

@@ -144,11 +144,12 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
     {
-        IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? ScenarioAssembly.Load(path) : own;
+        IReadOnlyList<IScenario> all =
+            parsed.GetValue(_assembly) is { } path ? ScenarioAssembly.Load(path, parsed.InvocationConfiguration.Error) : own;
         return parsed.GetRequiredValue(_tests) is not [] ? []
             : parsed.GetValue(_scenario) is { Length: > 0 } names
             ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => ScenarioNames.Find(all, name)))]
-            : [.. all.Except(InterleavingScenarios.Broken)];
+            : [.. all.Except(InterleavingScenarios.Broken).Where(static one => one is not TestScenario { RunsOnlyByName: true })];
     }
 
     /// <exception cref="UsageException">The shard is malformed, or is given for a fleet.</exception>

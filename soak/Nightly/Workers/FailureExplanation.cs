@@ -4,6 +4,7 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.UserScenarios;
 using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.Workers;
@@ -32,7 +33,8 @@ internal static class FailureExplanation
             Jobs = work.Jobs,
         };
         ShownFailure shown = analysis.Show(found);
-        if (found.Schedule is null && scenario is IPlannedScenario planned && shown.Outcome?.Result.Violation is { } violation
+        if (found.Schedule is null && scenario is IPlannedScenario planned and not TestScenario
+            && shown.Outcome?.Result.Violation is { } violation
             && (shown.Smallest ?? analysis.CaseOf(found)) is var failing && RegressionTestFile.Supports(failing))
         {
             string test = $"{found.Path}.cs";

@@ -1,0 +1,94 @@
+// A running test knows neither its arguments nor the name that the commands give it. But it has its scenario, whose code and captured
+// values are the same in every process. So they connect a test with its recordings, and with its repetition in another process.
+
+using System.Globalization;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Simulation.Testing;
+
+/// <summary>Recognizes the scenario of a test in another process, or in a later build.</summary>
+/// <param name="Code">The method that contains the function, or the name of a scenario that is a class.</param>
+/// <param name="Values">A hash of the plain values that it holds, such as the arguments of a theory; empty if they are not known.</param>
+internal sealed record ScenarioIdentity(string Code, string Values)
+{
+    private const string Option = "test";
+    private const int DepthMax = 6;
+    private const int ItemsMax = 100;
+
+    public static ScenarioIdentity Of(IScenario scenario) =>
+        scenario is FunctionScenario function ? function.Identity : new(scenario.Name, HashOf(FieldsOf(scenario)));
+
+    public static ScenarioIdentity Of(Delegate function, object settings) => new(NameOf(function.Method), HashOf([function, settings]));
+
+    public static ScenarioIdentity Of(RunArtifact recording) =>
+        recording.Options.FirstOrDefault(static one => one.Key == Option).Value is { } text && text.LastIndexOf(' ') is > 0 and int end
+            ? new(text[..end], text[(end + 1)..])
+            : new(recording.Scenario, string.Empty);
+
+    /// <summary>Adds the identity to the options of a run, which its recording stores.</summary>
+    public IReadOnlyList<KeyValuePair<string, string>> AddTo(IReadOnlyList<KeyValuePair<string, string>> options) =>
+        [new(Option, ToString()), .. options];
+
+    public override string ToString() => $"{Code} {Values}";
+
+    // The compiler numbers its classes and lambdas, and an edit elsewhere in the file changes these numbers.
+    private static string NameOf(MethodInfo method)
+    {
+        Type? type = method.DeclaringType;
+        while (type is { DeclaringType: not null, Name: ['<', ..] })
+        {
+            type = type.DeclaringType;
+        }
+
+        return $"{type?.Name}.{method.Name.TrimStart('<').Split('>')[0]}";
+    }
+
+    private static string HashOf(IEnumerable<object?> values)
+    {
+        var text = new StringBuilder();
+        Write(values, text, DepthMax);
+        return StableHash.Of(text.ToString()).ToString("x16", CultureInfo.InvariantCulture);
+    }
+
+    // Other objects are left out: they may belong to the test framework, and a hashed collection has another order in each process.
+    private static void Write(IEnumerable<object?> values, StringBuilder text, int depth)
+    {
+        foreach (object? value in depth > 0 ? values : [])
+        {
+            if (value is string or Enum or decimal or TimeSpan or Guid or Type || value?.GetType().IsPrimitive == true)
+            {
+                text.Append(CultureInfo.InvariantCulture, $"{value};");
+            }
+            else if (value is Delegate function)
+            {
+                Write([NameOf(function.Method), .. function.Target is { } target ? FieldsOf(target) : []], text, depth - 1);
+            }
+            else if (value is Array items)
+            {
+                Write(items.Cast<object?>().Take(ItemsMax), text, depth - 1);
+            }
+            else if (value is ITuple || value?.GetType() is { Name: ['<', ..] } || value?.GetType().GetMethod("<Clone>$") is not null)
+            {
+                Write(FieldsOf(value), text, depth - 1);
+            }
+        }
+    }
+
+    private static IEnumerable<object?> FieldsOf(object value)
+    {
+        const BindingFlags Own = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+        for (Type? type = value.GetType(); type is not null; type = type.BaseType)
+        {
+            // A closure caches its delegates in the fields <>9__N when they are first used.
+            foreach (FieldInfo field in type.GetFields(Own).Where(static field => field.Name is not ['<', '>', '9', ..])
+                .OrderBy(static field => field.Name, StringComparer.Ordinal))
+            {
+                yield return field.GetValue(value);
+            }
+        }
+    }
+}
