@@ -1,8 +1,9 @@
 // Each plan first runs with all remaining mutants switched on. Most plans pass, and clear all of them in one run. If a plan fails, the
 // mutants that it has executed are halved until one fails alone. One mutant can hide another, which can only lower the number of finds.
 
+using SimGraph.Properties;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Tools.Mutants.Generic;
+using SimGraph.Simulation.Stops;
 using Xunit;
 
 namespace SimGraph.Tests.Stops;

@@ -1,5 +1,5 @@
+using SimGraph.Properties;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Soak.Tools.Mutants.Generic;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

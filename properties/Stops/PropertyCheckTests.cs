@@ -3,6 +3,7 @@ using FsCheck.Fluent;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.Simulation.Suites;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Stops.Plans;

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Stops;
 using SimGraph.Simulation.Suites;
 using Xunit;
 

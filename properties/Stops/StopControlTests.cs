@@ -5,6 +5,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using Xunit;
 
 namespace SimGraph.Tests.Stops;
@@ -93,7 +94,7 @@ public sealed class StopControlTests
         StartAwaitsClosings,
     }
 
-    private sealed class Subject(Promise broken) : StopSubject
+    private sealed class Subject(Promise broken) : DatabaseSubject
     {
         public override string Name => $"planted {broken}";
 

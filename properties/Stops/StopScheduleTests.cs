@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Stops;
 using SimGraph.Simulation.Strategies;
 using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Testing;

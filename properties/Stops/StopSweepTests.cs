@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.Simulation.Suites;
 using SimGraph.Tests.Stops.Components;
 using Xunit;

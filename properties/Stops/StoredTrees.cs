@@ -1,6 +1,7 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Lsm;
 using SimGraph.Storage.Lsm.Versions;
 

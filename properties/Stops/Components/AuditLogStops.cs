@@ -1,13 +1,14 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Audit;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops the audit log, directly or through its owner, while it writes, rotates and compresses.</summary>
-internal sealed class AuditLogStops : StopSubject
+internal sealed class AuditLogStops : DatabaseSubject
 {
     private static readonly AuditOptions Options = new()
     {

@@ -3,13 +3,14 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Cancels the taking, following and restoring of a backup, which must then leave nothing open.</summary>
-internal sealed class BackupStops : StopSubject
+internal sealed class BackupStops : DatabaseSubject
 {
     // A stop waits only for the disk call in progress.
     private static readonly TimeSpan DiskCalls = TimeSpan.FromSeconds(2);

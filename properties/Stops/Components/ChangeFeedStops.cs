@@ -2,13 +2,14 @@ using SimGraph.Query;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Graph;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops a feed while subscribers come and go, and while some handlers ignore their token.</summary>
-internal sealed class ChangeFeedStops : StopSubject
+internal sealed class ChangeFeedStops : DatabaseSubject
 {
     // There is room for each operator once, so a subscription that stays in the feed makes the next one fail.
     private static readonly ChangeFeedOptions Options = new() { QueueMax = 2, SubscribersMax = 5, StopLimit = TimeSpan.FromSeconds(1) };

@@ -3,12 +3,13 @@ using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops a client of a cluster. The stop ends the current operation, whose outcome may then be unknown.</summary>
-internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls> create) : StopSubject
+internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls> create) : DatabaseSubject
 {
     private static readonly TimeSpan Settled = TimeSpan.FromSeconds(2);
 

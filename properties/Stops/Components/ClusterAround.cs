@@ -9,6 +9,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Stops.Components;

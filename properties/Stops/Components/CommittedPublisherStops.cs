@@ -2,11 +2,12 @@ using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops a publisher while it starts, publishes, helps a replica catch up, or forwards. Its node may be stopped first.</summary>
-internal sealed class CommittedPublisherStops : StopSubject
+internal sealed class CommittedPublisherStops : DatabaseSubject
 {
     private const string Scope = "publisher";
 

@@ -1,11 +1,12 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Cancels the connection to a name whose first two hosts are unreachable, or whose hosts all answer too late.</summary>
-internal sealed class ConnectionRaceStops : StopSubject
+internal sealed class ConnectionRaceStops : DatabaseSubject
 {
     private static readonly NetworkAddress Address = new("service.test", 7000);
 

@@ -1,13 +1,14 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops a node that knows the other voters only by their ids, before and after it has found them.</summary>
-internal sealed class DiscoveringNodeStops : StopSubject
+internal sealed class DiscoveringNodeStops : DatabaseSubject
 {
     private const int DiscoveryPort = 9200;
 

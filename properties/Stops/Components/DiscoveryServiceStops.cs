@@ -4,11 +4,12 @@ using SimGraph.Replication.Discovery;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops discovery while it starts, announces itself, probes its peers, or answers them.</summary>
-internal sealed class DiscoveryServiceStops : StopSubject
+internal sealed class DiscoveryServiceStops : DatabaseSubject
 {
     public override string Name => "DiscoveryService";
 

@@ -1,6 +1,7 @@
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 using SimGraph.Transfer;
@@ -9,7 +10,7 @@ using SimGraph.Transfer.Exporting;
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Cancels an export, or the test restore of its backup. Each opens a state machine of its own.</summary>
-internal sealed class ExportStops : StopSubject
+internal sealed class ExportStops : DatabaseSubject
 {
     public override string Name => "GraphExporter, BackupVerification";
 

@@ -5,6 +5,7 @@ using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.Tests.Http;
 
 namespace SimGraph.Tests.Stops.Components;
@@ -12,7 +13,7 @@ namespace SimGraph.Tests.Stops.Components;
 /// <summary>
 /// Stops a node's HTTP service while it writes, reads, traverses, or sends to a slow client. The node may be stopped first.
 /// </summary>
-internal sealed class HttpServiceStops : StopSubject
+internal sealed class HttpServiceStops : DatabaseSubject
 {
     private const string Scope = "http";
 

@@ -1,6 +1,7 @@
 using System.Text;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer;
 using SimGraph.Transfer.Importing;
@@ -8,7 +9,7 @@ using SimGraph.Transfer.Importing;
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Cancels an import while its lanes have requests in flight.</summary>
-internal sealed class ImportStops : StopSubject
+internal sealed class ImportStops : DatabaseSubject
 {
     private const int Lanes = 8;
     private const string JsonHeader = """{"format":"simgraph-graph","version":1,"nodes":200,"edges":0,"indexes":0}""";

@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 using Xunit;
@@ -7,7 +8,7 @@ using Xunit;
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops the key-value store, which is a log and a tree with a write queue in front.</summary>
-internal sealed class KeyValueStoreStops : StopSubject
+internal sealed class KeyValueStoreStops : DatabaseSubject
 {
     private static readonly KeyValueOptions Options = new()
     {

@@ -1,12 +1,13 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Lsm;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops the tree, directly or through its owner, while it writes, stalls, flushes, compacts and reads.</summary>
-internal sealed class LsmTreeStops : StopSubject
+internal sealed class LsmTreeStops : DatabaseSubject
 {
     private static readonly LsmOptions Options = new()
     {

@@ -1,11 +1,12 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Cancels a server with an idle connection, or with a request whose handler ignores its token.</summary>
-internal sealed class MessageServerStops : StopSubject
+internal sealed class MessageServerStops : DatabaseSubject
 {
     private static readonly TimeSpan Work = TimeSpan.FromMilliseconds(20);
     private static readonly NetworkAddress Address = new("m", 7000);

@@ -1,12 +1,13 @@
 using System.Diagnostics.Metrics;
 using SimGraph.Http.Prometheus;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Stops;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Disposes the page, which must then listen neither to its instruments nor for new ones.</summary>
-internal sealed class MetricsPageStops : StopSubject
+internal sealed class MetricsPageStops : DatabaseSubject
 {
     public override string Name => "MetricsPage";
 

@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Stops;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;

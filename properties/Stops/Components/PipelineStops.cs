@@ -2,6 +2,7 @@ using SimGraph.Query;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Stops;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
@@ -9,7 +10,7 @@ namespace SimGraph.Tests.Stops.Components;
 /// <summary>
 /// Stops streams and their stages, one of which runs on a pool, by disposing them during a read or by stopping their owner.
 /// </summary>
-internal sealed class PipelineStops : StopSubject
+internal sealed class PipelineStops : DatabaseSubject
 {
     private static readonly StreamOptions Options = new() { Capacity = 2, StopLimit = TimeSpan.FromSeconds(1) };
 

@@ -4,13 +4,14 @@ using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops a local or remote read replica while it starts, follows, receives a snapshot, or answers queries.</summary>
-internal sealed class ReadReplicaStops : StopSubject
+internal sealed class ReadReplicaStops : DatabaseSubject
 {
     private static readonly NetworkAddress OtherCentre = new("m", 9100);
 

@@ -12,6 +12,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
@@ -19,7 +20,7 @@ using SimGraph.Storage.Lsm;
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops a complete node while it starts, campaigns, leads, follows, receives or sends a snapshot, or serves a backup.</summary>
-internal sealed class ReplicaNodeStops : StopSubject
+internal sealed class ReplicaNodeStops : DatabaseSubject
 {
     private const string Answering = "answering calls";
     private const int StateBytesPerSecond = 40_000;

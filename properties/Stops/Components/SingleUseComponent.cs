@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Stops;
+
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>A component that works from its creation, and so has no start that it could refuse after a stop.</summary>

@@ -1,10 +1,11 @@
 using SimGraph.Http.Monitoring;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Cancels the alert before and after it is raised.</summary>
-internal sealed class TaskGrowthAlertStops : StopSubject
+internal sealed class TaskGrowthAlertStops : DatabaseSubject
 {
     private static readonly TaskGrowthOptions Options = new() { Window = TimeSpan.FromMilliseconds(300), Windows = 2, GrowthMin = 1 };
 

@@ -1,11 +1,12 @@
 using SimGraph.Http.Access;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops the reloading of tokens between and during reads, which fail or find new content, and cannot be cancelled.</summary>
-internal sealed class TokenFileStops : StopSubject
+internal sealed class TokenFileStops : DatabaseSubject
 {
     private static readonly TimeSpan ReadTime = TimeSpan.FromMilliseconds(500);
 

@@ -2,13 +2,14 @@ using SimGraph.Query;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops the scope of vector indexes while they are built, follow changes and are evicted. Their feed and tree live on.</summary>
-internal sealed class VectorIndexStops : StopSubject
+internal sealed class VectorIndexStops : DatabaseSubject
 {
     private const ulong Nodes = 20;
 

@@ -2,11 +2,12 @@ using SimGraph.Query;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops a pool with a full queue and with work that submits more work, some of which ignores cancellation for a while.</summary>
-internal sealed class WorkerPoolStops : StopSubject
+internal sealed class WorkerPoolStops : DatabaseSubject
 {
     private static readonly WorkerPoolOptions Options = new() { Workers = 2, QueueMax = 2, StopLimit = TimeSpan.FromSeconds(1) };
 

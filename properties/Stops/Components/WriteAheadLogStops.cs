@@ -1,12 +1,13 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Stops;
 using SimGraph.Storage.Log;
 using Xunit;
 
 namespace SimGraph.Tests.Stops.Components;
 
 /// <summary>Stops the write-ahead log, directly or through its owner, while it appends, rolls and truncates.</summary>
-internal sealed class WriteAheadLogStops : StopSubject
+internal sealed class WriteAheadLogStops : DatabaseSubject
 {
     public override string Name => "WriteAheadLog";
 

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Stops;
 using SimGraph.Tests.Stops.Components;
 using Xunit;
 

@@ -7,6 +7,7 @@ using SimGraph.Properties.Queries;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.Simulation.Suites;
 using Xunit;
 

@@ -23,7 +23,8 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         };
         CampaignReport report = new Explorer(scenario, limits).Run(CancellationToken.None);
         Judge(report, time ?? report.WallTime);
-        string passed = report.Runs == 1 ? "1 seed passed." : $"{report.Runs} seeds passed.";
+        string passed = (scenario as IDescribedTest)?.DescribePass(report)
+            ?? (report.Runs == 1 ? "1 seed passed." : $"{report.Runs} seeds passed.");
         long undecided = report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter);
         return undecided == 0 ? passed : $"{passed} Histories that were not decided within the limits: {undecided}.";
     }
@@ -81,9 +82,12 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
         // Tests of different classes, and the cases of a theory, can have the same name and seed.
         string path = TestFiles.PathOf(FormattableString.Invariant($"{test} {group.FirstSeed} {(uint)group.Hash:x8}"));
-        ShownFailure shown = analysis.Show(analysis.Keep(group, RepeatCommand.OfSeed(group.FirstSeed, test), path));
-        string plan = shown.Smallest is not { } smallest ? string.Empty
-            : $"\n\nThe plan:\n  {RegressionTest.PlanOf(smallest).Trim().Replace("\n", "\n  ", StringComparison.Ordinal)}";
+        FoundFailure found = analysis.Keep(group, RepeatCommand.OfSeed(group.FirstSeed, test), path);
+        ShownFailure shown = analysis.Show(found);
+        string? steps = scenario is IDescribedTest described
+            ? described.DescribePlan((shown.Smallest ?? analysis.CaseOf(found)).Plan)
+            : shown.Smallest is { } smallest ? RegressionTest.PlanOf(smallest).Trim() : null;
+        string plan = steps is null ? string.Empty : $"\n\nThe plan:\n  {steps.Replace("\n", "\n  ", StringComparison.Ordinal)}";
         return new SimulationFailedException($"{shown.ToReport()}{plan}", shown.Run.Violation, group.FirstSeed);
     }
 

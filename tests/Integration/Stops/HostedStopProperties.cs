@@ -6,6 +6,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Shipped;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Stops;
 using SimGraph.StoppedComponents;
 using SimGraph.Tests.Hosting;
 using SimGraph.Tests.Http.Access;

@@ -22,6 +22,7 @@ public sealed class ArchitectureTests
         ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication", "SimGraph.Query", "SimGraph.Transfer"]),
         ("SimGraph.Transfer", ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication"]),
         ("SimGraph.Simulation", ["SimGraph.Runtime"]),
+        ("SimGraph.Stops", ["SimGraph.Runtime", "SimGraph.Simulation"]),
         ("SimGraph.Properties",
         ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication", "SimGraph.Query", "SimGraph.Http",
         "SimGraph.Simulation"]),

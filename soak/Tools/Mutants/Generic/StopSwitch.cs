@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Properties;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 

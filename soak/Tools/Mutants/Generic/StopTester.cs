@@ -1,3 +1,4 @@
+using SimGraph.Properties;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;

@@ -1,7 +1,7 @@
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>Fails a wait that has lost its token when it is called. It changes nothing else in a run.</summary>
 internal class TokenChecks(Machine machine) : IStopObserver

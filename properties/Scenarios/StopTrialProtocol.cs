@@ -1,6 +1,4 @@
-// Also compiled into properties/Stops.
-
-namespace SimGraph.Soak.Tools.Mutants.Generic;
+namespace SimGraph.Properties;
 
 /// <summary>How <c>mutants --stops</c> and the FsCheck properties communicate.</summary>
 internal static class StopTrialProtocol

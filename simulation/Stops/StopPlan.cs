@@ -1,7 +1,7 @@
 using FsCheck;
 using FsCheck.Fluent;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>The plan of one stop: its run, its moment, the fault around it, and the number of callers.</summary>
 /// <param name="Seed">The seed of the run.</param>
@@ -40,7 +40,16 @@ internal sealed record StopPlan(
     /// <summary>Postpones the fault and the stop by this many disk calls. Only the sweeps set it.</summary>
     public int DiskCallsBeforeFault { get; init; }
 
-    /// <summary>Generates plans with these kinds of faults, and shrinks a failing plan.</summary>
+    /// <summary>Postpones the fault and the stop by this many timed events of any machine.</summary>
+    public int EventsBeforeFault { get; init; }
+
+    /// <summary>The number of callers and of clients, for a component that leaves it to the plan.</summary>
+    public int Callers { get; init; }
+
+    /// <summary>Whether the moment counts from the call of the start, for a component that is otherwise stopped only after it.</summary>
+    public bool MayInterruptStart { get; init; }
+
+    /// <summary>Generates plans for a strict subject with these kinds of faults, and shrinks a failing plan.</summary>
     public static Arbitrary<StopPlan> Among(IReadOnlyList<StopFault> faults)
     {
         Gen<StopPlan> plans =
@@ -74,56 +83,36 @@ internal sealed record StopPlan(
         return Arb.From(plans, Simpler);
     }
 
-    private static IEnumerable<StopPlan> Simpler(StopPlan plan)
+    /// <summary>The candidates for shrinking, the largest simplification first.</summary>
+    public static IEnumerable<StopPlan> Simpler(StopPlan plan)
     {
-        if (plan.Fault != StopFault.None)
-        {
-            yield return plan with { Fault = StopFault.None };
-        }
-
-        if (plan.Stops > 1)
-        {
-            yield return plan with { Stops = plan.Stops - 1 };
-        }
-
-        if (plan.FirstWay > 0)
-        {
-            yield return plan with { FirstWay = 0 };
-        }
-
-        if (plan.HasShortQueues)
-        {
-            yield return plan with { HasShortQueues = false };
-        }
-
-        if (plan.HasSlowInnerStops)
-        {
-            yield return plan with { HasSlowInnerStops = false };
-        }
-
-        if (plan.HasRestingUsers)
-        {
-            yield return plan with { HasRestingUsers = false };
-        }
-
-        if (plan.StopSpread > TimeSpan.Zero)
-        {
-            yield return plan with { StopSpread = TimeSpan.Zero };
-        }
-
-        if (plan.FaultLead > TimeSpan.Zero)
-        {
-            yield return plan with { FaultLead = TimeSpan.Zero };
-        }
-
-        if (plan.Moment > TimeSpan.FromMilliseconds(1))
-        {
-            yield return plan with { Moment = plan.Moment / 2 };
-        }
-
-        if (plan.Variant > 0)
-        {
-            yield return plan with { Variant = plan.Variant - 1 };
-        }
+        StopPlan[] candidates =
+        [
+            plan with { Fault = StopFault.None },
+            plan with { Stops = Math.Max(plan.Stops - 1, 1) },
+            plan with { FirstWay = 0 },
+            plan with { HasShortQueues = false },
+            plan with { HasSlowInnerStops = false },
+            plan with { HasRestingUsers = false },
+            plan with { MayInterruptStart = false },
+            plan with { Callers = 0 },
+            plan with { Callers = Math.Max(plan.Callers - 1, 0) },
+            plan with { StopSpread = TimeSpan.Zero },
+            plan with { FaultLead = TimeSpan.Zero },
+            plan with { EventsBeforeFault = 0 },
+            .. Earlier(plan.Moment).Select(moment => plan with { Moment = moment }),
+            .. Earlier(plan.FaultLead).Select(lead => plan with { FaultLead = lead }),
+            plan with { EventsBeforeFault = plan.EventsBeforeFault / 2 },
+            plan with { EventsBeforeFault = Math.Max(plan.EventsBeforeFault - 1, 0) },
+            plan with { Variant = Math.Max(plan.Variant - 1, 0) },
+        ];
+        return candidates.Where(candidate => candidate != plan).Distinct();
     }
+
+    // Round times are easier to read.
+    private static IEnumerable<TimeSpan> Earlier(TimeSpan moment) =>
+        from milliseconds in (long[])[0, 1, 10, 100, 1000, (long)moment.TotalMilliseconds / 2, (long)moment.TotalMilliseconds]
+        let earlier = TimeSpan.FromMilliseconds(milliseconds)
+        where earlier < moment
+        select earlier;
 }

@@ -11,7 +11,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>Observes the stop paths of one machine.</summary>
 internal sealed class StopPathChecks(StopLab lab, Machine machine) : TokenChecks(machine)

@@ -1,4 +1,4 @@
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>The fault that is injected around a stop.</summary>
 internal enum StopFault
@@ -46,4 +46,7 @@ internal enum StopFault
 
     /// <summary>One of the first disk calls fails, so that a start must release what it has opened so far.</summary>
     FailedStart,
+
+    /// <summary>A further machine connects to each listener, and then neither sends nor reads.</summary>
+    SilentClient,
 }

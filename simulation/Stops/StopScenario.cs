@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>One planned stop as a scenario, so that a strategy can choose its schedule.</summary>
 internal sealed class StopScenario(StopSubject subject, StopPlan plan) : IScenario

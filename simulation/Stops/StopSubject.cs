@@ -1,6 +1,7 @@
 using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>A kind of component: the guarantees of its stop, and the environment that it needs.</summary>
 internal abstract class StopSubject
@@ -41,6 +42,27 @@ internal abstract class StopSubject
     public virtual double Pace => 1;
 
     public virtual string MachineName => "m";
+
+    /// <summary>
+    /// Whether the component keeps the strict promises: no wait lacks a token, nothing is left at the very moment at which a stop returns,
+    /// a failed start leaves nothing, a further stop takes no time, and a start or a call after the stop is refused.
+    /// </summary>
+    public virtual bool IsStrict => false;
+
+    /// <summary>The options of its machine, and of its peers.</summary>
+    public virtual MachineOptions MachineOptions { get; } = new();
+
+    /// <summary>The virtual time that a whole run may take.</summary>
+    public virtual TimeSpan TimeMax => TimeSpan.FromMinutes(30);
+
+    /// <summary>Whether a failure of the disk explains a fatal error or a failed start of a strict component.</summary>
+    public virtual bool IsCausedByDisk(Exception? exception) => false;
+
+    /// <summary>Checks what a strict component has left on its disk.</summary>
+    public virtual Task AuditDiskAsync(StopLab lab, IPlatform platform) => Task.CompletedTask;
+
+    /// <summary>Called when the component's process has ended.</summary>
+    public virtual Task EndAsync(StopLab lab) => Task.CompletedTask;
 
     /// <summary>Boots the peers that the component needs.</summary>
     public virtual Task PrepareAsync(StopLab lab) => Task.CompletedTask;

@@ -2,7 +2,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>One component that is started, used and stopped.</summary>
 internal abstract class StopComponent
@@ -16,7 +16,16 @@ internal abstract class StopComponent
     /// <summary>The task with which the component reports its end and a fatal error, if it has one.</summary>
     public virtual Task Completion => Task.CompletedTask;
 
-    /// <summary>Starts the component. Called once, and again after the stop, when it must be refused.</summary>
+    /// <summary>The name of its stop in reports.</summary>
+    public virtual string StopName => "a stop";
+
+    /// <summary>False if its stop is synchronous, so that it can only signal the work to end.</summary>
+    public virtual bool CanStopWait => true;
+
+    /// <summary>Completes when the component may be called.</summary>
+    public virtual Task WaitUntilUsableAsync() => Task.CompletedTask;
+
+    /// <summary>Starts the component. A strict one is started again after the stop, and must refuse.</summary>
     public abstract Task StartAsync(CancellationToken cancellationToken);
 
     /// <summary>Performs one operation. It either returns or throws an exception that <see cref="IsAnswer"/> accepts.</summary>

@@ -1,17 +1,15 @@
-using SimGraph.Properties;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
-using SimGraph.Tests.Simulation;
-using Xunit;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>The world of one stop: the component's machine, its peers, and the injected fault.</summary>
-internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
+internal sealed class StopLab(World world, IPlatform harness, StopSubject subject, StopPlan plan)
 {
     /// <summary>The scope of the tasks that use the component.</summary>
     public const string Operations = "operations";
@@ -22,7 +20,17 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     /// <summary>The task that stops it.</summary>
     public const string Main = "main";
 
+    /// <summary>The machine of <see cref="StopFault.SilentClient"/>.</summary>
+    public const string SilentClient = "silent-client";
+
+    /// <summary>The shortest pause of a caller between two calls.</summary>
+    public static readonly TimeSpan Think = TimeSpan.FromMilliseconds(2);
+
+    /// <summary>How long a call may wait beyond its bound before it counts as hanging.</summary>
+    public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
     private const int CallsOfStart = 6;
+    private const int PausesToFocus = 8;
     private static readonly TimeSpan SlowCall = TimeSpan.FromMilliseconds(30);
     private static readonly TimeSpan ClogTime = TimeSpan.FromHours(1);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
@@ -32,9 +40,6 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         DiskFaultKind.MetadataError, DiskFaultKind.WriteError, DiskFaultKind.FailedFlush, DiskFaultKind.FailedDirectoryFlush,
         DiskFaultKind.ReadError,
     ];
-
-    // One task calls the stop several times concurrently, so it may be resumed during a change of the disk.
-    private static readonly MachineOptions Strict = StrictMachines.Options with { ChangesAreAwaited = false };
 
     private readonly List<Machine> _peers = [];
     private Machine? _machine;
@@ -58,6 +63,20 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
 
     public TimeSpan Now => world.Now;
 
+    public bool IsStrict => subject.IsStrict;
+
+    /// <summary>Whether the plan's fault has begun.</summary>
+    public bool IsDisturbed { get; private set; }
+
+    /// <summary>The time after which callers make no further call before the stop.</summary>
+    public TimeSpan RestFrom { get; set; } = TimeSpan.MaxValue;
+
+    /// <summary>The time of the fault, and after it that of the stop.</summary>
+    public TimeSpan Focus { get; set; }
+
+    /// <summary>The pause between two calls. They are dense only around the <see cref="Focus"/>, so a long run is cheap.</summary>
+    public TimeSpan NextPause() => IsStrict ? Think : Think + ((Focus - Now).Duration() / PausesToFocus);
+
     /// <summary>Starts a stopwatch. It leaves out the delays of <see cref="StopPathChecks"/>, also one that has begun already.</summary>
     public Func<TimeSpan> TimeStop()
     {
@@ -67,12 +86,12 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     }
 
     /// <summary>
-    /// Adds the component's machine. Its strict checks notice a lost token or a missing await at the call, wherever the stop falls.
+    /// Adds the component's machine. Strict checks notice a lost token or a missing await at the call, wherever the stop falls.
     /// </summary>
     public Machine AddMachine(string name)
     {
-        _machine = world.AddMachine(name, Strict);
-        _machine.StopObserver = Paths;
+        _machine = world.AddMachine(name, subject.MachineOptions);
+        _machine.StopObserver = IsStrict ? Paths : null;
         if (plan.Fault == StopFault.FailedStart)
         {
             DiskFaultKind kind = FailuresOfStart[plan.Seed / 2 % FailuresOfStart.Length];
@@ -87,12 +106,12 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         return _machine;
     }
 
-    /// <summary>Boots a peer with a program that runs until it is stopped. Its stop paths are checked too.</summary>
+    /// <summary>Boots a peer with a program that runs until it is stopped. For a strict subject, its stop paths are checked too.</summary>
     public Machine BootPeer(string name, Func<IPlatform, CancellationToken, Task> program)
     {
-        Machine peer = world.AddMachine(name, Strict);
+        Machine peer = world.AddMachine(name, subject.MachineOptions);
         var paths = new StopPathChecks(this, peer);
-        peer.StopObserver = paths;
+        peer.StopObserver = IsStrict ? paths : null;
         _peers.Add(peer);
         peer.Boot(async (platform, stop) =>
         {
@@ -104,6 +123,29 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     }
 
     public Task DelayAsync(TimeSpan delay) => harness.Clock.DelayAsync(delay, Uncancelled);
+
+    /// <summary>Waits on the clock of a process. Without a delay, it does not yield.</summary>
+    public static Task DelayAsync(IPlatform platform, TimeSpan delay) =>
+        delay > TimeSpan.Zero ? platform.Clock.DelayAsync(delay, Uncancelled) : Task.CompletedTask;
+
+    /// <summary>Waits until all continuations that are queued have run, but practically no time has passed.</summary>
+    public Task SettleAsync() => WaitAsync(TimeSpan.FromTicks(1));
+
+    /// <summary>Waits for this many further timed events, or until none is near. Half of the plans race with the last one.</summary>
+    public async Task WaitForEventsAsync(int events)
+    {
+        for (int i = 0; i < events; i++)
+        {
+            await SettleAsync();
+            if (world.Scheduler.HasEventWithin(ClogTime.Ticks))
+            {
+                await WaitAsync(TimeSpan.FromTicks(world.Scheduler.TicksToNextEvent));
+                Focus = Now;
+            }
+        }
+
+        await (events > 0 && plan.Seed % 2 == 0 ? SettleAsync() : Task.CompletedTask);
+    }
 
     /// <summary>Waits until the condition holds, or the time is up.</summary>
     public static async Task WaitUntilAsync(IPlatform platform, Func<bool> condition, TimeSpan limit)
@@ -144,8 +186,16 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
         {
             Machine.Disk.FailAt(kind, Machine.Disk.OpportunitiesOf(kind) + 1 + (plan.Seed / 2 % CallsOfStart));
 
-            // The outcome does not matter, only what the attempt leaves open.
-            await Record.ExceptionAsync(reopen);
+            try
+            {
+                await reopen();
+            }
+#pragma warning disable CA1031 // The outcome does not matter, only what the attempt leaves open.
+            catch (Exception)
+#pragma warning restore CA1031
+            {
+            }
+
             Machine.Disk.Heal();
         }
     }
@@ -153,6 +203,13 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     /// <summary>Injects the plan's fault.</summary>
     public void Disturb()
     {
+        if (plan.Fault == StopFault.None || world.OmitsFaults)
+        {
+            return;
+        }
+
+        IsDisturbed = true;
+        world.CountFault($"stop.{plan.Fault}");
         switch (plan.Fault)
         {
             case StopFault.Partition:
@@ -176,6 +233,11 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
             case StopFault.FailedAccept:
                 Array.ForEach(world.Network.HostOf(Machine).SnapshotListeners(), static listener => listener.FailAccept());
                 break;
+            case StopFault.SilentClient:
+                int[] ports = [.. world.Network.HostOf(Machine).SnapshotListeners().Select(static listener => listener.LocalAddress.Port)];
+                BootPeer(SilentClient, (platform, stop) => HoldConnectionsAsync(platform, ports, stop)).ExpectsFailure =
+                    static exception => exception is IOException;
+                break;
             default:
                 DisturbDisk(Machine.Disk);
                 break;
@@ -183,7 +245,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     }
 
     /// <summary>Heals the network and stops all peers.</summary>
-    public async Task EndAsync()
+    public async Task StopPeersAsync()
     {
         world.Network.FaultOptions = NetworkFaultOptions.None;
         world.Network.HealAll();
@@ -195,7 +257,32 @@ internal sealed class StopLab(World world, IPlatform harness, StopPlan plan)
     }
 
     /// <summary>Waits until a stop is requested.</summary>
-    public static async Task UntilStoppedAsync(CancellationToken stop) => await Worlds.UntilStoppedAsync(stop);
+    public static async Task UntilStoppedAsync(CancellationToken stop)
+    {
+        var stopped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        using CancellationTokenRegistration registration = stop.Register(stopped.SetResult);
+        await stopped.Task;
+    }
+
+    // An alarm is in no ledger.
+    private async Task WaitAsync(TimeSpan delay)
+    {
+        var due = new TaskCompletionSource();
+        using var alarm = new Alarm(world, delay, due.SetResult);
+        await due.Task;
+    }
+
+    private async Task HoldConnectionsAsync(IPlatform platform, int[] ports, CancellationToken stop)
+    {
+        if (ports is not [int port, .. var others])
+        {
+            await UntilStoppedAsync(stop);
+            return;
+        }
+
+        await using IConnection held = await platform.Network.ConnectAsync(new NetworkAddress(Machine.Name, port), stop);
+        await HoldConnectionsAsync(platform, others, stop);
+    }
 
     private void DisturbDisk(SimulatedDisk disk)
     {

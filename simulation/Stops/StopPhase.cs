@@ -1,4 +1,4 @@
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>How far the run of a <see cref="StopPlan"/> has come.</summary>
 internal enum StopPhase

@@ -3,7 +3,7 @@ using FsCheck.Fluent;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Tests.Stops;
+namespace SimGraph.Simulation.Stops;
 
 /// <summary>
 /// Checks with FsCheck that no plan has a violation. FsCheck alone would shrink without a limit, and accept any other failure on the way.
@@ -25,7 +25,7 @@ internal sealed class PropertyCheck<TPlan>(Arbitrary<TPlan> plans, Func<TPlan, R
     /// <summary>Returns the first violation with its smallest plan, or null if all plans pass.</summary>
     public (TPlan Plan, Violation Violation)? FindFailure(ulong seed, int count)
     {
-        Config config = TestSeed.ConfigOf(seed).WithMaxTest(count);
+        Config config = Config.QuickThrowOnFailure.WithReplay(seed, 1).WithQuietOnSuccess(true).WithMaxTest(count);
         try
         {
             Check.One(config, Prop.ForAll(Arb.From(plans.Generator, Shrink), Holds));

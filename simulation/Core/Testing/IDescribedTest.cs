@@ -1,0 +1,13 @@
+using SimGraph.Simulation.Exploration;
+
+namespace SimGraph.Simulation.Testing;
+
+/// <summary>A scenario whose plans users do not write, so that its test reports them in words.</summary>
+internal interface IDescribedTest
+{
+    /// <summary>Returns the steps of a plan, one on each line.</summary>
+    string DescribePlan(object plan);
+
+    /// <summary>Says what a campaign without violations has checked, and what not.</summary>
+    string DescribePass(CampaignReport report);
+}

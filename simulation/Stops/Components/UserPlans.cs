@@ -1,0 +1,126 @@
+using System.Globalization;
+using FsCheck;
+using FsCheck.Fluent;
+
+namespace SimGraph.Simulation.Stops.Components;
+
+/// <summary>Generates the plans that a user's options allow, and puts a plan into words.</summary>
+internal static class UserPlans
+{
+    private const int CallersMax = 3;
+    private const int EventsMax = 24;
+
+    // Shorter than the time limits of ordinary stops.
+    private static readonly TimeSpan HungTime = TimeSpan.FromSeconds(1);
+
+    public static Arbitrary<StopPlan> Of<T>(UserSubject<T> subject)
+        where T : notnull
+    {
+        TimeSpan longest = subject.Options.RunTime;
+        double[] scales = [0, 2, 20, 500, longest.TotalMilliseconds / 4, longest.TotalMilliseconds];
+        double[] leads = [0, 1, 30, 700, 3000, longest.TotalMilliseconds / 2];
+
+        // Most time is spent waiting. A stop that follows some events meets the short states between them.
+        Gen<StopPlan> plans =
+            from seed in Gen.Choose(1, 1_000_000)
+            from scale in Gen.Elements(scales)
+            from fraction in Gen.Choose(0, 1000)
+            from events in Gen.OneOf(Gen.Constant(0), Gen.Choose(1, EventsMax))
+            from fault in Gen.Frequency(
+                (3, Gen.Constant(StopFault.None)), (1, Gen.Constant(StopFault.SilentClient)), (6, Gen.Elements<StopFault>(subject.Faults)))
+            from lead in Gen.Elements(fault == StopFault.None ? [0] : leads)
+            from callers in Gen.Choose(0, subject.HasCalls ? CallersMax : 0)
+            from rests in Gen.Elements(false, false, false, true)
+            from stops in Gen.Choose(1, subject.Options.ConcurrentStops ? CallersMax : 1)
+            from spread in Gen.Elements(0, 0, 1, 400)
+            from interrupts in Gen.Elements(false, subject.Options.StopsDuringStart)
+            let moment = TimeSpan.FromMicroseconds((long)Math.Min((scale * fraction) + (lead * 1000), longest.TotalMicroseconds))
+            select new StopPlan(
+                seed, Variant: 0, moment, fault, TimeSpan.FromMilliseconds(lead), HungTime, stops, TimeSpan.FromMilliseconds(spread))
+            {
+                EventsBeforeFault = events,
+                Callers = callers,
+                HasRestingUsers = rests,
+                MayInterruptStart = interrupts,
+            };
+        return Arb.From(plans, StopPlan.Simpler);
+    }
+
+    /// <summary>
+    /// The first candidates for shrinking: the fault after each of the first events, with one caller. A failure that needs a short state
+    /// is lost if the moment is merely halved.
+    /// </summary>
+    public static IEnumerable<StopPlan> Earliest(StopPlan plan) =>
+        from events in Enumerable.Range(0, EventsMax + 1)
+        where plan.Moment > plan.FaultLead || plan.Callers > 1
+        select plan with
+        {
+            Moment = plan.FaultLead,
+            EventsBeforeFault = events,
+            Callers = Math.Min(plan.Callers, 1),
+            HasRestingUsers = false,
+        };
+
+    /// <summary>Returns a sentence for each step of the plan.</summary>
+    public static IEnumerable<string> Describe<T>(UserSubject<T> subject, StopPlan plan)
+        where T : notnull
+    {
+        yield return plan.MayInterruptStart ? $"Start {subject.Name}, and do not wait for the start." : $"Start {subject.Name}.";
+        if (plan.Callers > 0)
+        {
+            string?[] callers =
+            [
+                subject.Options.Call is null ? null : $"{Count(plan.Callers, "task")} in its process",
+                subject.Options.Client is null ? null : Count(plan.Callers, "client"),
+            ];
+            string until = plan.HasRestingUsers ? $"for {Time(plan.Moment / 2)}" : "again and again";
+            yield return $"Call it from {string.Join(" and ", callers.OfType<string>())}, {until}.";
+        }
+
+        TimeSpan lead = plan.FaultLead < plan.Moment ? plan.FaultLead : plan.Moment;
+        if (plan.Moment > lead || plan.EventsBeforeFault > 0)
+        {
+            string events = $"{Count(plan.EventsBeforeFault, "event")} of timers, the network or the disk";
+            yield return plan.EventsBeforeFault == 0 ? $"Wait {Time(plan.Moment - lead)}."
+                : plan.Moment == lead ? $"Wait for {events}." : $"Wait {Time(plan.Moment - lead)}, and then for {events}.";
+        }
+
+        if (plan.Fault != StopFault.None)
+        {
+            yield return $"Inject a fault: {Describe(plan.Fault)}.";
+        }
+
+        if (lead > TimeSpan.Zero)
+        {
+            yield return $"Wait {Time(lead)}.";
+        }
+
+        yield return plan.Stops == 1 ? "Stop it."
+            : $"Stop it {plan.Stops} times, {(plan.StopSpread > TimeSpan.Zero ? $"{Time(plan.StopSpread)} apart" : "all at once")}.";
+    }
+
+    public static string Count(long count, string noun) =>
+        string.Create(CultureInfo.InvariantCulture, $"{count} {noun}{(count == 1 ? "" : "s")}");
+
+    private static string Time(TimeSpan time) => time.TotalSeconds < 1
+        ? string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds:0.###} ms")
+        : string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");
+
+    private static string Describe(StopFault fault) => fault switch
+    {
+        StopFault.Partition => "all traffic to and from its machine is dropped",
+        StopFault.Mute => "all traffic from its machine is dropped",
+        StopFault.SilentPeers => "the other machines freeze",
+        StopFault.DeadPeers => "the other machines crash",
+        StopFault.SlowLinks => "the network becomes slow",
+        StopFault.BadNetwork => "connections are refused, stall and break at random",
+        StopFault.FailedAccept => "each waiting accept fails",
+        StopFault.SilentClient => "a client connects to each listener, and stays silent",
+        StopFault.SlowDisk => "the disk becomes slow",
+        StopFault.HungDisk => $"the disk hangs for {Time(HungTime)}",
+        StopFault.FailedFlush => "the next flush of a file fails",
+        StopFault.FailedWrite => "the next write to a file fails",
+        StopFault.FullDisk => "the disk is full",
+        _ => fault.ToString(),
+    };
+}

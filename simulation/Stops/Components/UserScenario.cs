@@ -1,0 +1,72 @@
+// A stop property is a scenario whose plan FsCheck generates from the seed, and whose failures FsCheck shrinks. So it gets the campaign,
+// the recordings and the reports of every other scenario, in a test and in the commands.
+
+using FsCheck;
+using FsCheck.Fluent;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
+
+namespace SimGraph.Simulation.Stops.Components;
+
+/// <summary>The scenario of a <see cref="StopTest"/>.</summary>
+internal sealed class UserScenario<T>(string name, UserSubject<T> subject)
+    : PlannedScenario<StopPlan>, IShrinkingScenario, IShrinkPasses, IDescribedTest
+    where T : notnull
+{
+    private const int SampleSize = 100;
+
+    private readonly Arbitrary<StopPlan> _plans = UserPlans.Of(subject);
+
+    public override string Name => name;
+
+    public override string Description => $"nothing outlives the stop of {subject.Name}";
+
+    public override IReadOnlyList<string> RequiredProbes => [];
+
+    BuildIdentity IScenario.Build => BuildIdentity.Of(subject.Code);
+
+    public override ScenarioOutcome Run(ScenarioRequest request, StopPlan plan) =>
+        new(StopRun.Run(subject, plan, request), [new("plan", string.Join(' ', UserPlans.Describe(subject, plan)))]);
+
+    public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation) => loop.Run(this, cancellation);
+
+    public long StepsMax(ShrinkLoop loop) => long.MaxValue;
+
+    public void Apply(ShrinkLoop loop) => loop.Search(run =>
+    {
+        var failing = (StopPlan)loop.Smallest.Plan;
+        RunResult passed = loop.First.Result with { Violation = null };
+        IEnumerable<StopPlan> Simpler(StopPlan plan) => (plan == failing ? UserPlans.Earliest(plan) : []).Concat(_plans.Shrinker(plan));
+        var check = new PropertyCheck<StopPlan>(Arb.From(Gen.Constant(failing), Simpler), plan => run(plan)?.Result ?? passed);
+        return check.FindFailure(seed: 1, count: 1) is { } smallest && smallest.Plan != failing ? smallest.Plan : null;
+    });
+
+    public string DescribePlan(object plan) =>
+        string.Join('\n', UserPlans.Describe(subject, (StopPlan)plan).Select(static (step, index) => $"{index + 1}. {step}"));
+
+    public string DescribePass(CampaignReport report)
+    {
+        StopTestOptions<T> options = subject.Options;
+        long failed = report.Counters.GetValueOrDefault(UserSubject<T>.Failed);
+        long calls = report.Counters.GetValueOrDefault(UserSubject<T>.Succeeded);
+        string?[] gaps =
+        [
+            subject.HasCalls ? null : "pending calls (set Call or Client)",
+            options.Client is null && options.Peers.Count == 0 ? "network faults (set Client or Peers)" : null,
+            options.ConcurrentStops ? null : "a second stop (set ConcurrentStops)",
+            options.StopsDuringStart || subject.Lifecycle.Start is not { CanWait: true } ? null
+                : "a stop during the start (set StopsDuringStart)",
+            failed == 0 ? null : $"the stop in {UserPlans.Count(failed, "plan")} whose fault made the component fail",
+            "races between threads",
+        ];
+        string made = subject.HasCalls ? $", with {UserPlans.Count(calls, "successful call")}" : string.Empty;
+        return $"{UserPlans.Count(report.Runs, "plan")} passed for {subject.Name} ({subject.Lifecycle}){made}. "
+            + $"Not checked: {string.Join("; ", gaps.OfType<string>())}.";
+    }
+
+    protected override StopPlan Draw(PlanChoices choices, string profile) =>
+        _plans.Generator.Sample(1, new Rnd((ulong)choices.Draw("stop", int.MaxValue)), SampleSize)[0];
+}

@@ -1,0 +1,168 @@
+// Components as users write them: with everyday .NET on the platform's clock, network and disk, and without a TaskScope.
+
+using System.Threading.Channels;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Network;
+
+#pragma warning disable CA1001, VSTHRD003, VSTHRD103 // Their stops end them, and await the tasks that they keep.
+
+namespace SimGraph.Tests.Stops;
+
+internal sealed class EchoServer(IPlatform platform, Mistake mistake = Mistake.None)
+{
+    public static readonly NetworkAddress Address = new("server", 7000);
+
+    public static async Task AskAsync(IPlatform platform, CancellationToken token)
+    {
+        await using IConnection connection = await platform.Network.ConnectAsync(Address, token);
+        await connection.WriteAsync(new byte[1], token);
+        _ = await connection.ReadAsync(new byte[1], token) == 1 ? 0 : throw new IOException("no answer");
+    }
+
+    public async Task RunAsync(CancellationToken stop)
+    {
+        List<Task> handlers = [];
+        await using IListener listener = await platform.Network.ListenAsync(Address, stop);
+        try
+        {
+            while (true)
+            {
+                handlers.Add(AnswerAsync(await listener.AcceptAsync(stop), mistake == Mistake.ReadLacksToken ? default : stop));
+            }
+        }
+        finally
+        {
+            await Task.WhenAll(mistake == Mistake.HandlersAreForgotten ? [] : handlers);
+        }
+    }
+
+    private async Task AnswerAsync(IConnection accepted, CancellationToken stop)
+    {
+        await using IConnection connection = accepted;
+        try
+        {
+            await connection.ReadAsync(new byte[1], stop);
+            await Task.Delay(TimeSpan.FromMilliseconds(1), platform.Clock, CancellationToken.None);
+            await connection.WriteAsync(new byte[1], stop);
+        }
+        catch (Exception exception) when (exception is IOException or OperationCanceledException)
+        {
+            // The client has gone, or the server stops.
+        }
+    }
+}
+
+/// <summary>Asks an <see cref="EchoServer"/> every second. Its timer lives until the disposal.</summary>
+internal sealed class Heartbeat(IPlatform platform, Mistake mistake) : IDisposable
+{
+    private readonly CancellationTokenSource _stopping = new();
+    private ITimer? _timer;
+    private Task _loop = Task.CompletedTask;
+
+    public void Start()
+    {
+        _timer = platform.Clock.CreateTimer(static _ => { }, null, TimeSpan.FromMinutes(1), TimeSpan.FromMinutes(1));
+        _loop = BeatAsync(_stopping.Token);
+    }
+
+    public async Task StopAsync()
+    {
+        _stopping.Cancel();
+        await (mistake == Mistake.LoopIsNotAwaited ? Task.CompletedTask : _loop);
+    }
+
+    public void Dispose() => (mistake == Mistake.TimerKeepsRunning ? null : _timer)?.Dispose();
+
+    private async Task BeatAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            await Task.Delay(TimeSpan.FromSeconds(1), platform.Clock, mistake == Mistake.LoopLacksToken ? default : stop);
+            try
+            {
+                await EchoServer.AskAsync(platform, mistake is Mistake.LoopLacksToken or Mistake.ReconnectLacksToken ? default : stop);
+            }
+            catch (IOException) when (mistake != Mistake.LoopThrows)
+            {
+                // The next beat tries again.
+            }
+            catch (IOException)
+            {
+                throw new NotSupportedException("a lost beat");
+            }
+        }
+    }
+}
+
+/// <summary>Appends bytes to a file in the background, and answers each caller when its byte is flushed.</summary>
+internal sealed class Journal(IPlatform platform, Mistake mistake) : IAsyncDisposable
+{
+    private readonly Channel<TaskCompletionSource> _queue = Channel.CreateUnbounded<TaskCompletionSource>();
+    private readonly TaskCompletionSource _never = new();
+    private Task _writing = Task.CompletedTask;
+    private bool _isDisposed;
+
+    public static async Task<Journal> OpenAsync(IPlatform platform, Mistake mistake)
+    {
+        var journal = new Journal(platform, mistake);
+        await journal.StartAsync(CancellationToken.None);
+        return journal;
+    }
+
+    public async Task StartAsync(CancellationToken token)
+    {
+        if (_writing.IsCompleted)
+        {
+            Task<IFile> opening = platform.Disk.OpenAsync("journal", FileOpenMode.OpenOrCreate, token).AsTask();
+            if (mistake == Mistake.StopMissesStart)
+            {
+                await opening;
+            }
+
+            _writing = WriteAsync(opening);
+            await opening;
+        }
+    }
+
+    public async Task AppendAsync()
+    {
+        var flushed = new TaskCompletionSource();
+        ObjectDisposedException.ThrowIf(!_queue.Writer.TryWrite(flushed), this);
+        _ = mistake == Mistake.CallForgetsWork ? WatchAsync() : Task.CompletedTask;
+        await flushed.Task;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (!_isDisposed || mistake != Mistake.SecondStopReturnsEarly)
+        {
+            _isDisposed = true;
+            _ = mistake == Mistake.StopMissesStart && _writing.IsCompleted || _queue.Writer.TryComplete();
+            await _writing;
+        }
+    }
+
+    private async Task WatchAsync() => await _never.Task;
+
+    private async Task WriteAsync(Task<IFile> opening)
+    {
+        IFile file = await opening;
+        while (await _queue.Reader.WaitToReadAsync() && !(_isDisposed && mistake == Mistake.QueueIsNotDrained))
+        {
+            TaskCompletionSource flushed = await _queue.Reader.ReadAsync();
+            try
+            {
+                await file.WriteAsync(file.Length, new byte[1], CancellationToken.None);
+                await file.FlushAsync(CancellationToken.None);
+                flushed.SetResult();
+            }
+            catch (IOException exception)
+            {
+                flushed.SetException(exception);
+            }
+        }
+
+        await (mistake == Mistake.FileStaysOpen ? ValueTask.CompletedTask : file.DisposeAsync());
+    }
+}

@@ -1,0 +1,123 @@
+using SimGraph.Runtime;
+using SimGraph.Simulation.Testing;
+using Xunit;
+
+namespace SimGraph.Tests.Stops;
+
+public sealed class StopTestTests
+{
+    private const int Plans = 100;
+
+    [Fact]
+    public void No_task_outlives_Stop() => StopTest.Run(platform => new EchoServer(platform), new()
+    {
+        Client = (platform, token) => EchoServer.AskAsync(platform, token),
+    });
+
+    [Theory]
+    [InlineData(Mistake.HandlersAreForgotten, "stop.outlived")]
+    [InlineData(Mistake.ReadLacksToken, "stop.hangs")]
+    public void A_loop_is_cancelled_while_it_serves_clients(Mistake mistake, string? found) => Expect(found, () =>
+        StopTest.Run(platform => new EchoServer(platform, mistake), new() { Client = EchoServer.AskAsync, Plans = Plans }));
+
+    [Theory]
+    [InlineData(Mistake.None, null)]
+    [InlineData(Mistake.LoopLacksToken, "stop.hangs")]
+    [InlineData(Mistake.ReconnectLacksToken, "stop.hangs")]
+    [InlineData(Mistake.TimerKeepsRunning, "stop.outlived")]
+    [InlineData(Mistake.LoopThrows, "unhandled.NotSupportedException")]
+    public void A_service_is_stopped_and_disposed_while_it_uses_a_peer(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
+        platform => new Heartbeat(platform, mistake),
+        new() { Machine = "beating", Peers = [new("server", platform => new EchoServer(platform))], Plans = Plans }));
+
+    [Theory]
+    [InlineData(Mistake.None, null)]
+    [InlineData(Mistake.SecondStopReturnsEarly, null)]
+    [InlineData(Mistake.StopMissesStart, null)]
+    [InlineData(Mistake.QueueIsNotDrained, "stop.call-pending")]
+    [InlineData(Mistake.FileStaysOpen, "stop.outlived")]
+    public void An_object_is_disposed_while_calls_are_pending(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
+        platform => Journal.OpenAsync(platform, mistake), new() { Call = (journal, _) => journal.AppendAsync(), Plans = Plans }));
+
+    [Theory]
+    [InlineData(Mistake.None, null)]
+    [InlineData(Mistake.SecondStopReturnsEarly, "stop.outlived")]
+    [InlineData(Mistake.StopMissesStart, "stop.outlived")]
+    public void Options_add_concurrent_stops_and_stops_during_the_start(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
+        platform => new Journal(platform, mistake),
+        new() { Call = (journal, _) => journal.AppendAsync(), ConcurrentStops = true, StopsDuringStart = true, Plans = Plans }));
+
+    [Fact]
+    public void A_failure_names_the_line_the_shrunk_plan_and_its_replay()
+    {
+        string report = Assert.Throws<SimulationFailedException>(() => StopTest.Run(
+            (platform, stop) => new EchoServer(platform, Mistake.HandlersAreForgotten).RunAsync(stop),
+            new() { Client = EchoServer.AskAsync })).Message;
+
+        Assert.Matches(@"Components\.cs:\d+", report);
+        Assert.Contains("SIMGRAPH_REPLAY", report, StringComparison.Ordinal);
+        Assert.Matches(@"(?s)The plan:\n  1\. Start the program\.\n  2\. Call it from 1 client, .*Stop it\.$", report);
+        Assert.DoesNotContain("Inject a fault", report, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_property_in_which_no_call_succeeds_is_inconclusive()
+    {
+        SimulationFailedException failure = Assert.Throws<SimulationFailedException>(() => StopTest.Run(
+            platform => new Heartbeat(platform, Mistake.None), new() { Client = EchoServer.AskAsync, Plans = 10 }));
+
+        Assert.Null(failure.Violation);
+        Assert.Contains("no call has succeeded", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_assertion_in_a_call_is_a_violation() => Expect("unhandled.FailException", () => StopTest.Run(
+        platform => new Journal(platform, Mistake.None),
+        new()
+        {
+            Call = async (journal, _) =>
+            {
+                await journal.AppendAsync();
+                Assert.Fail("a wrong answer");
+            },
+        }));
+
+    [Fact]
+    public void A_start_that_runs_until_the_stop_is_reported() => Expect("stop.start-hangs", () => StopTest.Run(
+        platform => new EchoServer(platform),
+        new() { Start = (server, token) => server.RunAsync(token), Stop = (_, _) => Task.CompletedTask }));
+
+    [Fact]
+    public void A_component_that_cannot_be_started_or_stopped_is_refused()
+    {
+        Assert.Contains("set the option Stop or Run", Refusal(() => StopTest.Run(_ => new object())), StringComparison.Ordinal);
+        Assert.Contains("call it in the option Start", Refusal(() => StopTest.Run(_ => new NeedsPort())), StringComparison.Ordinal);
+        Assert.Contains(
+            "'server' is taken",
+            Refusal(() => StopTest.Run(platform => new EchoServer(platform), new() { Peers = [new("server", EchoServer.AskAsync)] })),
+            StringComparison.Ordinal);
+    }
+
+    private static string Refusal(Action test) => Assert.Throws<ArgumentException>(test).Message;
+
+    private static void Expect(string? violation, Action test)
+    {
+        if (violation is null)
+        {
+            test();
+            return;
+        }
+
+        SimulationFailedException failure = Assert.Throws<SimulationFailedException>(test);
+        Assert.True(failure.Violation?.Name == violation, failure.Message);
+    }
+
+    private sealed class NeedsPort
+    {
+        public int Port { get; private set; }
+
+        public void Start(int port) => Port = port;
+
+        public void Stop() => Port = 0;
+    }
+}
