@@ -22,8 +22,12 @@ public sealed class BackupScenario : WorldScenario<BackupPlan>, IProtocolSource
 
     IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
 
-    protected override WorldOptions Configure(WorldOptions options, BackupPlan plan) =>
-        options with { Network = plan.Cluster.Network, ChancePoints = plan.Cluster.ChancePoints };
+    protected override WorldOptions Configure(WorldOptions options, BackupPlan plan) => options with
+    {
+        Network = plan.Cluster.Network,
+        ChancePoints = plan.Cluster.ChancePoints,
+        TracksTasks = TaskTracking.IsOn(options.Seed),
+    };
 
     protected override Task PlayAsync(World world, IPlatform harness, BackupPlan plan) => new BackupRun(world, harness, plan).RunAsync();
 

@@ -47,6 +47,7 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
+        TracksTasks = TaskTracking.IsOn(options.Seed),
     };
 
     protected override Task PlayAsync(World world, IPlatform harness, ClusterPlan plan) => new ClusterRun(world, harness, plan).RunAsync();

@@ -40,6 +40,7 @@ public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>, IProtocolS
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
+        TracksTasks = TaskTracking.IsOn(options.Seed),
     };
 
     protected override Task PlayAsync(World world, IPlatform harness, DiscoveryPlan plan) =>

@@ -39,6 +39,7 @@ public sealed class QueryScenario : WorldScenario<QueryPlan>
     protected override WorldOptions Configure(WorldOptions options, QueryPlan plan) => options with
     {
         ChancePoints = plan.ChancePoints,
+        TracksTasks = TaskTracking.IsOn(options.Seed),
         VirtualTimeMax = TimeSpan.FromHours(2),
     };
 

@@ -94,6 +94,7 @@ internal sealed class WorldSeries(
         {
             Seed = Seeds.Derive(seed, (ulong)number),
             ChancePoints = chancePoints,
+            TracksTasks = TaskTracking.IsOn(seed),
             VirtualTimeMax = VirtualTimeMax,
             Coverage = request.Coverage,
             CaptureStacks = request.CaptureStacks,

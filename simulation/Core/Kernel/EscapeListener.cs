@@ -6,7 +6,7 @@ using System.Diagnostics.Tracing;
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Reports real timers and work for the thread pool that the code of a run starts.</summary>
+/// <summary>Tells a run about the real timers and the work for the thread pool that its code starts.</summary>
 internal sealed class EscapeListener : EventListener
 {
     private const string SourceName = "System.Diagnostics.Eventing.FrameworkEventSource";
@@ -22,6 +22,9 @@ internal sealed class EscapeListener : EventListener
     private static readonly ThreadLocal<World?> Running = new();
 
     private volatile bool _receivesPoolEvents;
+
+    /// <summary>Whether the runtime raises the events.</summary>
+    public static bool IsListening => Instance.Value is { _receivesPoolEvents: true };
 
     /// <summary>Registers a run that starts on this thread.</summary>
     /// <param name="world">The world to notify; null if the run may use real timers and the pool.</param>
@@ -60,7 +63,15 @@ internal sealed class EscapeListener : EventListener
         {
             // Reading the stack may need file I/O, and thus the thread pool.
             Running.Value = null;
-            world.ReportOutsideWork(isPool);
+            if (isPool && world.Pool is { } pool)
+            {
+                pool.Announce(unchecked((int)(long)eventData.Payload![0]!));
+                Running.Value = world;
+            }
+            else
+            {
+                world.ReportOutsideWork(OutsideCall.Find(), isPool);
+            }
         }
     }
 

@@ -29,7 +29,7 @@ internal sealed class Escapes
         var call = OutsideCall.Find();
         lock (_gate)
         {
-            _report ??= $"{what}; work may start in a TaskScope only, and no await may leave its context. "
+            _report ??= $"{what}{(call.Place is null ? string.Empty : $": {call.Place}")} ({EscapeAdvice.InsteadOfThreads}). "
                 + $"Stack:\n{new StackTrace(1, fNeedFileInfo: true)}";
             _place ??= call.Place ?? (task is null ? null : $"task {task.Path} of {task.Incarnation.Machine.Name}");
         }
@@ -37,9 +37,8 @@ internal sealed class Escapes
 
     /// <summary>Describes a real timer or thread pool work item that the current step has started.</summary>
     /// <returns>The violation's message.</returns>
-    public string Describe(bool isPool)
+    public string Describe(OutsideCall call, bool isPool)
     {
-        var call = OutsideCall.Find();
         if (call.Place is not null)
         {
             return EscapeAdvice.Describe(call, isPool);

@@ -2,6 +2,7 @@
 // timers or callbacks ever runs again. Its finally blocks do not run either, as after kill -9.
 
 using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -18,6 +19,8 @@ public sealed partial class Incarnation
         _taskInstances = taskInstances;
         Ledger = new Ledger(machine.World);
         Clock = new SimulatedClock(this);
+        AsyncMethods = new AsyncMethods(this);
+        TimerContext = new EventContext(machine.World, this);
     }
 
     /// <summary>The machine that runs the process.</summary>
@@ -39,6 +42,15 @@ public sealed partial class Incarnation
     public Task<ProcessExit> Exited => ExitedSource.Task;
 
     internal SimulatedClock Clock { get; }
+
+    /// <summary>The process's async methods, also those that no scope knows. Empty if the world does not track them.</summary>
+    internal AsyncMethods AsyncMethods { get; }
+
+    /// <summary>The context in which the callbacks of the process's timers run.</summary>
+    internal EventContext TimerContext { get; }
+
+    /// <summary>The owner of the work that the callbacks of timers start.</summary>
+    internal SimulatedTask TimerTask => field ??= CreateTask("timer callback", StopRequest.Token);
 
     internal CancellationTokenSource StopRequest { get; } = new();
 

@@ -276,12 +276,7 @@ public sealed class Machine
         // As for a task in a scope, cancellation after a stop request counts as a clean stop.
         if (failure is null || (failure is OperationCanceledException && process.StopRequest.IsCancellationRequested))
         {
-            if (process.Ledger.Count > 0)
-            {
-                ViolationClass violationClass = this == World.Harness ? ViolationClass.Harness : ViolationClass.Leak;
-                Fail(violationClass, "leak.outlived-stop", $"{Name} stopped, but still alive: {Describe(process.Ledger)}");
-            }
-
+            GracefulExit.Check(process);
             EndProcess(new ProcessExit(ProcessExitKind.Returned), TraceKind.Exit);
             if (this == World.Harness)
             {
@@ -297,13 +292,6 @@ public sealed class Machine
         }
 
         EndProcess(new ProcessExit(ProcessExitKind.Failed, failure), TraceKind.Abort);
-    }
-
-    internal static string Describe(Ledger ledger)
-    {
-        IReadOnlyList<LedgerEntry> entries = ledger.Snapshot();
-        string text = string.Join("; ", entries.Take(10));
-        return entries.Count > 10 ? $"{text}; and {entries.Count - 10} more" : text;
     }
 
     /// <summary>Checks that a stop would cancel a disk or network call that is starting. The token is not cancelled yet.</summary>
@@ -331,6 +319,7 @@ public sealed class Machine
         EndPause();
         _held.Clear();
         process.End(exit);
+        World.Tasks?.Release(process);
         foreach (MachineDevice device in World.DevicesOf(this))
         {
             device.ProcessEnded(process, exit);

@@ -25,10 +25,10 @@ internal sealed class MainTask(
         task.HasEnded = true;
         task.Incarnation.Ledger.Remove(entry);
 
-        // The program may end inside the call that completes its last await. Task.WaitAsync disposes its timer only after that call.
+        // The program may end inside the call that completes its last await. After that call, Task.WaitAsync still disposes its timer,
+        // and an async method that has made the call may wait again. So a clean exit is checked when the step is over.
         Scheduler scheduler = machine.World.Scheduler;
-        bool isCleanEnd = failure is null or OperationCanceledException;
-        if (isCleanEnd && scheduler.Current == task && task.Incarnation.Ledger.CountOf(LedgerKind.Timer) > 0)
+        if (failure is null or OperationCanceledException && scheduler.Current == task)
         {
             scheduler.AtEndOfStep = () => machine.MainEnded(task.Incarnation, failure);
             return;

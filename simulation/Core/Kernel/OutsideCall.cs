@@ -13,12 +13,17 @@ namespace SimGraph.Simulation.Kernel;
 internal sealed record OutsideCall(string Namespace, string Type, string Method, string? Place, string Stack)
 {
     /// <summary>The member as it is written in source code.</summary>
-    public string Name => Method == ".ctor" ? $"new {Type}" : $"{Type}.{Method}";
+    public string Name => Method == ".ctor" ? $"new {Type}" : Type is "" ? Method : $"{Type}.{Method}";
+
+    /// <summary>Whether the call is awaited, and only its continuation reaches the real machine.</summary>
+    public bool IsAwait { get; private init; }
 
     /// <summary>Finds the call on the current stack.</summary>
-    public static OutsideCall Find()
+    public static OutsideCall Find() => In(new StackTrace(1).GetFrames());
+
+    /// <summary>Finds the call on a captured stack.</summary>
+    public static OutsideCall In(StackFrame[] stack)
     {
-        StackFrame[] stack = new StackTrace(1, fNeedFileInfo: true).GetFrames();
         int first = Array.FindIndex(stack, static frame => !IsOfReport(frame));
         int end = Array.FindIndex(stack, IsScheduler);
         StackFrame[] frames = first < 0 ? [] : stack[first..(end < first ? stack.Length : end)];
@@ -30,8 +35,40 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
             method?.DeclaringType?.Name.Split('`')[0] ?? "code",
             PublicName(method?.Name ?? "unknown"),
             PlaceIn(frames),
-            new StackTrace(frames.Skip(called)).ToString());
+            string.Concat(frames.Skip(called).Select(TextOf)));
     }
+
+    /// <summary>Describes the await of a suspended async method.</summary>
+    /// <param name="called">The async method of .NET that it awaits; null if it awaits a source directly.</param>
+    /// <param name="moveNext">The method of its state machine.</param>
+    /// <param name="state">The number of the await.</param>
+    public static OutsideCall OfAwait(MethodBase? called, MethodBase moveNext, int state)
+    {
+        string[] name = called is null ? ["", "", "ConfigureAwait(false)"] : CallSites.NameOf(called).Split('.');
+        string caller = CallSites.NameOf(moveNext);
+        SourceLines.Line? line = SourceLines.OfAwait(moveNext, state);
+        return new OutsideCall(
+            string.Join('.', name[..^2]), name[^2].Split('`')[0], name[^1], line?.ToString() ?? caller, TextOf($"   at {caller}()", line))
+        {
+            IsAwait = true,
+        };
+    }
+
+    /// <summary>Whether code outside the core library, such as a channel, is queuing a work item to the thread pool.</summary>
+    public static bool IsQueuedByLibrary(StackFrame[] stack) =>
+        Array.Find(stack, static frame => !IsOfReport(frame) && !IsOfThreadPool(frame)) is { } queuing
+        && AssemblyOf(queuing) != typeof(ThreadPool).Assembly;
+
+    private static bool IsOfThreadPool(StackFrame frame) =>
+        frame.GetMethod()?.DeclaringType?.FullName?.StartsWith("System.Threading.ThreadPool", StringComparison.Ordinal) is true;
+
+    private static string TextOf(StackFrame frame) => TextOf(new StackTrace(frame).ToString().TrimEnd(), LineOf(frame));
+
+    private static string TextOf(string call, SourceLines.Line? line) =>
+        line is null ? $"{call}\n" : string.Create(CultureInfo.InvariantCulture, $"{call} in {line.File}:line {line.Number}\n");
+
+    private static SourceLines.Line? LineOf(StackFrame frame) =>
+        IsOfBaseLibrary(frame) ? null : SourceLines.Of(frame.GetMethod()!, frame.GetILOffset());
 
     private static string? PlaceIn(StackFrame[] frames)
     {
@@ -52,9 +89,7 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
         return outer is null ? name : $"{name}, called at {outer}";
     }
 
-    private static string? FileAndLine(StackFrame frame) => frame.GetFileName() is { } file
-        ? string.Create(CultureInfo.InvariantCulture, $"{Path.GetFileName(file)}:{frame.GetFileLineNumber()}")
-        : null;
+    private static string? FileAndLine(StackFrame frame) => LineOf(frame)?.ToString();
 
     // Short public members are inlined, so the stack shows the internal methods that they call.
     private static string PublicName(string name) => name switch

@@ -90,6 +90,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
         }
 
         _process.World.Scheduler.Fold((ulong)_process.World.Scheduler.NowTicks);
+        SynchronizationContext.SetSynchronizationContext(_process.TimerContext);
         _callback(_state);
     }
 

@@ -44,7 +44,7 @@ internal sealed class StopWatchdog : ScheduledEvent, IDisposable
             string machine = _process.Machine.Name;
             string statement = $"did not stop within {timeout.TotalSeconds:0.###} virtual seconds";
             _world.Fail(new Violation(ViolationClass.Leak, "leak.stop-too-slow", statement) { Machine = machine }
-                .WithSubject(machine).With(SectionKind.Tasks, $"alive: {Machine.Describe(_process.Ledger)}"));
+                .WithSubject(machine).With(SectionKind.Tasks, $"alive: {GracefulExit.DescribeAlive(_process)}"));
         }
     }
 }

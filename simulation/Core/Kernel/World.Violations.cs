@@ -1,4 +1,5 @@
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
@@ -29,9 +30,24 @@ public sealed partial class World
         Scheduler.Halt();
     }
 
-    internal void ReportOrphan(SimulatedTask task) => Fail(
-        task, ViolationClass.Leak, "leak.orphan",
-        $"a continuation of {NameOf(task)} is queued after the task has ended: an async call that was never awaited outlived it");
+    internal void ReportOrphan(SimulatedTask task, object? continuation)
+    {
+        WaitingMethod? method = TaskInternals.TaskResumedBy(continuation) is { } resumed ? WaitingMethod.Of(resumed, task) : null;
+        Fail(
+            task, ViolationClass.Leak, "leak.orphan",
+            $"a continuation of {NameOf(task)} is queued after the task has ended: an async call that was never awaited outlived it"
+                + (method is null ? string.Empty : $": {method}"));
+    }
+
+    /// <summary>Reports the exception of a task that nothing has awaited, unless the scenario expects it.</summary>
+    internal void ReportUnobserved(SimulatedTask owner, Exception exception)
+    {
+        Machine machine = owner.Incarnation.Machine;
+        if (!machine.ExpectsTaskFailure(exception))
+        {
+            Fail(Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));
+        }
+    }
 
     internal void ReportMissingStopToken(SimulatedTask task, string call) => Fail(
         task, ViolationClass.Liveness, "liveness.stop-unheard",

@@ -1,7 +1,8 @@
 // One run: machines, network, disks, choices, trace and verdict. A run is a pure function of its scenario and its choices. It owns one
 // thread for the duration of Run. It has no static state, so any number of worlds can run concurrently on their own threads.
-// Real timers and thread pool work are detected at once (EscapeListener), and other work that leaves the thread when it runs: the scheduler
-// catches continuations from other threads, and a new thread that inherits the run's ExecutionContext triggers an AsyncLocal's handler.
+// Most work for the thread pool becomes a step (PoolWork). The rest of it, and real timers, are detected at once (EscapeListener). Other
+// work that leaves the thread is detected when it runs: the scheduler catches continuations from other threads, and a new thread that
+// inherits the run's ExecutionContext triggers an AsyncLocal's handler.
 
 using System.Diagnostics;
 using SimGraph.Runtime;
@@ -9,6 +10,7 @@ using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
 
@@ -45,6 +47,7 @@ public sealed partial class World
         _pickSite = _choices.Picks ? Site("schedule.pick") : null;
         Trace = new TraceRecorder(this, options.TraceListener);
         EventContext = new EventContext(this);
+        Tasks = options is { TracksTasks: true, HostsPrograms: false } && ActiveTaskHook.Instance is { } hook ? new(this, hook) : null;
         Sweep = new SweptFaults(this);
         Hold = new FaultHold(this);
         Network = new SimulatedNetwork(this, options.Network);
@@ -82,6 +85,12 @@ public sealed partial class World
     public bool ChancePointsHealed { get; set; }
 
     internal EventContext EventContext { get; }
+
+    /// <summary>Follows the .NET tasks of the run; null if the world does not track them.</summary>
+    internal TaskTracker? Tasks { get; }
+
+    /// <summary>Schedules the work of the thread pool during the run; null if all such work is an escape.</summary>
+    internal PoolWork? Pool { get; private set; }
 
     internal IReadOnlyDictionary<string, long> FaultCounts => _faults;
 
@@ -182,6 +191,8 @@ public sealed partial class World
         Invariant.Check(Scheduler.IsOwnerThread, "a world runs on the thread that created it");
         SynchronizationContext? outer = SynchronizationContext.Current;
         World? outerWorld = EscapeListener.Enter(Options.HostsPrograms ? null : this);
+        Pool = Tasks is not null && EscapeListener.IsListening && LocalPoolQueue.Install() is { } queue ? new(this, Tasks, queue) : null;
+        Tasks?.Start();
         SchedulerEnd end = default;
         try
         {
@@ -198,6 +209,8 @@ public sealed partial class World
         }
         finally
         {
+            Tasks?.Stop();
+            Pool?.Dispose();
             EscapeListener.Leave(outerWorld);
             SynchronizationContext.SetSynchronizationContext(outer);
         }
@@ -248,8 +261,13 @@ public sealed partial class World
     }
 
     /// <summary>Reports that the running code has set a real timer or queued work to the thread pool.</summary>
-    internal void ReportOutsideWork(bool isPool) =>
-        Fail(ViolationClass.Nondeterminism, Escapes.Name, _escapes.Describe(isPool));
+    internal void ReportOutsideWork(OutsideCall call, bool isPool)
+    {
+        if (Violation is null)
+        {
+            Fail(ViolationClass.Nondeterminism, Escapes.Name, _escapes.Describe(call, isPool));
+        }
+    }
 
     /// <summary>Reports that the running code is blocking the run's only thread.</summary>
     /// <returns>The violation's message.</returns>
@@ -312,6 +330,12 @@ public sealed partial class World
             Violation = new Violation(ViolationClass.Nondeterminism, Escapes.Name, escape, Scheduler.Steps, Now);
         }
 
+        // A lost exception is often the reason why a run hangs, so it is reported first.
+        if (Violation is null && end != SchedulerEnd.Aborted && Scheduler.Steps < Options.StopAtStep)
+        {
+            Tasks?.Conclude();
+        }
+
         switch (end)
         {
             case SchedulerEnd.Idle:
@@ -325,11 +349,17 @@ public sealed partial class World
                 break;
         }
 
+        if (Options is { TracksTasks: true, HostsPrograms: false } && Tasks is null)
+        {
+            CountPromise("no async method is forgotten, which this version of .NET does not reveal", isChecked: false);
+        }
+
         _ended = true;
     }
 
     private string DescribeAlive() => string.Join(
-        " | ", _machines.Where(machine => machine.IsOn).Select(machine => $"{machine.Name}: {Machine.Describe(machine.Process!.Ledger)}"));
+        " | ",
+        _machines.Where(machine => machine.IsOn).Select(machine => $"{machine.Name}: {GracefulExit.DescribeAlive(machine.Process!)}"));
 
     private RunResult Result(bool stopped) => new()
     {

@@ -55,6 +55,12 @@ public sealed record WorldOptions
     /// <summary>Whether the world hosts unmodified programs, whose threads and timers are simulated below the base library.</summary>
     internal bool HostsPrograms { get; init; }
 
+    /// <summary>
+    /// Whether the world follows every .NET task, to find forgotten async methods and unobserved exceptions, and to run the work of the
+    /// thread pool as steps. Without that, such work is an escape, and an await of a task is cheaper.
+    /// </summary>
+    internal bool TracksTasks { get; init; } = true;
+
     /// <summary>The first step in which <see cref="CaptureStacks"/> applies.</summary>
     internal long StacksFromStep { get; init; }
 

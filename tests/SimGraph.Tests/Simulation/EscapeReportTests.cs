@@ -1,6 +1,6 @@
 using System.Globalization;
+using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
-using System.Threading.Channels;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>A real timer or thread pool work fails the run immediately. The message names the call, its line and its replacement.</summary>
+/// <summary>A real timer or work on the real pool fails the run at once. The message names the call, its line and its replacement.</summary>
 public sealed class EscapeReportTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
@@ -19,10 +19,11 @@ public sealed class EscapeReportTests
     [InlineData("new CancellationTokenSource uses the real clock", "use Deadline.After with IPlatform.Clock")]
     [InlineData("CancellationTokenSource.CancelAfter uses the real clock", "use Deadline.After with IPlatform.Clock")]
     [InlineData("SemaphoreSlim.WaitAsync uses the real clock", "use Deadline.After with IPlatform.Clock")]
-    [InlineData("new PeriodicTimer uses the real clock", "loop over IPlatform.Clock.DelayAsync")]
+    [InlineData("new PeriodicTimer uses the real clock", "pass IPlatform.Clock as its TimeProvider")]
     [InlineData("Task.Run runs code on the thread pool", "use TaskScope.Run")]
     [InlineData("ThreadPool.QueueUserWorkItem runs code on the thread pool", "use TaskScope.Run")]
-    [InlineData("UnboundedChannelWriter.TryWrite continues on the thread pool", "use plain awaits")]
+    [InlineData("Parallel.ForEachAsync runs code on the thread pool", "use a loop")]
+    [InlineData("ConfigureAwait(false) continues on the thread pool", "use a plain await")]
     public void The_message_names_the_call_its_line_and_the_replacement(string what, string instead)
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
@@ -37,20 +38,6 @@ public sealed class EscapeReportTests
         string expected = string.Create(CultureInfo.InvariantCulture, $"{what}: EscapeReportTests.cs:{_line} ({instead}");
         Assert.StartsWith(expected, result.Violation.Message, StringComparison.Ordinal);
         Assert.True(result.VirtualTime < 2 * Second, "the run continued after the call");
-    }
-
-    [Fact]
-    public void An_await_that_leaves_its_context_is_reported_where_it_resumes()
-    {
-        RunResult result = Worlds.Run(1, async (_, platform) =>
-        {
-            await LibraryAsync(platform);
-            await platform.Clock.DelayAsync(Second, CancellationToken.None);
-        });
-
-        Assert.Equal("nondeterminism.escape", result.Violation?.Name);
-        string expected = "an await continues on the thread pool, where it has reached EscapeReportTests.cs:";
-        Assert.StartsWith(expected, result.Violation!.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -106,34 +93,28 @@ public sealed class EscapeReportTests
                 }
 
             case "Task.Run":
-                _ = Here(Task.Run(static () => { }, CancellationToken.None));
+                RunAndBlock();
+                break;
+            case "Parallel.ForEachAsync":
+                await Parallel.ForEachAsync([Here(1)], stop, static (_, _) => ValueTask.CompletedTask);
                 break;
             case "ThreadPool.QueueUserWorkItem":
                 ThreadPool.QueueUserWorkItem(static _ => { }, Here(1));
                 break;
             default:
-                var channel = Channel.CreateUnbounded<int>();
-                Task reader = ReadAsync(channel, stop);
-                Write(channel.Writer);
+                var pipe = new Pipe();
+                Task reader = ReadAsync(pipe.Reader, stop);
+                await pipe.Writer.WriteAsync(new byte[1], stop);
                 await reader;
                 break;
         }
     }
 
-    // In optimized code, the reported line would be that of the next sequence point that the compiler keeps.
-    [MethodImpl(MethodImplOptions.NoOptimization)]
-    private void Write(ChannelWriter<int> writer) => writer.TryWrite(Here(1));
+#pragma warning disable VSTHRD002 // Blocking is the mistake that is reported.
+    private void RunAndBlock() => Here(Task.Run(static () => { }, CancellationToken.None)).Wait(CancellationToken.None);
+#pragma warning restore VSTHRD002
 
-    private static async Task ReadAsync(Channel<int> channel, CancellationToken stop)
-    {
-        await foreach (int _ in channel.Reader.ReadAllAsync(stop))
-        {
-            return;
-        }
-    }
-
-    private static async Task LibraryAsync(IPlatform platform) =>
-        await platform.Clock.DelayAsync(Second, CancellationToken.None).ConfigureAwait(false);
+    private async Task ReadAsync(PipeReader reader, CancellationToken stop) => await Here(reader).ReadAsync(stop).ConfigureAwait(false);
 
     private T Here<T>(T value, [CallerLineNumber] int line = 0)
     {

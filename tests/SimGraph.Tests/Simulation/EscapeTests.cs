@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Simulation;
 /// <summary>Work that leaves the simulator's thread is detected, whichever API it uses.</summary>
 public sealed class EscapeTests
 {
-    public static TheoryData<string> EscapeRoutes => ["Task.Run", "Task.Delay", "Thread", "ThreadPool", "Timer", "ConfigureAwait"];
+    public static TheoryData<string> EscapeRoutes => ["LongRunning", "Task.Delay", "Thread", "ThreadPool", "Timer", "ConfigureAwait"];
 
     [Theory]
     [MemberData(nameof(EscapeRoutes))]
@@ -17,8 +17,8 @@ public sealed class EscapeTests
         {
             switch (route)
             {
-                case "Task.Run":
-                    await Task.Run(static () => { });
+                case "LongRunning":
+                    await Task.Factory.StartNew(static () => { }, default, TaskCreationOptions.LongRunning, TaskScheduler.Default);
                     break;
                 // The real timer is intentional: the simulator must detect it instead of waiting for it.
                 case "Task.Delay":

@@ -38,11 +38,11 @@ public sealed class RunComparisonTests
     [Fact]
     public void A_pool_thread_is_found_at_once()
     {
-        RunResult result = Scenario(static async (_, _, _) => await Task.Run(static () => Thread.SpinWait(1), CancellationToken.None))
+        RunResult result = Scenario(static async (_, _, _) => await Parallel.ForAsync(0, 1, static (_, _) => ValueTask.CompletedTask))
             .Run(new ScenarioRequest { Seed = 1 }).Result;
         Assert.Equal("nondeterminism.escape", result.Violation?.Name);
         Assert.Contains(
-            "Task.Run runs code on the thread pool: RunComparisonTests.cs:", result.Violation!.Message, StringComparison.Ordinal);
+            "Parallel.ForAsync runs code on the thread pool: RunComparisonTests.cs:", result.Violation!.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,76 @@
+using System.Buffers.Binary;
+using System.Globalization;
+using System.Reflection;
+using System.Reflection.Metadata;
+using System.Reflection.Metadata.Ecma335;
+using System.Reflection.PortableExecutable;
+
+namespace SimGraph.Simulation.Kernel;
+
+/// <summary>Finds source lines in portable symbols, for code that is not on the current stack.</summary>
+internal static class SourceLines
+{
+    private const byte LoadZero = 0x16;
+    private const byte LoadShort = 0x1F;
+    private const byte Load = 0x20;
+
+    // Before an await suspends, it stores its number in the state field: ldc.i4, and then these instructions.
+    private static ReadOnlySpan<byte> DupStlocStfld => [0x25, 0x0A, 0x7D];
+
+    /// <summary>Returns the line of an IL offset; null without symbols.</summary>
+    public static Line? Of(MethodBase method, int offset)
+    {
+        try
+        {
+            return method.Module.Assembly.Location is [_, ..] path && method.DeclaringType is not null ? Read(path, method, offset) : null;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or BadImageFormatException)
+        {
+            // Unreadable symbols only cost the line.
+            return null;
+        }
+    }
+
+    /// <summary>Returns the line of the await at which a state machine with this state is suspended.</summary>
+    public static Line? OfAwait(MethodBase moveNext, int state)
+    {
+        byte[] operand = new byte[sizeof(int)];
+        BinaryPrimitives.WriteInt32LittleEndian(operand, state);
+        byte[] load = state <= 8 ? [(byte)(LoadZero + state)] : state <= sbyte.MaxValue ? [LoadShort, operand[0]] : [Load, .. operand];
+        const byte LoadThis = 0x02;
+        byte[] store = [LoadThis, .. load, .. DupStlocStfld];
+        int offset = (moveNext.GetMethodBody()?.GetILAsByteArray()).AsSpan().IndexOf(store);
+        return offset < 0 ? null : Of(moveNext, offset);
+    }
+
+    private static Line? Read(string path, MethodBase method, int offset)
+    {
+        using var image = new PEReader(File.OpenRead(path));
+        if (!image.TryOpenAssociatedPortablePdb(path, OpenIfExists, out MetadataReaderProvider? provider, out _))
+        {
+            return null;
+        }
+
+        using (provider)
+        {
+            MetadataReader symbols = provider!.GetMetadataReader();
+            var handle = MetadataTokens.MethodDefinitionHandle(method.MetadataToken);
+            SequencePoint[] points = [.. symbols.GetMethodDebugInformation(handle).GetSequencePoints().Where(static one => !one.IsHidden)];
+            if (points.Length == 0)
+            {
+                return null;
+            }
+
+            SequencePoint point = points.LastOrDefault(one => one.Offset <= offset, points[0]);
+            return new Line(symbols.GetString(symbols.GetDocument(point.Document).Name), point.StartLine);
+        }
+    }
+
+    private static FileStream? OpenIfExists(string path) => File.Exists(path) ? File.OpenRead(path) : null;
+
+    /// <summary>A line of a source file.</summary>
+    internal sealed record Line(string File, int Number)
+    {
+        public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Path.GetFileName(File)}:{Number}");
+    }
+}

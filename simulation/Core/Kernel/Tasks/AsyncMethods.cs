@@ -1,0 +1,52 @@
+namespace SimGraph.Simulation.Kernel.Tasks;
+
+/// <summary>The .NET tasks that one process has created: those of its async methods, of <c>Task.Run</c> and of combinators.</summary>
+internal sealed class AsyncMethods(Incarnation process)
+{
+    private const int PruneAtLeast = 64;
+
+    private readonly List<(Task Task, SimulatedTask Owner)> _tasks = [];
+    private int _pruneAt = PruneAtLeast;
+
+    public void Add(Task task, SimulatedTask owner)
+    {
+        if (_tasks.Count == _pruneAt)
+        {
+            _tasks.RemoveAll(static entry => entry.Task.IsCompleted && TaskInternals.UnobservedExceptionOf(entry.Task) is null);
+            _pruneAt = Math.Max(PruneAtLeast, 2 * _tasks.Count);
+        }
+
+        _tasks.Add((task, owner));
+    }
+
+    public IEnumerable<Task> Tasks() => Current().Select(static entry => entry.Task);
+
+    public SimulatedTask? OwnerOf(Task task) => Current().FindLast(entry => entry.Task == task).Owner;
+
+    /// <summary>Returns the async methods that are suspended, and the work of <c>Task.Run</c> that has not begun, oldest first.</summary>
+    public IReadOnlyList<WaitingMethod> Waiting() => [.. Current().Select(static entry => WaitingMethod.Of(entry.Task, entry.Owner))
+        .OfType<WaitingMethod>()];
+
+    /// <summary>Returns the exceptions of the faulted tasks that nothing has awaited or inspected so far.</summary>
+    public IReadOnlyList<(Exception Exception, SimulatedTask Owner)> Unobserved() => [.. Current()
+        .Select(static entry => (Exception: TaskInternals.UnobservedExceptionOf(entry.Task)!, entry.Owner))
+        .Where(static failure => failure.Exception is not null)];
+
+    /// <summary>Lets the collector judge the unobserved exceptions, and therefore forgets the tasks that can no longer run.</summary>
+    public void HandOver(UnobservedExceptions judge)
+    {
+        foreach ((Exception exception, SimulatedTask owner) in Unobserved())
+        {
+            judge.Suspect(exception, owner);
+        }
+
+        judge.KeepAlive(process, Tasks().Where(static task => !task.IsCompleted));
+        _tasks.RemoveAll(entry => entry.Task.IsCompleted || !process.IsAlive);
+    }
+
+    private List<(Task Task, SimulatedTask Owner)> Current()
+    {
+        process.World.Tasks?.Collect();
+        return _tasks;
+    }
+}

@@ -1,0 +1,72 @@
+// .NET has no public way to list the async methods that wait, or to ask whether the exception of a task was observed. This class reads
+// the private members that debuggers read for the same purpose. A member that a later runtime lacks reads as null.
+
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
+
+namespace SimGraph.Simulation.Kernel.Tasks;
+
+/// <summary>Reads the private state of tasks, async state machines and continuations.</summary>
+internal static class TaskInternals
+{
+    private const BindingFlags OfInstance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+    private const int WrappersMax = 6;
+
+    private static readonly FieldInfo? DelegateField = typeof(Task).GetField("m_action", OfInstance);
+    private static readonly FieldInfo? PropertiesField = typeof(Task).GetField("m_contingentProperties", OfInstance);
+
+    /// <summary>Returns the state machine in the task of an async method; null for other objects.</summary>
+    public static object? StateMachineOf(object? task) => Read(task, "StateMachine");
+
+    /// <summary>Returns the number of the await at which a state machine is suspended; null while it runs, and after its end.</summary>
+    public static int? AwaitNumberOf(object stateMachine) => Read(stateMachine, "<>1__state") is int state and >= 0 ? state : null;
+
+    /// <summary>Returns the task or other source that a suspended state machine awaits.</summary>
+    public static object? AwaitedBy(object stateMachine) => stateMachine.GetType().GetFields(OfInstance)
+        .Where(static field => field.Name.StartsWith("<>u__", StringComparison.Ordinal))
+        .Select(field => FirstReferenceIn(field.GetValue(stateMachine)))
+        .FirstOrDefault(static awaited => awaited is not null);
+
+    /// <summary>Returns the method that a task of <c>Task.Run</c> will execute.</summary>
+    public static MethodInfo? BodyOf(Task task) => (DelegateField?.GetValue(task) as Delegate)?.Method;
+
+    /// <summary>Returns the first exception of a faulted task, unless code has awaited the task or read its exception.</summary>
+    public static Exception? UnobservedExceptionOf(Task task)
+    {
+        object? holder = task.IsFaulted ? Read(PropertiesField?.GetValue(task), "m_exceptionsHolder") : null;
+        return Read(holder, "m_isHandled") is false && Read(holder, "m_faultExceptions") is List<ExceptionDispatchInfo> exceptions
+            ? exceptions.Select(static info => info.SourceException).FirstOrDefault(static one => one is not OperationCanceledException)
+            : null;
+    }
+
+    /// <summary>Returns the task whose code a continuation or a work item of the thread pool executes; null if that is unknown.</summary>
+    public static Task? TaskResumedBy(object? continuation)
+    {
+        for (int depth = 0; depth < WrappersMax && continuation is not (null or Task); depth++)
+        {
+            continuation = (continuation as Delegate)?.Target
+                ?? Read(continuation, "_continuation") ?? Read(continuation, "m_action") ?? Read(continuation, "_state");
+        }
+
+        return continuation as Task;
+    }
+
+    /// <summary>Whether a work item only completes a task that combines others, as for <c>Task.WhenAny</c> and <c>WaitAsync</c>.</summary>
+    public static bool CompletesCombinator(object workItem) => workItem.GetType().Name == "CompletionActionInvoker";
+
+    /// <summary>The switch that makes every task of the process enter itself into <see cref="ActiveTasks"/>.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_asyncDebuggingEnabled")]
+    public static extern ref bool ListsActiveTasks(Task? declaringType = null);
+
+    /// <summary>The tasks that have not ended, by their IDs. The runtime locks the table for each change.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_currentActiveTasks")]
+    public static extern ref Dictionary<int, Task>? ActiveTasks(Task? declaringType = null);
+
+    private static object? Read(object? owner, string field) => owner?.GetType().GetField(field, OfInstance)?.GetValue(owner);
+
+    private static object? FirstReferenceIn(object? value) => value?.GetType() is not { IsValueType: true } type ? value
+        : type.IsPrimitive ? null
+        : type.GetFields(OfInstance).Select(field => FirstReferenceIn(field.GetValue(value)))
+            .FirstOrDefault(static found => found is not null);
+}

@@ -1,0 +1,137 @@
+// A TaskScope knows its tasks, but `_ = ReadAsync()` is in no scope. So the world follows every .NET task that its code creates, and gives
+// it to the simulated task that was running then. That answers three questions: which async methods of a process still wait, which
+// exceptions nothing has observed, and whose code a work item of the thread pool is.
+// The runtime announces a task by its ID, and the task itself is available at the next announcement: see ActiveTaskHook.
+
+using System.Diagnostics;
+
+namespace SimGraph.Simulation.Kernel.Tasks;
+
+/// <summary>Assigns the .NET tasks of one run to their processes.</summary>
+internal sealed class TaskTracker(World world, ActiveTaskHook hook)
+{
+    private readonly Dictionary<int, WeakReference<Task>> _ofEndedProcesses = [];
+    private TaskTracker? _outer;
+    private int _newestId;
+    private (SimulatedTask? Task, Incarnation? Process) _creator;
+    private (Exception? Exception, long Turn) _thrown;
+
+    public UnobservedExceptions Unobserved { get; } = new(world);
+
+    /// <summary>Whether a new task was announced, and not yet received.</summary>
+    public bool ExpectsTask => _creator.Process is not null;
+
+    private long Turn => world.Scheduler.Steps + world.Scheduler.EventsFired;
+
+    /// <summary>Begins to track the tasks of the current thread.</summary>
+    public void Start()
+    {
+        // The runtime assigns IDs in ascending order, when they are first needed.
+        _newestId = new TaskCompletionSource().Task.Id;
+        _outer = hook.Enter(this);
+    }
+
+    public void Stop()
+    {
+        Collect();
+        hook.Leave(_outer);
+    }
+
+    /// <summary>Notes that a task is about to be entered into the runtime's table, or removed from it.</summary>
+    public void Announce(int taskId)
+    {
+        if (unchecked(taskId - _newestId) <= 0)
+        {
+            return;
+        }
+
+        _newestId = taskId;
+        SimulatedTask? current = world.Scheduler.Current;
+        _creator = (current, current?.Incarnation ?? (SynchronizationContext.Current as EventContext)?.Process);
+        if (_thrown.Exception is { } exception && _thrown.Turn == Turn && ExpectsTask && IsFailingTask())
+        {
+            // An async method that throws before its first wait creates a task that is never in the table.
+            Unobserved.Suspect(exception, CreatorTask());
+            _thrown = default;
+        }
+    }
+
+    /// <summary>Receives the announced task; null if the runtime has removed it instead of adding it.</summary>
+    public void Receive(Task? task)
+    {
+        if (task?.Id == _newestId)
+        {
+            SimulatedTask owner = CreatorTask();
+            owner.Incarnation.AsyncMethods.Add(task, owner);
+            if (!owner.Incarnation.IsAlive)
+            {
+                _ofEndedProcesses[task.Id] = new(task);
+            }
+        }
+
+        _creator = default;
+    }
+
+    /// <summary>Receives the last announced task now. Call it before reading the tasks of a process.</summary>
+    public void Collect()
+    {
+        if (ExpectsTask)
+        {
+            Receive(hook.TakeLatest());
+        }
+    }
+
+    public void NoteThrown(Exception exception)
+    {
+        if (exception is not OperationCanceledException)
+        {
+            Unobserved.Acquit(exception);
+            _thrown = (exception, Turn);
+        }
+    }
+
+    /// <summary>Returns the simulated task that has created a task of a live process, or null.</summary>
+    public SimulatedTask? OwnerOf(Task task) =>
+        LiveProcesses().Select(process => process.AsyncMethods.OwnerOf(task)).FirstOrDefault(static owner => owner is not null);
+
+    public bool IsOfEndedProcess(Task task)
+    {
+        Collect();
+        return _ofEndedProcesses.ContainsKey(task.Id);
+    }
+
+    /// <summary>Returns the tasks of the live processes, and then those of ended ones that something can still wake.</summary>
+    public IEnumerable<Task> All() => LiveProcesses().SelectMany(static process => process.AsyncMethods.Tasks())
+        .Concat(_ofEndedProcesses.Values.Select(static weak => weak.TryGetTarget(out Task? task) ? task : null).OfType<Task>());
+
+    /// <summary>Releases the tasks of a process that has ended. They stay known, so that their continuations are never run.</summary>
+    public void Release(Incarnation process)
+    {
+        foreach (Task task in process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted))
+        {
+            _ofEndedProcesses[task.Id] = new(task);
+        }
+
+        process.AsyncMethods.HandOver(Unobserved);
+    }
+
+    /// <summary>Reports an exception that nothing can observe any more. Call it when the run has ended without a violation.</summary>
+    public void Conclude()
+    {
+        foreach (Incarnation process in LiveProcesses())
+        {
+            process.AsyncMethods.HandOver(Unobserved);
+        }
+
+        _thrown = default;
+        Unobserved.Conclude();
+    }
+
+    private static bool IsFailingTask() => Array.Exists(
+        new StackTrace().GetFrames(), static frame => frame.GetMethod()?.Name is "SetException" or "TrySetException");
+
+    private SimulatedTask CreatorTask() => _creator.Task ?? _creator.Process!.TimerTask;
+
+    private IEnumerable<Incarnation> LiveProcesses() =>
+        world.Machines.Prepend(world.Harness).Select(static machine => machine.Process).OfType<Incarnation>();
+}

@@ -1,0 +1,71 @@
+// When a program returns, an exception that it has not observed is lost, and the task itself shows that. Two cases are not so clear. A
+// process that has crashed or still runs might have awaited the task later. And the tracker never gets the task of an async method that
+// throws before its first wait. For these, the garbage collector decides at the end of the run: .NET reports a faulted task that has
+// become unreachable without being observed. Few runs have such a suspect, and only those pay for the collection.
+
+using System.Runtime.CompilerServices;
+
+namespace SimGraph.Simulation.Kernel.Tasks;
+
+/// <summary>The exceptions of a run that are in a task and may never be observed.</summary>
+internal sealed class UnobservedExceptions(World world)
+{
+    private static readonly ConditionalWeakTable<Exception, StrongBox<bool>> Abandoned = Listen();
+
+    private readonly List<(Exception Exception, SimulatedTask Owner)> _suspects = [];
+    private readonly List<Task> _kept = [];
+
+    public void Suspect(Exception exception, SimulatedTask owner)
+    {
+        Abandoned.AddOrUpdate(exception, new StrongBox<bool>());
+        _suspects.Add((exception, owner));
+    }
+
+    /// <summary>Clears an exception that is thrown again, as by an await of its task.</summary>
+    public void Acquit(Exception exception) => _suspects.RemoveAll(suspect => suspect.Exception == exception);
+
+    /// <summary>Keeps the unfinished work of a process with suspects reachable, because that work may hold their tasks.</summary>
+    public void KeepAlive(Incarnation process, IEnumerable<Task> unfinished)
+    {
+        if (_suspects.Exists(suspect => suspect.Owner.Incarnation == process))
+        {
+            _kept.AddRange(unfinished);
+        }
+    }
+
+    public void Conclude()
+    {
+        if (_suspects.Count == 0)
+        {
+            return;
+        }
+
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
+        foreach ((Exception exception, SimulatedTask owner) in _suspects)
+        {
+            if (Abandoned.TryGetValue(exception, out StrongBox<bool>? isAbandoned) && isAbandoned.Value)
+            {
+                world.ReportUnobserved(owner, exception);
+            }
+        }
+
+        _kept.Clear();
+    }
+
+    private static ConditionalWeakTable<Exception, StrongBox<bool>> Listen()
+    {
+        var abandoned = new ConditionalWeakTable<Exception, StrongBox<bool>>();
+        TaskScheduler.UnobservedTaskException += (_, report) =>
+        {
+            foreach (Exception exception in report.Exception.InnerExceptions)
+            {
+                if (abandoned.TryGetValue(exception, out StrongBox<bool>? isAbandoned))
+                {
+                    isAbandoned.Value = true;
+                }
+            }
+        };
+        return abandoned;
+    }
+}
