@@ -1,6 +1,7 @@
 using Microsoft.Coyote.Random;
 using Microsoft.Coyote.Runtime;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Coyote.Tests.Refused;
 using SimGraph.Simulation.Suites;
 using Xunit;

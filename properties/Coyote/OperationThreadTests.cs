@@ -1,6 +1,7 @@
 using Microsoft.Coyote.Runtime;
-using SimGraph.Coyote.Tests.Engine;
-using SimGraph.Coyote.Tests.Engine.Threads;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Hooks;
+using SimGraph.Coyote.Tests.Harness;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests;

@@ -1,4 +1,4 @@
-namespace SimGraph.Coyote.Tests.Engine;
+namespace SimGraph.Coyote.Tests.Harness;
 
 /// <summary>Where Coyote may switch between tasks in this test assembly.</summary>
 internal static class CoyoteMode

@@ -12,8 +12,9 @@ internal interface IEdition
     IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal);
 
     /// <summary>Repeats a seed of a test such as <c>stops/AuditLog</c>. Returns the exit code, or null for any other name.</summary>
-    Task<int?> RepeatTestAsync(string name, ulong seed, Terminal terminal);
+    Task<int?> RepeatTestAsync(string name, string? assembly, ulong seed, Terminal terminal);
 
     /// <summary>Replays a trace of Coyote, and returns the exit code. Only the trace of a scenario needs a <see cref="Repro"/>.</summary>
-    Task<int> ReplayTraceAsync(string path, string profile, bool skipsBuild, Func<Repro> createRepro, Terminal terminal);
+    Task<int> ReplayTraceAsync(
+        string path, string profile, string? assembly, bool skipsBuild, Func<Repro> createRepro, Terminal terminal);
 }

@@ -21,8 +21,9 @@ internal sealed class MinimalEdition : IEdition
         }
     }
 
-    public Task<int?> RepeatTestAsync(string name, ulong seed, Terminal terminal) => Task.FromResult<int?>(null);
+    public Task<int?> RepeatTestAsync(string name, string? assembly, ulong seed, Terminal terminal) => Task.FromResult<int?>(null);
 
-    public Task<int> ReplayTraceAsync(string path, string profile, bool skipsBuild, Func<Repro> createRepro, Terminal terminal) =>
+    public Task<int> ReplayTraceAsync(
+        string path, string profile, string? assembly, bool skipsBuild, Func<Repro> createRepro, Terminal terminal) =>
         throw new UsageException(MinimalInstallation.Lacks("Coyote"));
 }

@@ -32,9 +32,7 @@ internal static class ReproCommand
         new("simgraph repro 101 --scenario stops/AuditLog", "repeat stop plans or Coyote schedules that `soak` has explored"),
         new("simgraph repro artifacts/cluster-swarm-42.simgraph", "replay a recording"),
         new("simgraph repro artifacts/post-orders-overlap.simgraph", "after an edit: is this finding fixed?"),
-        new(
-            "simgraph repro properties/Coyote/bin/Debug/net10.0/coyote-traces/wal-failed-flush.trace",
-            "replay a schedule that the rewritten tests found"),
+        new("simgraph repro Races.Stop.trace --assembly My.Tests.dll", "replay the schedule of a failed Coyote test"),
     ];
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
@@ -58,12 +56,12 @@ internal static class ReproCommand
             ReproOptions options = view.Of(parsed, printsEvents: true) with { IsVerbose = parsed.GetValue(verbose) };
             string wanted = parsed.GetRequiredValue(target);
             string profileName = parsed.GetRequiredValue(profile);
+            string? assembly = parsed.GetValue(what.Assembly);
             Repro CreateRepro() => new(what.Of(parsed).Wanted, options, terminal);
             if (ulong.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
             {
-                int? exitCodeOfTest = parsed.GetValue(what.Assembly) is null
-                    ? await edition.RepeatTestAsync(parsed.GetRequiredValue(what.Scenario), seed, terminal) : null;
-                return exitCodeOfTest ?? CreateRepro().OfSeed(seed, profileName);
+                return await edition.RepeatTestAsync(parsed.GetRequiredValue(what.Scenario), assembly, seed, terminal)
+                    ?? CreateRepro().OfSeed(seed, profileName);
             }
 
             if (Array.Exists([options.Output, options.History, options.Picture, options.Trace], path => IsSameFile(path, wanted)))
@@ -73,7 +71,7 @@ internal static class ReproCommand
 
             if (wanted.EndsWith(CoyoteTraceEnding, StringComparison.Ordinal))
             {
-                return await edition.ReplayTraceAsync(wanted, profileName, parsed.GetValue(noBuild), CreateRepro, terminal);
+                return await edition.ReplayTraceAsync(wanted, profileName, assembly, parsed.GetValue(noBuild), CreateRepro, terminal);
             }
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };

@@ -23,11 +23,11 @@ internal sealed record SessionPrograms(
         List<SuiteProgram> suites = [];
         foreach (TestSuite suite in options.Suites.Select(static choice => choice.Suite).Distinct())
         {
-            suites.Add(await SuiteProgram.BuildAsync(suite, options, terminal));
+            suites.Add(await (options.Assembly is { } own ? SuiteProgram.OpenUserAssemblyAsync(own, options, terminal)
+                : SuiteProgram.BuildAsync(suite, options, terminal)));
         }
 
-        List<string> programs = [.. suites.Select(static suite => suite.Assembly)];
-        programs.AddRange(options.Assembly is { } assembly ? [assembly] : []);
+        List<string> programs = options.Assembly is { } assembly ? [assembly] : [.. suites.Select(static suite => suite.Assembly)];
         HostedScenario? system = options.Compose?.ToScenario(warm: null);
         BuiltSuites? tests = null;
         if (options.Tests is not [])

@@ -121,7 +121,7 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
                 // Operating systems limit the length of a variable.
                 ["SIMGRAPH_MESSAGE"] = SafeText.Of(failure.Message[..Math.Min(failure.Message.Length, 16_000)]),
                 ["SIMGRAPH_ORIGIN"] = origin,
-                ["SIMGRAPH_REPRODUCE"] = new LocalCommands(programs.Scenarios, programs.Tests).Of(failure),
+                ["SIMGRAPH_REPRODUCE"] = new LocalCommands(programs.Scenarios, programs.Tests, options.Assembly).Of(failure),
             },
         };
         if (await ChildProcess.RunAsync(command, cancellation) is { Succeeded: false } result)

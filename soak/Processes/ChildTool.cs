@@ -6,10 +6,14 @@ internal static class ChildTool
     public const string Run = "run";
     public const string Host = "host";
     public const string Worker = "soak-worker";
+    public const string CoyoteTests = "coyote-tests";
 
     /// <summary>
     /// A parent that reads only <c>--summary</c> sets this variable to 1. It is not an option, because the child may be the build of an
     /// older commit, which would refuse it.
     /// </summary>
     public const string VerdictOnlyName = "SIMGRAPH_VERDICT_ONLY";
+
+    /// <summary>The arguments of <c>dotnet</c> that run the Coyote tests of a user's assembly.</summary>
+    public static string[] CoyoteTestsOf(string assembly) => [typeof(ChildTool).Assembly.Location, CoyoteTests, Path.GetFullPath(assembly)];
 }

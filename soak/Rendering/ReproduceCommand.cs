@@ -94,7 +94,10 @@ internal static class ReproduceCommand
         word.All(static letter => char.IsLetterOrDigit(letter) || letter is '.' or '_' or '/' or '+' or '-')
             ? word : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private static string AssemblyOf(IScenario scenario) => ScenarioAssembly.PathOf(scenario) switch
+    private static string AssemblyOf(IScenario scenario) => AssemblyOption(ScenarioAssembly.PathOf(scenario));
+
+    /// <summary>The end of a command for a user's assembly; empty for null.</summary>
+    public static string AssemblyOption(string? assembly) => assembly switch
     {
         null => string.Empty,
         { } path when OperatingSystem.IsWindows() => $" --assembly {QuotePath(path)}",

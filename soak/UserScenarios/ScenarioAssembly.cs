@@ -21,9 +21,11 @@ internal static class ScenarioAssembly
     public static IReadOnlyList<IScenario> Load(string path, TextWriter? notes = null)
     {
         (IReadOnlyList<IScenario> scenarios, _) = Read(path, notes);
-        return scenarios is [] ? throw Problem($"{path} has no scenario: no test that calls SimulationTest.Run, and no {ScenarioClass}")
-            : scenarios;
+        return scenarios is [] ? throw HasNoScenario(path) : scenarios;
     }
+
+    public static UsageException HasNoScenario(string path) =>
+        Problem($"{path} has no scenario: no test that calls SimulationTest.Run, and no {ScenarioClass}");
 
     /// <summary>Like <see cref="Load"/>, but accepts an assembly without scenarios, and adds the tests that run something else.</summary>
     public static (IReadOnlyList<IScenario> Scenarios, IReadOnlyList<CollectedTest> Others) Read(string path, TextWriter? notes)

@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
 using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 using Xunit;

@@ -1,5 +1,5 @@
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Http.Changes;
 using SimGraph.Query;
 using SimGraph.Replication.Node;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Http;
 using SimGraph.Query;
 using SimGraph.Runtime.Tasks;

@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
 using SimGraph.Http;
 using SimGraph.Tests.Http;
 using Xunit;

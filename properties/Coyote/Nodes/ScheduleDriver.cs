@@ -1,6 +1,6 @@
 using Microsoft.Coyote.Random;
 using Microsoft.Coyote.Runtime;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Nodes;

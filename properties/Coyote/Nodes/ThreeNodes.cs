@@ -1,6 +1,8 @@
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Platform;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;

@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Runtime.Concurrency;
 using Xunit;
 

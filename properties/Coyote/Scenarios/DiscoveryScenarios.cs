@@ -1,7 +1,8 @@
 using Microsoft.Coyote.Random;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Discovery;
 using SimGraph.Runtime.Network;
 using Xunit;

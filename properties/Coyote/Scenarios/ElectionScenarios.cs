@@ -1,5 +1,7 @@
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Platform;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;

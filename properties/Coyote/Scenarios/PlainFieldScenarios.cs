@@ -1,4 +1,5 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using Xunit;
 
 namespace SimGraph.Coyote.Tests.Scenarios;

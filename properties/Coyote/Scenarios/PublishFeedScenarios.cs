@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;

@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Network;

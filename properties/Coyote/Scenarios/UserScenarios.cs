@@ -1,7 +1,9 @@
 using System.Collections.Immutable;
 using Microsoft.Coyote.Random;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Platform;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Following;

@@ -1,4 +1,5 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Log;
 using Xunit;

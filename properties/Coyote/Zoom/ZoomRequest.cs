@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
 using SimGraph.Simulation.Suites.Zoom;
 
 namespace SimGraph.Coyote.Tests.Zoom;

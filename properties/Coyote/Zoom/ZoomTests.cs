@@ -1,4 +1,5 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Coyote.Tests.Zoom.Inbox;
 using SimGraph.Coyote.Tests.Zoom.Log;
 using SimGraph.Simulation.Suites.Zoom;

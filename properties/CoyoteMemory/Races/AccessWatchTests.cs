@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.StateMachine;
 using Xunit;

@@ -2,7 +2,7 @@ using Microsoft.Coyote.Runtime;
 using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Replication.Discovery;
 using SimGraph.Runtime.Network;
 using Xunit;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Json;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Http;
 using SimGraph.Http.Imports;
 using SimGraph.Http.Prometheus;

@@ -1,7 +1,8 @@
 using System.Collections.Immutable;
 using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Folder;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.Peers;

@@ -1,6 +1,6 @@
 using Microsoft.Coyote.Random;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;

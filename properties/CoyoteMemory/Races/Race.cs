@@ -1,6 +1,8 @@
 using Microsoft.Coyote.Random;
 using Microsoft.Coyote.Runtime;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Hooks;
+using SimGraph.Coyote.Tests.Harness;
 
 namespace SimGraph.CoyoteMemory.Tests.Races;
 

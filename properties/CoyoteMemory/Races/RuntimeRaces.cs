@@ -1,5 +1,5 @@
 using Microsoft.Coyote.Random;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;

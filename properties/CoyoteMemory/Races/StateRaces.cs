@@ -1,6 +1,6 @@
 using Microsoft.Coyote.Runtime;
 using Microsoft.Extensions.Logging.Abstractions;
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Replication.Backup.Serving;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;

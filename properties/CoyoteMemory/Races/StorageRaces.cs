@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Storage.Audit;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;

@@ -1,4 +1,4 @@
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.Wire;

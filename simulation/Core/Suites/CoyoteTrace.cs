@@ -26,6 +26,9 @@ internal sealed record CoyoteTrace
 
     public const string FileEnding = ".trace";
 
+    /// <summary>The folder, in the output of a user's project, with the rewritten copies of its assemblies.</summary>
+    public const string CopiesFolder = "coyote-rewritten";
+
     private const string Head = "simgraph-fine-lane 1";
     private const int InputLine = 5;
 
@@ -89,6 +92,10 @@ internal sealed record CoyoteTrace
 
     private string[] InputLines() => Input is null ? []
         : [string.Create(CultureInfo.InvariantCulture, $"input {Input.Count(static character => character == '\n') + 1}"), Input];
+
+    /// <summary>Whether the report of a failed schedule is that of a deadlock, or of something that never ends.</summary>
+    public static bool IsLiveness(string bug) =>
+        bug.Contains("liveness", StringComparison.OrdinalIgnoreCase) || bug.StartsWith("Deadlock", StringComparison.Ordinal);
 
     /// <summary>Reads a variable <c>SIMGRAPH_COYOTE_X</c>, or its other name <c>SIMGRAPH_FINE_LANE_X</c>.</summary>
     public static string? Setting(string name) => Environment.GetEnvironmentVariable(name)

@@ -3,6 +3,7 @@ using SimGraph.Properties.Bench;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Suites;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Tools.Coyote;
 
@@ -22,16 +23,20 @@ internal sealed class FullEdition(IClusterBench? clusterBench = null) : IEdition
         (CoverageCommand.Create(terminal), CoverageCommand.Examples),
         (StatesCommand.Create(terminal), StatesCommand.Examples),
         (WorkerCommand.Create(scenarios, terminal), []),
+        (CoyoteTestsCommand.Create(), []),
     ];
 
-    public async Task<int?> RepeatTestAsync(string name, ulong seed, Terminal terminal) =>
-        SuiteChoice.Parse(name) is { } test ? await SuiteRepro.RunAsync(test, seed, terminal) : null;
+    // A user's scenario may have the name of a suite.
+    public async Task<int?> RepeatTestAsync(string name, string? assembly, ulong seed, Terminal terminal) =>
+        SuiteChoice.Parse(name) is { } test && (assembly is null || (test.Suite == TestSuite.Coyote && test.Test is not null))
+            ? await SuiteRepro.RunAsync(test, assembly, seed, terminal) : null;
 
-    public async Task<int> ReplayTraceAsync(string path, string profile, bool skipsBuild, Func<Repro> createRepro, Terminal terminal)
+    public async Task<int> ReplayTraceAsync(
+        string path, string profile, string? assembly, bool skipsBuild, Func<Repro> createRepro, Terminal terminal)
     {
         string text = Parsing.Read(path);
         return ParseTraceOfTest(path, text) is { } trace
-            ? await new CoyoteRepro(terminal).RunAsync(path, trace, skipsBuild)
+            ? await new CoyoteRepro(terminal).RunAsync(path, trace, assembly, skipsBuild)
             : createRepro().OfCoyote(path, profile, (scenario, request) => Replay(path, text, scenario, request));
     }
 

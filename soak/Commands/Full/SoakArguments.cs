@@ -3,6 +3,7 @@ using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Properties.Interleavings;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Testing.Discovery;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
@@ -50,7 +51,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
 
     private readonly Option<string?> _assembly = new("--assembly")
     {
-        Description = "Explore the scenarios of this assembly.",
+        Description = "Explore the scenarios and Coyote tests of this assembly.",
         HelpName = "FILE.dll",
     };
 
@@ -114,6 +115,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         HelpName = "COMMAND",
     };
 
+    private bool _hasCoyoteTests;
+
     public Option<string> State { get; } = new("--state")
     {
         Description = "The file with the results of all sessions.",
@@ -144,8 +147,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
     {
-        IReadOnlyList<IScenario> all =
-            parsed.GetValue(_assembly) is { } path ? ScenarioAssembly.Load(path, parsed.InvocationConfiguration.Error) : own;
+        IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? Load(path, parsed.InvocationConfiguration.Error) : own;
         return parsed.GetRequiredValue(_tests) is not [] ? []
             : parsed.GetValue(_scenario) is { Length: > 0 } names
             ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => ScenarioNames.Find(all, name)))]
@@ -172,7 +174,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         bool buildsItself = NeedsHosting(parsed)
             && !_hosted.MachinesOf(parsed).Any(static machine => machine.Contains(".dll", StringComparison.Ordinal));
         SuiteChoice[] suites = NeedsHosting(parsed) ? [] : SuitesOf(parsed, isFleet);
-        bool omitsSuites = parsed.GetValue(_scenario) is not [_, ..] && parsed.GetValue(_time) < SuitesTimeMin;
+        bool omitsSuites = parsed.GetValue(_scenario) is not [_, ..]
+            && (assembly is null ? parsed.GetValue(_time) < SuitesTimeMin : isFleet);
         bool isOwn = assembly is null && !NeedsHosting(parsed);
         bool isNight = parsed.GetValue(_time) >= Night;
         bool plantsOwn = isNight && isOwn && parsed.GetResult(_scenario) is null;
@@ -250,7 +253,15 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             : throw new UsageException(error);
     }
 
-    private SuiteChoice? SuiteOf(ParseResult parsed, string name) => parsed.GetValue(_assembly) is null ? SuiteChoice.Parse(name) : null;
+    private IReadOnlyList<IScenario> Load(string assembly, TextWriter error)
+    {
+        (IReadOnlyList<IScenario> scenarios, IReadOnlyList<CollectedTest> others) = ScenarioAssembly.Read(assembly, error);
+        _hasCoyoteTests = others.Any(CoyoteTestsCommand.IsExplored) && !scenarios.Any(static one => one.Name == TestSuite.Coyote.Name);
+        return scenarios is [] && !_hasCoyoteTests ? throw ScenarioAssembly.HasNoScenario(assembly) : scenarios;
+    }
+
+    private SuiteChoice? SuiteOf(ParseResult parsed, string name) => SuiteChoice.Parse(name) is { } choice
+        && (parsed.GetValue(_assembly) is null || (_hasCoyoteTests && choice.Suite == TestSuite.Coyote)) ? choice : null;
 
     private SuiteChoice[] SuitesOf(ParseResult parsed, bool isFleet)
     {
@@ -258,6 +269,11 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         {
             SuiteChoice[] named = [.. names.Select(name => SuiteOf(parsed, name)).OfType<SuiteChoice>()];
             return isFleet && named.Length > 0 ? throw new UsageException($"--postgres does not support {named[0]}; use --shard") : named;
+        }
+
+        if (_hasCoyoteTests)
+        {
+            return [new SuiteChoice(TestSuite.Coyote, Test: null)];
         }
 
         return !isFleet && parsed.GetValue(_assembly) is null && Checkout.TryFind(Environment.CurrentDirectory) is { } checkout

@@ -12,14 +12,16 @@ namespace SimGraph.Soak.Nightly.Reports;
 /// <summary>Builds the commands that reproduce stored failures on this machine.</summary>
 /// <param name="scenarios">The scenarios of the session.</param>
 /// <param name="tests">Its test assemblies; null if it has none.</param>
-internal sealed partial class LocalCommands(IReadOnlyList<IScenario> scenarios, BuiltSuites? tests)
+/// <param name="userAssembly">The value of <c>--assembly</c>, if any.</param>
+internal sealed partial class LocalCommands(IReadOnlyList<IScenario> scenarios, BuiltSuites? tests, string? userAssembly = null)
 {
     /// <summary>The command for its latest run; null if its scenario is neither one of the session nor a set of tests.</summary>
     public string? Of(SoakFailure failure)
     {
         if (StoredTestRun.Of(failure) is not { } run)
         {
-            return failure.ToCommand(scenarios);
+            bool isOfSuite = TestSuite.Find(failure.Scenario) is not null && !scenarios.Any(one => one.Name == failure.Scenario);
+            return isOfSuite ? failure.ToCommand(scenarios) + ReproduceCommand.AssemblyOption(userAssembly) : failure.ToCommand(scenarios);
         }
 
         if (LocalRecordingIn(run.Command) is { } recording)

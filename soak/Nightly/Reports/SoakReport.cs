@@ -105,10 +105,11 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
     /// <summary>The message, what led to it, and the command that repeats it.</summary>
     public string DetailsOf(SoakFailure failure)
     {
-        var commands = new LocalCommands(Programs.Scenarios, Programs.Tests);
+        var commands = new LocalCommands(Programs.Scenarios, Programs.Tests, Options.Assembly);
         string command = commands.Of(failure) ?? $"there is no scenario {failure.Scenario} any more";
         string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal)
-            && File.Exists(trace) ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}" : "";
+            && File.Exists(trace)
+            ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}{ReproduceCommand.AssemblyOption(Options.Assembly)}" : "";
 
         // The reports of earlier releases begin without a rank.
         string[] headings = [$"error: {failure.Class} ", $"{failure.Class} "];

@@ -9,9 +9,12 @@ namespace SimGraph.Soak.Nightly.State;
 /// <param name="Runs">What its runs are, for reports.</param>
 internal sealed record TestSuite(string Name, string Program, string Runs)
 {
+    /// <summary>With <c>--assembly</c>, it has the Coyote tests of that assembly instead.</summary>
+    public static TestSuite Coyote { get; } = new("coyote", "SimGraph.Coyote.Tests", "Coyote schedules");
+
     public static IReadOnlyList<TestSuite> All { get; } =
     [
-        new("coyote", "SimGraph.Coyote.Tests", "Coyote schedules"),
+        Coyote,
         new("stops", "SimGraph.Stops.Tests", "FsCheck stop plans"),
         new("coyote-memory", "SimGraph.CoyoteMemory.Tests", "Coyote schedules with switches at fields"),
     ];

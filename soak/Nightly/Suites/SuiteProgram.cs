@@ -16,12 +16,13 @@ internal sealed class SuiteProgram
     private readonly ChildCommand _command;
     private readonly Dictionary<string, string> _methods = new(StringComparer.Ordinal);
 
-    private SuiteProgram(TestSuite suite, ChildCommand command) => (Suite, _command) = (suite, command);
+    private SuiteProgram(TestSuite suite, string assembly, ChildCommand command) =>
+        (Suite, Assembly, _command) = (suite, assembly, command);
 
     public TestSuite Suite { get; }
 
     /// <summary>The path of its assembly.</summary>
-    public string Assembly => _command.Arguments[0];
+    public string Assembly { get; }
 
     /// <summary>The names of its tests.</summary>
     public IEnumerable<string> Tests => _methods.Keys.Order(StringComparer.Ordinal);
@@ -42,15 +43,29 @@ internal sealed class SuiteProgram
 
     /// <summary>Lists the tests of a program that is already built.</summary>
     /// <exception cref="UsageException">The program does not start.</exception>
-    public static async Task<SuiteProgram> OpenAsync(
-        TestSuite suite, string assembly, SoakOptions? options, Terminal terminal, string? traceFolder)
+    public static Task<SuiteProgram> OpenAsync(
+        TestSuite suite, string assembly, SoakOptions? options, Terminal terminal, string? traceFolder) =>
+        ListAsync(suite, assembly, [assembly, "-noColor", "-parallelMode", "none"], options, terminal, traceFolder);
+
+    /// <summary>Lists the Coyote tests of a user's assembly.</summary>
+    /// <exception cref="UsageException">There is none, or they cannot run.</exception>
+    public static Task<SuiteProgram> OpenUserAssemblyAsync(string assembly, SoakOptions? options, Terminal terminal) =>
+        File.Exists(assembly)
+            ? ListAsync(
+                TestSuite.Coyote, Path.GetFullPath(assembly), ChildTool.CoyoteTestsOf(assembly), options, terminal, traceFolder: null)
+            : throw new UsageException($"--assembly: there is no file {assembly}");
+
+    private static async Task<SuiteProgram> ListAsync(
+        TestSuite suite, string assembly, string[] arguments, SoakOptions? options, Terminal terminal, string? traceFolder)
     {
         Dictionary<string, string?> variables = options?.Limits ?? [];
         variables[CoyoteTrace.FolderVariable] = (options?.Folder ?? traceFolder) is { } folder ? Path.GetFullPath(folder) : null;
         variables[CoyoteTrace.ReplayVariable] = null;
-        var program = new SuiteProgram(suite, new ChildCommand(
-            ChildCommand.Dotnet, [assembly, "-noColor", "-parallelMode", "none"], Path.GetDirectoryName(assembly)!,
-            (options?.RunTimeout ?? Grace) + Grace) { Environment = variables });
+        var program = new SuiteProgram(suite, assembly, new ChildCommand(
+            ChildCommand.Dotnet, arguments, Path.GetDirectoryName(assembly)!, (options?.RunTimeout ?? Grace) + Grace)
+        {
+            Environment = variables,
+        });
 
         // xunit returns 1 because tests that only report their names fail their own assertions.
         (SuiteReply[] replies, ChildResult? listed) = await program.CallAsync([], processor: 0, cutsBatches: false, terminal.Interrupted);

@@ -11,25 +11,26 @@ internal sealed class CoyoteRepro(Terminal terminal)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
 
-    public async Task<int> RunAsync(string path, CoyoteTrace trace, bool skipsBuild)
+    /// <param name="path">The trace file.</param>
+    /// <param name="trace">Its content.</param>
+    /// <param name="assembly">A user's assembly, or null to look for it above the trace's folder, and then in the checkout.</param>
+    /// <param name="skipsBuild">Whether a program of the checkout runs as it was last built.</param>
+    public async Task<int> RunAsync(string path, CoyoteTrace trace, string? assembly, bool skipsBuild)
     {
         terminal.Out.WriteLine($"{trace.Name}, under Coyote, {trace.Test}, {trace.Configuration} build of {trace.Program}");
-        var project = TestProgram.Of(trace.Program, trace.Configuration);
-
-        // The configuration comes from the file, so only a known one may reach MSBuild.
-        if (Launcher.IsUsed && !skipsBuild && trace.Configuration is "Debug" or "Release")
+        assembly ??= AssemblyBeside(path, trace);
+        if (assembly is null ? Checkout.TryFind(Environment.CurrentDirectory) is null : !File.Exists(assembly))
         {
-            terminal.Error.WriteLine($"Building {trace.Program}");
-            await project.BuildAsync(terminal);
+            throw new UsageException($"--assembly: give the path of {trace.Program}.dll, whose test has written {path}");
         }
 
-        string program = project.Find();
+        string program = assembly is null ? await ProgramOfCheckoutAsync(trace, skipsBuild) : Path.GetFullPath(assembly);
+        string[] start = assembly is null ? [program, "-noColor"] : ChildTool.CoyoteTestsOf(assembly);
         string verdict = Path.GetTempFileName();
         try
         {
             ChildResult child = await ChildProcess.RunAsync(
-                new ChildCommand(
-                    ChildCommand.Dotnet, [program, "-noColor", "-method", trace.Test], Path.GetDirectoryName(program)!, Timeout)
+                new ChildCommand(ChildCommand.Dotnet, [.. start, "-method", trace.Test], Path.GetDirectoryName(program)!, Timeout)
                 {
                     Environment = new Dictionary<string, string?>
                     {
@@ -46,6 +47,28 @@ internal sealed class CoyoteRepro(Terminal terminal)
         }
     }
 
+    // The tests of the database have no such folder, because they are rewritten in place.
+    private static string? AssemblyBeside(string path, CoyoteTrace trace)
+    {
+        string output = Path.GetFullPath(Path.Join(path, "..", ".."));
+        string file = Path.GetFileName(trace.Program + ".dll");
+        return File.Exists(Path.Join(output, CoyoteTrace.CopiesFolder, file)) ? Path.Join(output, file) : null;
+    }
+
+    private async Task<string> ProgramOfCheckoutAsync(CoyoteTrace trace, bool skipsBuild)
+    {
+        var project = TestProgram.Of(trace.Program, trace.Configuration);
+
+        // The configuration comes from the file, so only a known one may reach MSBuild.
+        if (Launcher.IsUsed && !skipsBuild && trace.Configuration is "Debug" or "Release")
+        {
+            terminal.Error.WriteLine($"Building {trace.Program}");
+            await project.BuildAsync(terminal);
+        }
+
+        return project.Find();
+    }
+
     private int Report(string[] verdict, ChildResult child, string path, CoyoteTrace trace, string program)
     {
         if (verdict.Length == 0 || verdict[0] != CoyoteTrace.VerdictHead)
@@ -59,17 +82,15 @@ internal sealed class CoyoteRepro(Terminal terminal)
         string bug = string.Join('\n', verdict[1..]).Trim();
         if (bug.Length == 0)
         {
-            terminal.Out.WriteLine($"Did not come back: this build holds on this schedule, or takes other steps. Run the test instead: "
-                + $"dotnet {program} -method {trace.Test}");
+            terminal.Out.WriteLine(
+                $"Did not come back: this build holds on this schedule, or takes other steps. Run the test {trace.Test} again.");
             return ExitCodes.Held;
         }
 
         return WriteBug(terminal, trace.Name, bug);
     }
 
-    public static ViolationClass ClassOf(string bug) =>
-        bug.Contains("liveness", StringComparison.OrdinalIgnoreCase) || bug.StartsWith("Deadlock", StringComparison.Ordinal)
-            ? ViolationClass.Liveness : ViolationClass.Safety;
+    public static ViolationClass ClassOf(string bug) => CoyoteTrace.IsLiveness(bug) ? ViolationClass.Liveness : ViolationClass.Safety;
 
     /// <summary>Prints a bug that Coyote found, and returns its exit code.</summary>
     public static int WriteBug(Terminal terminal, string name, string bug)

@@ -46,18 +46,39 @@ public sealed class CoyoteReproTests
         CommandRun.Of([], "repro", file).AssertIsUsageError(problem);
     }
 
+    [Fact]
+    public async Task A_test_of_the_package_is_replayed_and_explored_without_its_framework()
+    {
+        using var folder = new TemporaryFolder();
+        string program = BuiltPrograms.Of("tests/Coyote", "SimGraph.CoyotePackage.Tests");
+        const string Test = "RaceTests.A_lost_update_is_reported_with_its_line";
+        await RunAsync(program, $"SimGraph.Tests.CoyotePackage.{Test}", folder.Path);
+
+        CommandRun replayed = CommandRun.Of([], "repro", Path.Join(folder.Path, $"{Test}.trace"), "--assembly", program);
+        Assert.Equal((2, string.Empty), (replayed.ExitCode, replayed.Error));
+        Assert.Contains("writes count", replayed.Out, StringComparison.Ordinal);
+
+        CommandRun batch = CommandRun.Of([], "repro", "7", "--scenario", "coyote/RaceTests.Locked_updates_hold", "--assembly", program);
+        Assert.Equal((0, string.Empty), (batch.ExitCode, batch.Error));
+        Assert.Contains("40 Coyote schedules", batch.Out, StringComparison.Ordinal);
+    }
+
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     private static async Task<string> FindAsync(string test, string file, string folder)
     {
-        string program = BuiltPrograms.Of("properties/Coyote", "SimGraph.Coyote.Tests");
+        await RunAsync(BuiltPrograms.Of("properties/Coyote", "SimGraph.Coyote.Tests"), Tests + test, folder);
+        return Path.Combine(folder, file + ".trace");
+    }
+
+    private static async Task RunAsync(string program, string method, string folder)
+    {
         ChildResult child = await ChildProcess.RunAsync(
-            new ChildCommand("dotnet", [program, "-noColor", "-method", Tests + test], folder, RealTime.NoTimeout)
+            new ChildCommand("dotnet", [program, "-noColor", "-method", method], folder, RealTime.NoTimeout)
             {
                 Environment = new Dictionary<string, string?> { [CoyoteTrace.FolderVariable] = folder },
             },
             Token);
         Assert.True(child.Succeeded, child.Explanation);
-        return Path.Combine(folder, file + ".trace");
     }
 }

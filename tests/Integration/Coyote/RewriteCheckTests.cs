@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Reflection;
-using SimGraph.RewriteCheck;
+using SimGraph.CoyoteRewriter;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

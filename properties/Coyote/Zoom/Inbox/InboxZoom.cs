@@ -3,7 +3,8 @@
 // every wake or tick is followed by a turn that observes it. A lost wake shows up as a deadlock, because the scenario waits for a turn that
 // never comes.
 
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Simulation.Suites.Zoom;

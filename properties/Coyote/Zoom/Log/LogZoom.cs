@@ -1,7 +1,7 @@
 // Brings a write-ahead log to its recorded position, replays the calls that it received between two openings, then stops and reopens it.
 // The disk never fails.
 
-using SimGraph.Coyote.Tests.Engine;
+using SimGraph.Coyote.Platform;
 using SimGraph.Properties.Storage.Wal;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Suites.Zoom;

@@ -1,4 +1,0 @@
-namespace SimGraph.Coyote.Tests.Engine;
-
-/// <summary>As long as time advances, a leader's proposal is eventually committed.</summary>
-internal sealed class EntryIsCommitted : Promise;

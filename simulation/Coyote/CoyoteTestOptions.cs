@@ -1,0 +1,32 @@
+namespace SimGraph.Coyote;
+
+/// <summary>The options of a <see cref="CoyoteTest"/>.</summary>
+public sealed record CoyoteTestOptions
+{
+    /// <summary>The number of schedules. Default 500.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is not positive.</exception>
+    public int Schedules
+    {
+        get;
+        init
+        {
+            ArgumentOutOfRangeException.ThrowIfNegativeOrZero(value, nameof(Schedules));
+            field = value;
+        }
+    } = 500;
+
+    /// <summary>
+    /// A schedule fails if it has not ended after this many steps. A step is a point at which Coyote can switch threads. Default 20,000.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is not between 100 and 100,000,000.</exception>
+    public int StepLimit
+    {
+        get;
+        init
+        {
+            ArgumentOutOfRangeException.ThrowIfLessThan(value, 100, nameof(StepLimit));
+            ArgumentOutOfRangeException.ThrowIfGreaterThan(value, 100_000_000, nameof(StepLimit));
+            field = value;
+        }
+    } = 20_000;
+}

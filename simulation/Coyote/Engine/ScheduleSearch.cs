@@ -1,0 +1,137 @@
+// Runs a scenario under Coyote's testing engine on many schedules, each a pure function of a seed. The engine is strict: anything that
+// Coyote does not control (a real timer, a pool thread, a wall clock) is a failure rather than a warning, because such a schedule could not
+// be replayed.
+//
+// SIMGRAPH_COYOTE_SEED sets the first seed and SIMGRAPH_COYOTE_FACTOR multiplies the number of schedules. `simgraph soak` supplies its own
+// seeds.
+
+using System.Globalization;
+using System.Reflection;
+using Microsoft.Coyote;
+using Microsoft.Coyote.Logging;
+using Microsoft.Coyote.SystematicTesting;
+using SimGraph.Simulation.Suites;
+
+namespace SimGraph.Coyote.Engine;
+
+/// <summary>Explores the interleavings of a scenario.</summary>
+/// <param name="Program">The test assembly.</param>
+/// <param name="Method">The test method with its class.</param>
+/// <param name="Name">Names the scenario and the file of a failing trace.</param>
+/// <param name="Scenario">Runs once per schedule.</param>
+/// <param name="Limits">The limits on each schedule.</param>
+internal sealed record ScheduleSearch(Assembly Program, string Method, string Name, Func<Task> Scenario, CoyoteLimits Limits)
+{
+    private const uint DefaultSeed = 20_260_101;
+    private const uint HangTimeoutMilliseconds = 60_000;
+
+    /// <summary>The input that the scenario was built from, if it is external. It is saved with a failing trace.</summary>
+    internal string? Input { get; init; }
+
+    /// <summary>A session reports the states that the scenario adds to these.</summary>
+    internal VisitedStates? States { get; init; }
+
+    /// <summary>Turns Coyote's report of a bug into that of the outcome. It is called before any further schedule runs.</summary>
+    internal Func<string, string> Explain { get; init; } = static bug => bug;
+
+    /// <summary>Runs the scenario until a schedule fails or all have run, or else serves a replay or a soak session.</summary>
+    /// <param name="schedules">The number of schedules, before the factor is applied.</param>
+    internal CoyoteOutcome Run(uint schedules)
+    {
+        if (CoyoteReplay.Current is { } asked)
+        {
+            return asked.Run(Name, Replay);
+        }
+
+        if (SuiteExploration.Current is { } session)
+        {
+            session.Serve(Name, Method, seed => RunBatch(session, (uint)(seed >> 32), schedules));
+            return CoyoteOutcome.Nothing(seed: 0);
+        }
+
+        CoyoteOutcome outcome = SearchFrom(
+            ReadSetting("SIMGRAPH_COYOTE_SEED", DefaultSeed, least: 0),
+            checked(schedules * ReadSetting("SIMGRAPH_COYOTE_FACTOR", 1, least: 1)));
+        return outcome with { TraceFile = outcome.Trace is null ? null : CoyoteReplay.Write(this, outcome.Trace) };
+    }
+
+    /// <summary>Replays the schedule of a trace.</summary>
+    internal CoyoteOutcome Replay(string trace) => RunEngine(Strict().WithReproducibleTrace(trace), session: null);
+
+    private static uint ReadSetting(string name, uint otherwise, uint least) => CoyoteTrace.Setting(name) switch
+    {
+        null or "" => otherwise,
+        var text when uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out uint value) && value >= least => value,
+        var text => throw new ArgumentException($"{name}={text}: expected a number from {least} to {uint.MaxValue}"),
+    };
+
+    private SuiteBatch RunBatch(SuiteExploration session, uint seed, uint schedules)
+    {
+        CoyoteOutcome outcome = SearchFrom(seed, schedules, session);
+
+        // The name has the seed, so that no later batch and no other process overwrites the file.
+        string? trace = outcome.Trace is null ? null : CoyoteReplay.Write(this, outcome.Trace, ending: $".{outcome.Seed}.trace");
+        string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
+        return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace))
+        {
+            States = States?.TakeNew() ?? [],
+        };
+    }
+
+    private CoyoteOutcome SearchFrom(uint seed, uint wanted, SuiteExploration? session = null)
+    {
+        var outcome = CoyoteOutcome.Nothing(seed);
+        while (outcome.Bug is null && outcome.Schedules < wanted)
+        {
+            uint made = (uint)outcome.Schedules;
+            Configuration configuration = Strict()
+                .WithTestingIterations(Math.Min((uint)Limits.SchedulesPerEngine, wanted - made))
+                .WithRandomGeneratorSeed(unchecked(seed + made));
+            outcome = outcome.Then(RunEngine(configuration, session));
+            if (session?.CheckTimeIsUp() == true)
+            {
+                break;
+            }
+        }
+
+        return outcome;
+    }
+
+    private Configuration Strict() => Configuration.Create()
+        .WithPartiallyControlledConcurrencyAllowed(false)
+        .WithPartiallyControlledDataNondeterminismAllowed(false)
+        .WithMaxSchedulingSteps(Limits.UnfairSteps, Limits.Steps)
+        .WithLivenessTemperatureThreshold(Limits.PromiseSteps)
+        .WithMemoryAccessRaceCheckingEnabled(Limits.SwitchesAtFields)
+        .WithTraceAnalysisEnabled(false)
+        .WithDeadlockTimeout(HangTimeoutMilliseconds)
+        .WithTelemetryEnabled(false);
+
+    private CoyoteOutcome RunEngine(Configuration configuration, SuiteExploration? session)
+    {
+        using var engine = TestingEngine.Create(configuration, Scenario);
+        using var silent = new TextWriterLogger(TextWriter.Null, VerbosityLevel.None);
+        engine.SetLogger(silent);
+        engine.RegisterEndIterationCallBack(schedule =>
+        {
+            // After engine.Stop(), Run would return before the report has the verdict of this schedule.
+            if (session?.CheckTimeIsUp() == true)
+            {
+                configuration.WithTestingIterations(schedule + 1);
+            }
+        });
+        engine.Run();
+        TestReport report = engine.TestReport;
+        bool failed = report.NumOfFoundBugs > 0;
+        return new CoyoteOutcome
+        {
+            Seed = configuration.RandomGeneratorSeed ?? 0,
+            Schedules = report.NumOfExploredFairPaths + report.NumOfExploredUnfairPaths,
+            Paths = report.CoverageInfo.ExploredPaths.Count,
+            LongestSteps = Math.Max(report.MaxExploredFairSteps, report.MaxExploredUnfairSteps),
+            Unfinished = report.MaxFairStepsHitInFairTests + report.MaxUnfairStepsHitInUnfairTests,
+            Bug = failed ? Explain(report.BugReports.First()) : null,
+            Trace = failed ? engine.ReproducibleTrace : null,
+        };
+    }
+}

@@ -1,0 +1,4 @@
+namespace SimGraph.Coyote.Engine;
+
+/// <summary>The function of a test eventually returns.</summary>
+internal sealed class TestEnds : Promise;

@@ -1,0 +1,38 @@
+using Microsoft.Coyote.Rewriting;
+using Microsoft.Coyote.Runtime;
+using Microsoft.Coyote.Specifications;
+
+namespace SimGraph.Coyote.Hooks;
+
+/// <summary>
+/// Finds data races on collections, inside which Coyote cannot switch threads. If one thread is about to call a collection while another
+/// one reaches it too, nothing orders the two calls, and real threads could be inside it at once.
+/// </summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal static class CollectionCalls
+{
+    private static List<Call> _pending = [];
+
+    /// <summary>Call it at the beginning of each schedule.</summary>
+    internal static void Begin() => _pending = [];
+
+    /// <summary>Lets other threads run just before a call.</summary>
+    internal static void Interleave(object collection, bool isWrite, string method, string place)
+    {
+        List<Call> pending = _pending;
+        foreach (Call other in pending)
+        {
+            Specification.Assert(
+                other.Collection != collection || !(isWrite || other.IsWrite),
+                "Data race on a collection that is not thread-safe: {0} at {1} can overlap {2} at {3}.",
+                method, place, other.Method, other.Place);
+        }
+
+        var call = new Call(collection, isWrite, method, place);
+        pending.Add(call);
+        SchedulingPoint.Interleave();
+        pending.Remove(call);
+    }
+
+    private sealed record Call(object Collection, bool IsWrite, string Method, string Place);
+}

@@ -1,0 +1,44 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Reflection;
+using SimGraph.Simulation.Testing.Discovery;
+
+namespace SimGraph.Coyote.Loading;
+
+/// <summary>Identifies a call of <see cref="CoyoteTest"/> in every process, without the help of a test framework.</summary>
+/// <param name="Program">The test assembly.</param>
+/// <param name="Method">The test method with its class.</param>
+/// <param name="Name">Also tells apart the rows of a theory, and several calls in one method.</param>
+internal sealed record TestIdentity(Assembly Program, string Method, string Name)
+{
+    private const int ArgumentLengthMax = 30;
+    private const BindingFlags Members = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
+
+    internal static TestIdentity Of(Delegate scenario, string caller)
+    {
+        // The stack lacks the test method after an await, or if the JIT compiler has made a tail call.
+        MethodInfo? test =
+            new StackTrace().GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodInfo>().FirstOrDefault(TestMethod.IsTest);
+        Type type = test?.DeclaringType ?? WrittenTypeOf(scenario.Method.DeclaringType
+            ?? throw new ArgumentException("a dynamic method cannot be rewritten; pass a lambda or a method", nameof(scenario)));
+        test ??= Array.Find(type.GetMethods(Members), method => method.Name == caller);
+        string method = test?.Name ?? caller;
+        return new TestIdentity(
+            type.Assembly, $"{type.FullName}.{method}", $"{type.Name}.{method}{OrdinalOf(scenario)}{ArgumentsOf(test, scenario.Target)}");
+    }
+
+    private static Type WrittenTypeOf(Type type) => type is { Name: ['<', ..], DeclaringType: { } outer } ? WrittenTypeOf(outer) : type;
+
+    // The compiler numbers the lambdas of a method, as in <Test>b__3_1.
+    private static string OrdinalOf(Delegate scenario) => scenario.Method.Name.Contains(">b__", StringComparison.Ordinal)
+        && int.TryParse(scenario.Method.Name.Split('_')[^1], NumberStyles.None, CultureInfo.InvariantCulture, out int ordinal)
+        && ordinal > 0 ? $"-{ordinal + 1}" : string.Empty;
+
+    private static string ArgumentsOf(MethodBase? test, object? closure) => string.Concat(
+        from parameter in test?.GetParameters() ?? []
+        let field = closure?.GetType().GetField(parameter.Name!)
+        where field is not null
+        let text = Convert.ToString(field.GetValue(closure) as IConvertible, CultureInfo.InvariantCulture) ?? string.Empty
+        where text.Length > 0
+        select $"-{string.Concat(text.Take(ArgumentLengthMax).Select(static letter => char.IsLetterOrDigit(letter) ? letter : '_'))}");
+}

@@ -1,0 +1,95 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+using Mono.Cecil.Rocks;
+
+namespace SimGraph.CoyoteRewriter;
+
+/// <summary>A copy of an assembly of Coyote, which is changed to call the classes in simulation/Coyote/Hooks.</summary>
+internal sealed class CoyoteModule(ModuleDefinition module)
+{
+    /// <summary>The assembly with the hooks.</summary>
+    internal const string Package = "SimGraph.Coyote";
+
+    private const string Hooks = Package + ".Hooks";
+
+    /// <summary>The changes rely on how this version works, which finding the same calls in another one would not prove.</summary>
+    private static readonly Version Supported = new(1, 7, 11, 0);
+
+    internal TypeSystem Types => module.TypeSystem;
+
+    /// <summary>Changes the copies in a folder, unless they have the calls already.</summary>
+    /// <param name="folder">Has the rewritten assemblies.</param>
+    /// <param name="output">Receives the error if Coyote has another version.</param>
+    /// <returns>The exit code.</returns>
+    internal static int ChangeAll(string folder, TextWriter output)
+    {
+        string runtime = Path.Join(folder, "Microsoft.Coyote.dll");
+        Version? found = System.Reflection.AssemblyName.GetAssemblyName(runtime).Version;
+        if (found != Supported)
+        {
+            output.WriteLine(
+                $"{runtime}: error FINE005: the build can change only Coyote {Supported}, not {found}; restore that version, or check "
+                + "ThreadHooks and CoyoteShortcuts against the new code and change CoyoteModule.Supported");
+            return 1;
+        }
+
+        Change(runtime, ThreadHooks.AddTo, CoyoteShortcuts.AddToRuntime);
+        Change(Path.Join(folder, "Microsoft.Coyote.Test.dll"), CoyoteShortcuts.AddToReplacements);
+        PublishHooks(Path.Join(folder, Package + ".dll"));
+        return 0;
+    }
+
+    internal static bool IsCallOf(Instruction instruction, string type, string method) =>
+        instruction.Operand is MethodReference called && called.DeclaringType.Name == type && called.Name == method;
+
+    internal static bool HasHooks(ModuleDefinition module) => module.AssemblyReferences.Any(static reference => reference.Name == Package);
+
+    internal static MethodReference HookOf(
+        ModuleDefinition module, string type, string name, TypeReference result, params TypeReference[] parameters)
+    {
+        if (!HasHooks(module))
+        {
+            module.AssemblyReferences.Add(new AssemblyNameReference(Package, new Version(0, 0, 0, 0)));
+        }
+
+        AssemblyNameReference package = module.AssemblyReferences.First(static reference => reference.Name == Package);
+        var hook = new MethodReference(name, result, new TypeReference(Hooks, type, module, package));
+        Array.ForEach(parameters, parameter => hook.Parameters.Add(new ParameterDefinition(parameter)));
+        return hook;
+    }
+
+    internal TypeDefinition TypeOf(string name) => module.GetType($"Microsoft.Coyote.{name}");
+
+    internal void Edit(string type, string method, Action<MethodBody> edit)
+    {
+        MethodBody body = TypeOf(type).Methods.Single(one => one.Name == method).Body;
+        body.SimplifyMacros();
+        edit(body);
+        body.OptimizeMacros();
+    }
+
+    internal MethodReference Hook(string type, string name, TypeReference result, params TypeReference[] parameters) =>
+        HookOf(module, type, name, result, parameters);
+
+    private static void Change(string path, params Action<CoyoteModule>[] passes)
+    {
+        using var file = new ModuleFile(path);
+        if (!HasHooks(file.Module))
+        {
+            Array.ForEach(passes, pass => pass(new CoyoteModule(file.Module)));
+            file.Save(path);
+        }
+    }
+
+    // Other assemblies call the hooks, but only the rewritten copy shows them: they are no API of the package.
+    private static void PublishHooks(string path)
+    {
+        using var file = new ModuleFile(path);
+        foreach (TypeDefinition type in file.Module.Types.Where(static type => type.Namespace == Hooks))
+        {
+            type.IsPublic = true;
+        }
+
+        file.Save(path);
+    }
+}

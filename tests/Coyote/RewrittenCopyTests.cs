@@ -1,0 +1,108 @@
+using System.Collections.Concurrent;
+using Microsoft.Coyote.Rewriting;
+using SimGraph.Coyote;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using Xunit;
+
+namespace SimGraph.Tests.CoyotePackage;
+
+/// <summary>How a test reaches the rewritten copy of its function, and what is refused there.</summary>
+public sealed class RewrittenCopyTests(ITestOutputHelper output)
+{
+    [Fact]
+    public void Only_the_function_runs_rewritten_code()
+    {
+        static bool IsRewritten() => RewritingEngine.IsAssemblyRewritten(typeof(RewrittenCopyTests).Assembly)
+            || RewritingEngine.IsAssemblyRewritten(typeof(IPlatform).Assembly);
+        int rewritten = 0;
+        CoyoteTest.Run(_ => Task.FromResult(rewritten += IsRewritten() ? 1 : 0), Failures.Few);
+        Assert.Equal(Failures.Few.Schedules, rewritten);
+        Assert.False(IsRewritten());
+    }
+
+    [Theory]
+    [InlineData(3, DayOfWeek.Monday)]
+    public void Captured_values_reach_the_function(int size, DayOfWeek day)
+    {
+        List<Setting> settings = [new(size, Mode.Fast)];
+        Func<Setting, int> sizeOf = setting => setting.Size + size;
+        string? seen = null;
+        CoyoteTest.Run(_ => Task.FromResult(seen = $"{sizeOf(settings[0])} {settings[0].Mode} {day} {output is not null}"), Failures.Few);
+        Assert.Equal("6 Fast Monday True", seen);
+    }
+
+    [Fact]
+    public void A_value_that_cannot_be_copied_is_named()
+    {
+        HashSet<Setting> known = [new(1, Mode.Fast)];
+        ArgumentException refusal = Assert.Throws<ArgumentException>(() => CoyoteTest.Run(_ => Task.FromResult(known.Count)));
+        Assert.Contains("captures 'known'", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_call_is_refused_only_if_a_schedule_reaches_it()
+    {
+        static Task WaitAsync(bool isReal) => isReal ? Task.Delay(1) : Task.CompletedTask;
+        string place = Failures.Above(1);
+        CoyoteTest.Run(static _ => WaitAsync(isReal: false), Failures.Few);
+        Assert.Matches($@"cannot control .*Task\.Delay .*{place}.*DelayAsync", Failures.Of(static _ => WaitAsync(isReal: true)));
+    }
+
+    [Fact]
+    public void Code_that_would_crash_when_rewritten_is_refused()
+    {
+        string report = Failures.Of(static async _ => await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding));
+        Assert.Matches($"cannot control .*ConfigureAwait .*{Failures.Above(1)}.*plain await", report);
+    }
+
+    [Fact]
+    public void A_task_of_a_library_that_is_not_rewritten_is_refused()
+    {
+        string report = Failures.Of(static async _ => await System.Threading.Channels.Channel.CreateUnbounded<int>().Reader.Completion);
+        Assert.Contains("<CoyoteAssembly", report, StringComparison.Ordinal);
+        Assert.Contains(Failures.Above(2).Replace(":", ":line ", StringComparison.Ordinal), report, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_static_constructor_takes_no_steps() => CoyoteTest.Run(
+        static async _ => Assert.Equal(2, (await Task.WhenAll(Task.Run(Table.Count), Task.Run(Table.Count))).Sum()), Failures.Few);
+
+    [Fact]
+    public void A_listener_on_every_address_is_reached() => CoyoteTest.Run(
+        static async platform =>
+        {
+            await using IListener listener = await platform.Network.ListenAsync(new("0.0.0.0", 80), default);
+            await using IConnection client = await platform.Network.ConnectAsync(new(platform.MachineName, 80), default);
+            await using IConnection server = await listener.AcceptAsync(default);
+            await client.WriteAsync(new byte[3], default);
+            Assert.Equal(3, await server.ReadAsync(new byte[8], default));
+        },
+        Failures.Few);
+
+    [Fact]
+    public void Options_are_checked() => Assert.Throws<ArgumentOutOfRangeException>(static () => new CoyoteTestOptions { Schedules = 0 });
+
+    private enum Mode
+    {
+        Slow,
+        Fast,
+    }
+
+    private sealed record Setting(int Size, Mode Mode);
+
+    private static class Table
+    {
+        private static readonly ConcurrentDictionary<int, int> Rows = [];
+
+        static Table() => Fill();
+
+        internal static int Count() => Rows.Count;
+
+        private static void Fill()
+        {
+            int[] keys = new int[20];
+            Array.ForEach(keys, key => Rows.TryAdd(keys[key], key));
+        }
+    }
+}
