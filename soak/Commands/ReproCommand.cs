@@ -2,6 +2,7 @@ using System.CommandLine;
 using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.States;
 using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
@@ -54,7 +55,7 @@ internal static class ReproCommand
         command.SetAction(async (parsed, _) =>
         {
             ReproOptions options = view.Of(parsed, printsEvents: true) with { IsVerbose = parsed.GetValue(verbose) };
-            string wanted = parsed.GetRequiredValue(target);
+            string wanted = RefuseScript(parsed.GetRequiredValue(target));
             string profileName = parsed.GetRequiredValue(profile);
             string? assembly = parsed.GetValue(what.Assembly);
             Repro CreateRepro() => new(what.Of(parsed).Wanted, options, terminal);
@@ -98,6 +99,10 @@ internal static class ReproCommand
 
     private static bool IsSameFile(string? output, string input) =>
         output is not null && File.Exists(input) && Parsing.PathComparer.Equals(Path.GetFullPath(output), Path.GetFullPath(input));
+
+    private static string RefuseScript(string target) => target.EndsWith(StateScript.Extension, StringComparison.Ordinal)
+        ? throw new UsageException($"{target} is a script of a protocol; use `simgraph states --assembly FILE.dll --replay FILE`")
+        : target;
 
     private static void Check(ParseResult parsed, Option<string> option, string recorded)
     {

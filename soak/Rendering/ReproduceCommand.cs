@@ -88,7 +88,7 @@ internal static class ReproduceCommand
     /// <summary>The run settings at the end of a command for tests.</summary>
     public static string SettingsSuffix(string[] all) => all is [] ? string.Empty : $" -- {string.Join(' ', all.Select(Quote))}";
 
-    private static string QuotePath(string path) => OperatingSystem.IsWindows() ? PowerShellSyntax.Quote(path) : Quote(path);
+    public static string QuotePath(string path) => OperatingSystem.IsWindows() ? PowerShellSyntax.Quote(path) : Quote(path);
 
     public static string Quote(string word) =>
         word.All(static letter => char.IsLetterOrDigit(letter) || letter is '.' or '_' or '/' or '+' or '-')

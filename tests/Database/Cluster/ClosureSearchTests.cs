@@ -39,11 +39,11 @@ public sealed class ClosureSearchTests
     public void The_closure_contains_every_state_of_the_plain_search(int timeouts, int writes, int crashes, int statesMax)
     {
         HashSet<string> plain = [];
-        var search = new StateSearch(new SearchBounds(Nodes: 3, timeouts, writes, Reads: 0, crashes), statesMax)
+        var bounds = new SearchBounds(Nodes: 3, timeouts, writes, Reads: 0, crashes)
         {
             OnState = nodes => plain.Add(Cluster(nodes.Select(View))),
         };
-        Assert.Null(search.Run(static _ => { }, TestContext.Current.CancellationToken).Violation);
+        Assert.Null(ConsensusSearch.Run(bounds, new() { StatesMax = statesMax }, TestContext.Current.CancellationToken).Violation);
 
         var closure = new ClosureSearch(new ClosureBounds(Terms: timeouts, Entries: writes + 1) { HasSingleInputs = true }, int.MaxValue);
         Assert.True(Run(closure).IsComplete);

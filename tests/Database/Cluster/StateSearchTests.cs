@@ -1,5 +1,6 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Consensus.Search;
+using SimGraph.Simulation.States;
 using SimGraph.Storage.Log;
 using Xunit;
 
@@ -33,7 +34,7 @@ public sealed class StateSearchTests
     [Fact, Slow]
     public void Two_leaders_and_two_changes_of_four_voters_are_searched_exhaustively()
     {
-        SearchResult result = SearchRounds(new SearchBounds(Nodes: 4, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0) { Changes = 2 });
+        SearchResult result = Search(new SearchBounds(Nodes: 4, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0) { Changes = 2 });
         Assert.Null(result.Violation);
         Assert.True(result.IsComplete);
         Assert.InRange(result.States, 1_000, 10_000);
@@ -42,7 +43,7 @@ public sealed class StateSearchTests
     [Fact]
     public void A_disk_that_changes_its_membership_is_found_in_rounds_and_the_script_runs_as_a_data_driven_test()
     {
-        SearchResult result = SearchRounds(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 1)
+        SearchResult result = Search(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 1)
         {
             Changes = 1,
             DamageDisk = static node => node.Seed(node.DurableHard, [Alone(node.Id, node.Handed[^1])]),
@@ -58,9 +59,6 @@ public sealed class StateSearchTests
             new(last.Index + 1, last.Term, LogEntryKind.Membership, Membership.OfVoters(node).Encode());
     }
 
-    private static SearchResult SearchRounds(SearchBounds bounds) =>
-        new RoundSearch(bounds, int.MaxValue).Run(static _ => { }, TestContext.Current.CancellationToken);
-
     private static SearchResult Search(SearchBounds bounds) =>
-        new StateSearch(bounds, int.MaxValue).Run(static _ => { }, TestContext.Current.CancellationToken);
+        ConsensusSearch.Run(bounds, new StateSearchOptions(), TestContext.Current.CancellationToken);
 }

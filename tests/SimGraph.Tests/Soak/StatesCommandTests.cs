@@ -31,6 +31,8 @@ public sealed class StatesCommandTests
 
     [Theory]
     [InlineData("states --terms 2", "give both")]
+    [InlineData("states --duplicates 1", "needs --assembly")]
+    [InlineData("repro Paxos.states", "--replay FILE")]
     [InlineData("states --snapshots", "needs --terms")]
     [InlineData("states --terms 0 --entries 1", "--terms")]
     [InlineData("states --terms 1 --entries 1 --crashes 0", "--crashes: cannot be combined")]

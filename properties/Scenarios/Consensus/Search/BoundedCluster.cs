@@ -40,6 +40,8 @@ internal sealed class BoundedCluster
 
     public IReadOnlyList<CoreNode> Nodes => _nodes;
 
+    public bool HasCommitted => _checker.CommittedIndex > 0;
+
     /// <summary>The possible next moves. Nodes that have not moved yet are interchangeable, so only the first of them may move.</summary>
     public IEnumerable<Move> Moves() =>
         Enumerable.Range(0, _transit.Count).Select(static message => new Move(MoveKind.Receive, message))

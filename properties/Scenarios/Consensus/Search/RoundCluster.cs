@@ -29,6 +29,8 @@ internal sealed class RoundCluster
     private RoundCluster(Setting setting, ProtocolChecker checker, int[] remaining, ulong[] changes) =>
         (_setting, _checker, _remaining, _changes) = (setting, checker, remaining, changes);
 
+    public bool HasCommitted => _checker.CommittedIndex > 0;
+
     private CoreNode[] Nodes => _checker.Nodes;
 
     private List<string>? Script => _setting.Script;

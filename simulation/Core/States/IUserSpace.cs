@@ -1,0 +1,20 @@
+namespace SimGraph.Simulation.States;
+
+/// <summary>A state space of a user's code, with what a report needs to say about it.</summary>
+internal interface IUserSpace<TState, TStep> : IStateSpace<TState, TStep>
+{
+    /// <summary>The depth at which the space counts as infinite.</summary>
+    int DepthMax { get; }
+
+    /// <summary>What a complete search has covered, and what not.</summary>
+    IEnumerable<string> Coverage { get; }
+
+    /// <summary>The line of a script.</summary>
+    string LineOf(TStep step);
+
+    /// <summary>Describes a state, with one line for each part that changes on its own.</summary>
+    IEnumerable<string> Describe(TState state);
+
+    /// <exception cref="ImpureStepException">The user's code has changed a stored state.</exception>
+    void VerifyStates();
+}

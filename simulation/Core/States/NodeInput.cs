@@ -1,0 +1,39 @@
+namespace SimGraph.Simulation.States;
+
+internal enum InputKind
+{
+    Start,
+    Message,
+    Timer,
+    Crash,
+}
+
+/// <summary>Something that happens to one node. Equal inputs are one object, so it also stands for a message in transit.</summary>
+internal sealed class NodeInput(int id, InputKind kind, int node, int from, object? content, string key)
+{
+    public int Id => id;
+
+    public InputKind Kind => kind;
+
+    public int Node => node;
+
+    /// <summary>The sender of a message.</summary>
+    public int From => from;
+
+    /// <summary>The message, or the name of the timer.</summary>
+    public object? Content { get; } = content;
+
+    public string Key => key;
+
+    /// <summary>The content as it was when the input was made.</summary>
+    public string Text { get; } = ValueText.Of(content);
+
+    /// <summary>The line of a script.</summary>
+    public string LineOf(bool isDuplicate = false) => kind switch
+    {
+        InputKind.Start => $"start n{node}",
+        InputKind.Message => $"{(isDuplicate ? "duplicate" : "deliver")} n{from} > n{node} {Text}",
+        InputKind.Timer => $"timeout n{node} {Text}",
+        _ => $"crash n{node}",
+    };
+}

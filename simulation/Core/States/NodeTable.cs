@@ -1,0 +1,139 @@
+// Numbers the states and inputs of single nodes, and remembers what each input does in each state. A cluster has millions of states, but
+// its nodes have few, so the user's handlers run rarely and can be checked thoroughly.
+//
+// A handler never gets a stored state. It gets a new one, which is made by repeating the node's earlier inputs from its start. So a state
+// may be any object, and a handler may change it. Each step runs twice in this way, which shows whether it is deterministic.
+
+namespace SimGraph.Simulation.States;
+
+internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> protocol, int nodes)
+{
+    private readonly Dictionary<(int Node, string Key, string Timers), NodeState> _stateByKey = [];
+    private readonly Dictionary<(InputKind Kind, int Node, int From, string Key), NodeInput> _inputByKey = [];
+
+    public List<NodeState> States { get; } = [];
+
+    public List<NodeInput> Inputs { get; } = [];
+
+    public NodeInput InputOf(InputKind kind, int node, int from = 0, object? content = null)
+    {
+        string key = ValueText.KeyOf(content);
+        if (!_inputByKey.TryGetValue((kind, node, from, key), out NodeInput? input))
+        {
+            _inputByKey[(kind, node, from, key)] = input = new NodeInput(Inputs.Count, kind, node, from, content, key);
+            Inputs.Add(input);
+        }
+
+        return input;
+    }
+
+    public NodeResult Start(int node) => RunTwice(before: null, InputOf(InputKind.Start, node));
+
+    public NodeResult After(NodeState state, NodeInput input)
+    {
+        if (!state.Results.TryGetValue(input.Id, out NodeResult? result))
+        {
+            state.Results[input.Id] = result = RunTwice(state, input);
+        }
+
+        return result;
+    }
+
+    /// <exception cref="ImpureStepException">A stored state has changed.</exception>
+    public void VerifyStates()
+    {
+        if (States.Find(static state => ValueText.KeyOf(state.Value) != state.Key) is { } changed)
+        {
+            throw new ImpureStepException(
+                $"a state has changed after its step, to {ValueText.Of(changed.Value)}. Check and IsGoal must only read their argument, "
+                    + "and states must not share an object that changes, such as one in a static field.");
+        }
+    }
+
+    private static (string Value, string Timers) KeyOf(TState value, ProtocolNode<TMessage> node) =>
+        (ValueText.KeyOf(value), ValueText.Of(node.Timers));
+
+    private static void RequireUnchanged(NodeInput input, object? message)
+    {
+        if (input.Kind == InputKind.Message && ValueText.KeyOf(message) != input.Key)
+        {
+            throw new ImpureStepException(
+                $"a handler has changed a message after it was sent, from {input.Text} to {ValueText.Of(message)}. "
+                    + "Copy a collection when it passes between a state and a message, or use an immutable one.");
+        }
+    }
+
+    private NodeResult RunTwice(NodeState? before, NodeInput input)
+    {
+        NodeResult first = Run(before, input);
+        NodeResult second = Run(before, input);
+        return first.State == second.State && first.Sent.SequenceEqual(second.Sent)
+            ? first
+            : throw ImpureStepException.OfDifference($"the step '{input.LineOf()}'", TextOf(first), TextOf(second));
+    }
+
+    private string TextOf(NodeResult result) =>
+        result.State.Text + string.Concat(result.Sent.Select(id => $"; sends {Inputs[id].Text} to n{Inputs[id].Node}"));
+
+    private NodeResult Run(NodeState? before, NodeInput input)
+    {
+        var earlier = new Stack<NodeInput>();
+        for (NodeState? state = before; state is not null; state = state.Before)
+        {
+            earlier.Push(state.Cause);
+        }
+
+        var node = new ProtocolNode<TMessage>(input.Node, nodes);
+        TState value = earlier.Aggregate(default(TState)!, (state, past) => Handle(node, state, past));
+        if (before is not null && KeyOf(value, node) != (before.Key, before.TimersKey))
+        {
+            throw ImpureStepException.OfDifference(
+                $"the step '{before.Cause.LineOf()}'", before.Text, StateOf(value, node, before.Before, before.Cause).Text);
+        }
+
+        List<(NodeInput Known, TMessage Message)> sent = [];
+        node.OnSend = (to, message) => sent.Add((InputOf(InputKind.Message, to, node.Id, message), message));
+        value = Handle(node, value, input);
+        node.OnSend = null;
+        foreach (NodeInput received in earlier.Append(input))
+        {
+            RequireUnchanged(received, received.Content);
+        }
+
+        sent.ForEach(static one => RequireUnchanged(one.Known, one.Message));
+        return new NodeResult(StateOf(value, node, before, input), [.. sent.Select(static one => one.Known.Id).Order()]);
+    }
+
+    private TState Handle(ProtocolNode<TMessage> node, TState state, NodeInput input)
+    {
+        switch (input.Kind)
+        {
+            case InputKind.Start:
+                return protocol.OnStart(node);
+            case InputKind.Message:
+                return protocol.OnMessage(node, state, input.From, (TMessage)input.Content!);
+            case InputKind.Timer:
+                node.Timers.Remove((string)input.Content!);
+                return protocol.OnTimer(node, state, (string)input.Content!);
+            default:
+                node.Timers.Clear();
+                return protocol.OnRestart(node, state);
+        }
+    }
+
+    private NodeState StateOf(TState value, ProtocolNode<TMessage> node, NodeState? before, NodeInput cause)
+    {
+        (string key, string timersKey) = KeyOf(value, node);
+        if (!_stateByKey.TryGetValue((node.Id, key, timersKey), out NodeState? state))
+        {
+            _stateByKey[(node.Id, key, timersKey)] = state = new NodeState(States.Count, value, key, before, cause)
+            {
+                Timers = [.. node.Timers.Select(timer => InputOf(InputKind.Timer, node.Id, content: timer))],
+                TimersKey = timersKey,
+            };
+            States.Add(state);
+        }
+
+        return state;
+    }
+}

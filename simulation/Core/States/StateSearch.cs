@@ -1,0 +1,128 @@
+// The search of a state space, for users' protocols and for the database's consensus core alike.
+//
+// It remembers a visited state only by its 64-bit fingerprint, and keeps the state itself until all its steps are tried. Breadth first,
+// the path to a violation is a shortest one. Depth first, only the states of one path are in memory, which suits large states.
+
+namespace SimGraph.Simulation.States;
+
+internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> space, StateSearchOptions options)
+{
+    private const int StatesPerReport = 512;
+
+    // The set of fingerprints needs room to double.
+    private const double MemoryShareMax = 0.6;
+
+    private readonly HashSet<ulong> _seen = [];
+    private readonly LinkedList<Visit> _open = [];
+    private Path? _path;
+    private int _depth;
+    private bool _hasReachedGoal;
+
+    /// <summary>After a failure, the steps that lead to it.</summary>
+    public IReadOnlyList<TStep> StepsToFailure()
+    {
+        var steps = new TStep[_path?.Length ?? 0];
+        for (Path? path = _path; path is not null; path = path.Before)
+        {
+            steps[path.Length - 1] = path.Last;
+        }
+
+        return steps;
+    }
+
+    public StateSearchResult Run(CancellationToken cancellation)
+    {
+        StateSearchResult result;
+        try
+        {
+            Enter(space.Initial());
+            result = Result(Search(cancellation));
+        }
+        catch (OutOfMemoryException)
+        {
+            _open.Clear();
+            result = Result(SearchEnd.Memory);
+        }
+#pragma warning disable CA1031 // Whatever the searched code throws is the result.
+        catch (Exception failure)
+#pragma warning restore CA1031
+        {
+            result = Result(SearchEnd.Failure) with { Failure = failure };
+        }
+
+        _open.Clear();
+        options.Progress?.Invoke(result.States, result.Depth);
+        return result;
+    }
+
+    private static bool IsMemoryShort()
+    {
+#pragma warning disable RS0030 // This ends a search as inconclusive, and decides nothing in a run.
+        GCMemoryInfo memory = GC.GetGCMemoryInfo();
+#pragma warning restore RS0030
+        return memory.HeapSizeBytes - memory.FragmentedBytes > MemoryShareMax * memory.TotalAvailableMemoryBytes;
+    }
+
+    private SearchEnd Search(CancellationToken cancellation)
+    {
+        while (_open.First?.Value is { } visit)
+        {
+            _path = visit.Path;
+            int depth = _path?.Length ?? 0;
+            _depth = Math.Max(_depth, depth);
+            if (cancellation.IsCancellationRequested)
+            {
+                return SearchEnd.Cancelled;
+            }
+
+            if (_seen.Count >= options.StatesMax || depth >= options.DepthMax)
+            {
+                return depth >= options.DepthMax ? SearchEnd.Depth : SearchEnd.States;
+            }
+
+            visit.Steps ??= space.Steps(visit.State).GetEnumerator();
+            if (!visit.Steps.MoveNext())
+            {
+                visit.Steps.Dispose();
+                _open.RemoveFirst();
+                continue;
+            }
+
+            _path = new Path(_path, visit.Steps.Current, depth + 1);
+            if (Enter(space.Next(visit.State, _path.Last)) && _seen.Count % StatesPerReport == 0)
+            {
+                options.Progress?.Invoke(_seen.Count, _depth);
+                if (IsMemoryShort())
+                {
+                    return SearchEnd.Memory;
+                }
+            }
+        }
+
+        return SearchEnd.Complete;
+    }
+
+    /// <summary>Returns whether the state is new.</summary>
+    private bool Enter(TState state)
+    {
+        if (!_seen.Add(space.Fingerprint(state)))
+        {
+            return false;
+        }
+
+        space.Check(state);
+        _hasReachedGoal = _hasReachedGoal || space.IsGoal(state);
+        var visit = new Visit(state, _path);
+        _ = options.IsDepthFirst ? _open.AddFirst(visit) : _open.AddLast(visit);
+        return true;
+    }
+
+    private StateSearchResult Result(SearchEnd end) => new(_seen.Count, _depth, end, _hasReachedGoal);
+
+    private sealed record Path(Path? Before, TStep Last, int Length);
+
+    private sealed record Visit(TState State, Path? Path)
+    {
+        public IEnumerator<TStep>? Steps { get; set; }
+    }
+}
