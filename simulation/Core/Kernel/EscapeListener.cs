@@ -3,6 +3,7 @@
 // only once.
 
 using System.Diagnostics.Tracing;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -65,13 +66,27 @@ internal sealed class EscapeListener : EventListener
             Running.Value = null;
             if (isPool && world.Pool is { } pool)
             {
-                pool.Announce(unchecked((int)(long)eventData.Payload![0]!));
+                Announce(world, pool, unchecked((int)(long)eventData.Payload![0]!));
                 Running.Value = world;
             }
             else
             {
                 world.ReportOutsideWork(OutsideCall.Find(), isPool);
             }
+        }
+    }
+
+    private static void Announce(World world, PoolWork pool, int hash)
+    {
+        try
+        {
+            pool.Announce(hash);
+        }
+#pragma warning disable CA1031 // The event source would swallow the exception.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            world.ReportHarnessFailure(exception);
         }
     }
 

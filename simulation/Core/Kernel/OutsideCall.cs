@@ -59,8 +59,18 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
         Array.Find(stack, static frame => !IsOfReport(frame) && !IsOfThreadPool(frame)) is { } queuing
         && AssemblyOf(queuing) != typeof(ThreadPool).Assembly;
 
-    private static bool IsOfThreadPool(StackFrame frame) =>
-        frame.GetMethod()?.DeclaringType?.FullName?.StartsWith("System.Threading.ThreadPool", StringComparison.Ordinal) is true;
+    /// <summary>Whether the cancellation callback of a channel is queuing a work item to the thread pool.</summary>
+    public static bool IsQueuedByCancelledChannel(StackFrame[] stack)
+    {
+        StackFrame[] queuing = [.. stack.SkipWhile(static frame => IsOfReport(frame) || IsOfThreadPool(frame))];
+        int caller = Array.FindIndex(queuing, static frame => !IsOfType(frame, "System.Threading.Channels."));
+        return caller > 0 && IsOfType(queuing[caller], "System.Threading.CancellationToken");
+    }
+
+    private static bool IsOfThreadPool(StackFrame frame) => IsOfType(frame, "System.Threading.ThreadPool");
+
+    private static bool IsOfType(StackFrame frame, string prefix) =>
+        frame.GetMethod()?.DeclaringType?.FullName?.StartsWith(prefix, StringComparison.Ordinal) is true;
 
     private static string TextOf(StackFrame frame) => TextOf(new StackTrace(frame).ToString().TrimEnd(), LineOf(frame));
 

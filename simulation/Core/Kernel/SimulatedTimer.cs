@@ -46,6 +46,12 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
 
     public void Dispose()
     {
+        // The finalizer of a forgotten PeriodicTimer comes at a random moment, and must not hide the leak.
+        if (!_process.World.Scheduler.IsOwnerThread)
+        {
+            return;
+        }
+
         _isDisposed = true;
         _isHeld = false;
         if (_process.IsAlive)

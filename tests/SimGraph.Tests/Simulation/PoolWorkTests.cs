@@ -11,7 +11,8 @@ public sealed class PoolWorkTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
-    public static TheoryData<string> Waits => ["ConfigureAwait", "WhenAny", "WaitAsync", "semaphore", "ReadAllAsync", "Task.Run"];
+    public static TheoryData<string> Waits =>
+        ["ConfigureAwait", "WhenAny", "WaitAsync", "semaphore", "ReadAllAsync", "AsTask", "AsTask in WhenAny", "Task.Run"];
 
     [Theory]
     [MemberData(nameof(Waits))]
@@ -59,6 +60,34 @@ public sealed class PoolWorkTests
         await Assert.ThrowsAsync<TaskCanceledException>(() => work);
     }).Violation);
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_stop_cancels_the_reader_of_a_channel(bool readsAll) => Assert.Null(Worlds.Run(1, async (world, harness) =>
+    {
+        ChannelReader<int> reader = Channel.CreateBounded<int>(1).Reader;
+        Machine machine = world.AddMachine("m", new MachineOptions());
+        machine.Boot(async (_, stop) => await (readsAll ? reader.ReadAllAsync(stop).SumAsync(stop) : reader.ReadAsync(stop)));
+        await harness.Clock.DelayAsync(Second, CancellationToken.None);
+        await machine.StopAsync(Second);
+    }).Violation);
+
+    [Fact]
+    public void No_finalizer_resumes_a_crashed_process() => Assert.Null(Worlds.Run(1, static async (world, harness) =>
+    {
+        Machine machine = world.AddMachine("m", new MachineOptions());
+        machine.Boot(static async (platform, stop) =>
+        {
+            using var timer = new PeriodicTimer(9 * Second, platform.Clock);
+            await timer.WaitForNextTickAsync(CancellationToken.None).ConfigureAwait(false);
+        });
+        await harness.Clock.DelayAsync(Second, CancellationToken.None);
+        machine.Crash();
+        await harness.Clock.DelayAsync(Second, CancellationToken.None);
+        GC.Collect();
+        GC.WaitForPendingFinalizers();
+    }).Violation);
+
     [Fact]
     public void Without_tracking_the_thread_pool_is_an_escape()
     {
@@ -93,6 +122,8 @@ public sealed class PoolWorkTests
                     "WaitAsync" => source.Task.WaitAsync(stop),
                     "semaphore" => semaphore.WaitAsync(stop),
                     "ReadAllAsync" => channel.Reader.ReadAllAsync(stop).ToListAsync(stop).AsTask(),
+                    "AsTask" => channel.Reader.WaitToReadAsync(stop).AsTask(),
+                    "AsTask in WhenAny" => Task.WhenAny(channel.Reader.WaitToReadAsync(stop).AsTask(), new TaskCompletionSource().Task),
                     "Task.Run" => Task.Run(() => source.Task, stop),
                     _ => source.Task,
                 }).ConfigureAwait(false);

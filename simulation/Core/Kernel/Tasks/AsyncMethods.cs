@@ -32,7 +32,7 @@ internal sealed class AsyncMethods(Incarnation process)
         .Select(static entry => (Exception: TaskInternals.UnobservedExceptionOf(entry.Task)!, entry.Owner))
         .Where(static failure => failure.Exception is not null)];
 
-    /// <summary>Lets the collector judge the unobserved exceptions, and therefore forgets the tasks that can no longer run.</summary>
+    /// <summary>Lets the collector judge the unobserved exceptions, and therefore forgets the tasks that have ended.</summary>
     public void HandOver(UnobservedExceptions judge)
     {
         foreach ((Exception exception, SimulatedTask owner) in Unobserved())
@@ -40,8 +40,7 @@ internal sealed class AsyncMethods(Incarnation process)
             judge.Suspect(exception, owner);
         }
 
-        judge.KeepAlive(process, Tasks().Where(static task => !task.IsCompleted));
-        _tasks.RemoveAll(entry => entry.Task.IsCompleted || !process.IsAlive);
+        _tasks.RemoveAll(static entry => entry.Task.IsCompleted);
     }
 
     private List<(Task Task, SimulatedTask Owner)> Current()

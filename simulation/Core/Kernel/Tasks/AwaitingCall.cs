@@ -1,3 +1,6 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+
 namespace SimGraph.Simulation.Kernel.Tasks;
 
 /// <summary>
@@ -5,7 +8,7 @@ namespace SimGraph.Simulation.Kernel.Tasks;
 /// shows only the code that wakes it, but the call that matters is the waiting one.
 /// </summary>
 /// <param name="Task">The task of the method.</param>
-/// <param name="Machine">Its state machine.</param>
+/// <param name="Machine">Its state machine; for <c>ValueTask.AsTask</c>, which has none, the task.</param>
 /// <param name="Number">The number of its await.</param>
 /// <param name="Awaited">The task or other source that it awaits.</param>
 internal sealed record AwaitingCall(Task Task, object Machine, int Number, object? Awaited)
@@ -18,6 +21,10 @@ internal sealed record AwaitingCall(Task Task, object Machine, int Number, objec
             if (TaskInternals.StateMachineOf(task) is { } machine && TaskInternals.AwaitNumberOf(machine) is { } number)
             {
                 yield return new AwaitingCall(task, machine, number, TaskInternals.AwaitedBy(machine));
+            }
+            else if (TaskInternals.SourceOf(task) is { } source)
+            {
+                yield return new AwaitingCall(task, task, 0, source);
             }
         }
     }
@@ -38,7 +45,7 @@ internal sealed record AwaitingCall(Task Task, object Machine, int Number, objec
             caller = others.Find(other => other.Awaited == called.Task || other.Awaited == called.Machine);
         }
 
-        return caller is null ? null : OutsideCall.OfAwait(
-            called is null ? null : WaitingMethod.MoveNextOf(called.Machine), WaitingMethod.MoveNextOf(caller.Machine), caller.Number);
+        MethodInfo? method = called?.Machine is IAsyncStateMachine machine ? WaitingMethod.MoveNextOf(machine) : null;
+        return caller is null ? null : OutsideCall.OfAwait(method, WaitingMethod.MoveNextOf(caller.Machine), caller.Number);
     }
 }

@@ -22,7 +22,8 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
         StackFrame[] stack = new StackTrace().GetFrames();
         AwaitingCall? waiter = !OutsideCall.IsQueuedByLibrary(stack) ? null
             : AwaitingCall.In(tasks.All()).FirstOrDefault(call => HasHash(call.Awaited, hash) || HasHash(call.Task, hash));
-        DetachedContinuation? detached = HasHash(waiter?.Awaited, hash) ? DetachedContinuation.TakeFrom(waiter!.Awaited!) : null;
+        DetachedContinuation? detached =
+            waiter?.Awaited is IThreadPoolWorkItem operation && HasHash(operation, hash) ? DetachedContinuation.TakeFrom(operation) : null;
         _announced = detached is null
             ? new Announcement(hash, stack) { UsersAwait = waiter?.FindUsersAwait(tasks.All()) }
             : new Announcement(hash, stack) { Detached = (detached, waiter!.Task) };
@@ -41,15 +42,13 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
         object? item = queue.Take();
         if (announced.Detached is var (continuation, resumed))
         {
-            (item as IThreadPoolWorkItem)?.Execute();
-            continuation.WaitForOperation();
             Schedule(continuation, resumed);
         }
         else if (item is not null && !IsFileAccess(item))
         {
             Schedule(item, TaskInternals.TaskResumedBy(item));
         }
-        else if (item is not null || !WasCancelled(announced))
+        else if (item is not null || !(WasCancelled(announced) || IsHousekeeping(announced)))
         {
             world.ReportOutsideWork(announced.UsersAwait ?? OutsideCall.In(announced.Stack), isPool: true);
         }
@@ -59,6 +58,10 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
 
     // .NET implements asynchronous calls on real files by work items of the file's handle.
     private static bool IsFileAccess(object item) => item.GetType().DeclaringType == typeof(Microsoft.Win32.SafeHandles.SafeFileHandle);
+
+    // When a wait for a channel is cancelled, the channel removes it from its list on the real pool. That runs no code of the user.
+    private static bool IsHousekeeping(Announcement announced) =>
+        announced.UsersAwait is null && OutsideCall.IsQueuedByCancelledChannel(announced.Stack);
 
     private static bool HasHash(object? value, int hash) => value is not null && RuntimeHelpers.GetHashCode(value) == hash;
 

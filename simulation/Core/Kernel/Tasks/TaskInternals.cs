@@ -1,6 +1,7 @@
 // .NET has no public way to list the async methods that wait, or to ask whether the exception of a task was observed. This class reads
 // the private members that debuggers read for the same purpose. A member that a later runtime lacks reads as null.
 
+using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
@@ -13,6 +14,7 @@ internal static class TaskInternals
     private const BindingFlags OfInstance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
     private const int WrappersMax = 6;
 
+    private static readonly ConcurrentDictionary<Type, FieldInfo[]> PartFields = new();
     private static readonly FieldInfo? DelegateField = typeof(Task).GetField("m_action", OfInstance);
     private static readonly FieldInfo? PropertiesField = typeof(Task).GetField("m_contingentProperties", OfInstance);
 
@@ -27,6 +29,13 @@ internal static class TaskInternals
         .Where(static field => field.Name.StartsWith("<>u__", StringComparison.Ordinal))
         .Select(field => FirstReferenceIn(field.GetValue(stateMachine)))
         .FirstOrDefault(static awaited => awaited is not null);
+
+    /// <summary>Returns the source behind a task of <c>ValueTask.AsTask</c>; null for other tasks.</summary>
+    public static object? SourceOf(Task task) => Read(task, "_source");
+
+    /// <summary>Returns the tasks of <c>ValueTask.AsTask</c> that a combinator waits for. The runtime announces none of them.</summary>
+    public static IEnumerable<Task> AdaptersIn(Task task) => PartFields.GetOrAdd(task.GetType(), FindPartFields) is [_, ..] fields
+        ? PartsOf(task, fields).Where(static part => SourceOf(part) is not null) : [];
 
     /// <summary>Returns the method that a task of <c>Task.Run</c> will execute.</summary>
     public static MethodInfo? BodyOf(Task task) => (DelegateField?.GetValue(task) as Delegate)?.Method;
@@ -62,6 +71,12 @@ internal static class TaskInternals
     /// <summary>The tasks that have not ended, by their IDs. The runtime locks the table for each change.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_currentActiveTasks")]
     public static extern ref Dictionary<int, Task>? ActiveTasks(Task? declaringType = null);
+
+    private static IEnumerable<Task> PartsOf(Task combinator, FieldInfo[] fields) => fields.Select(field => field.GetValue(combinator))
+        .SelectMany(static value => value as IEnumerable<Task?> ?? [value as Task]).OfType<Task>();
+
+    private static FieldInfo[] FindPartFields(Type type) => [.. type.GetFields(OfInstance | BindingFlags.DeclaredOnly)
+        .Where(static one => one.Name.StartsWith("_task", StringComparison.Ordinal))];
 
     private static object? Read(object? owner, string field) => owner?.GetType().GetField(field, OfInstance)?.GetValue(owner);
 

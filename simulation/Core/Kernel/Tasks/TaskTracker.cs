@@ -10,7 +10,8 @@ namespace SimGraph.Simulation.Kernel.Tasks;
 /// <summary>Assigns the .NET tasks of one run to their processes.</summary>
 internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 {
-    private readonly Dictionary<int, WeakReference<Task>> _ofEndedProcesses = [];
+    // These stay reachable until the run ends. Otherwise a finalizer, such as that of PeriodicTimer, could resume them on a real thread.
+    private readonly HashSet<Task> _ofEndedProcesses = [];
     private TaskTracker? _outer;
     private int _newestId;
     private (SimulatedTask? Task, Incarnation? Process) _creator;
@@ -62,10 +63,10 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         if (task?.Id == _newestId)
         {
             SimulatedTask owner = CreatorTask();
-            owner.Incarnation.AsyncMethods.Add(task, owner);
-            if (!owner.Incarnation.IsAlive)
+            Add(task, owner);
+            foreach (Task adapter in TaskInternals.AdaptersIn(task))
             {
-                _ofEndedProcesses[task.Id] = new(task);
+                Add(adapter, owner);
             }
         }
 
@@ -97,21 +98,16 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     public bool IsOfEndedProcess(Task task)
     {
         Collect();
-        return _ofEndedProcesses.ContainsKey(task.Id);
+        return _ofEndedProcesses.Contains(task);
     }
 
-    /// <summary>Returns the tasks of the live processes, and then those of ended ones that something can still wake.</summary>
-    public IEnumerable<Task> All() => LiveProcesses().SelectMany(static process => process.AsyncMethods.Tasks())
-        .Concat(_ofEndedProcesses.Values.Select(static weak => weak.TryGetTarget(out Task? task) ? task : null).OfType<Task>());
+    /// <summary>Returns the tasks of the live processes, and then the unfinished ones of ended processes.</summary>
+    public IEnumerable<Task> All() => LiveProcesses().SelectMany(static process => process.AsyncMethods.Tasks()).Concat(_ofEndedProcesses);
 
     /// <summary>Releases the tasks of a process that has ended. They stay known, so that their continuations are never run.</summary>
     public void Release(Incarnation process)
     {
-        foreach (Task task in process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted))
-        {
-            _ofEndedProcesses[task.Id] = new(task);
-        }
-
+        _ofEndedProcesses.UnionWith(process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted));
         process.AsyncMethods.HandOver(Unobserved);
     }
 
@@ -129,6 +125,15 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
     private static bool IsFailingTask() => Array.Exists(
         new StackTrace().GetFrames(), static frame => frame.GetMethod()?.Name is "SetException" or "TrySetException");
+
+    private void Add(Task task, SimulatedTask owner)
+    {
+        owner.Incarnation.AsyncMethods.Add(task, owner);
+        if (!owner.Incarnation.IsAlive)
+        {
+            _ofEndedProcesses.Add(task);
+        }
+    }
 
     private SimulatedTask CreatorTask() => _creator.Task ?? _creator.Process!.TimerTask;
 

@@ -13,7 +13,6 @@ internal sealed class UnobservedExceptions(World world)
     private static readonly ConditionalWeakTable<Exception, StrongBox<bool>> Abandoned = Listen();
 
     private readonly List<(Exception Exception, SimulatedTask Owner)> _suspects = [];
-    private readonly List<Task> _kept = [];
 
     public void Suspect(Exception exception, SimulatedTask owner)
     {
@@ -23,15 +22,6 @@ internal sealed class UnobservedExceptions(World world)
 
     /// <summary>Clears an exception that is thrown again, as by an await of its task.</summary>
     public void Acquit(Exception exception) => _suspects.RemoveAll(suspect => suspect.Exception == exception);
-
-    /// <summary>Keeps the unfinished work of a process with suspects reachable, because that work may hold their tasks.</summary>
-    public void KeepAlive(Incarnation process, IEnumerable<Task> unfinished)
-    {
-        if (_suspects.Exists(suspect => suspect.Owner.Incarnation == process))
-        {
-            _kept.AddRange(unfinished);
-        }
-    }
 
     public void Conclude()
     {
@@ -49,8 +39,6 @@ internal sealed class UnobservedExceptions(World world)
                 world.ReportUnobserved(owner, exception);
             }
         }
-
-        _kept.Clear();
     }
 
     private static ConditionalWeakTable<Exception, StrongBox<bool>> Listen()
