@@ -20,6 +20,7 @@ public sealed class StopControlTests
     [Theory]
     [InlineData(nameof(Promise.None), "")]
     [InlineData(nameof(Promise.TasksEnd), "still alive")]
+    [InlineData(nameof(Promise.MethodsEnd), "Component.LingerAsync, which waits at StopControlTests.cs")]
     [InlineData(nameof(Promise.TimersEnd), "still alive")]
     [InlineData(nameof(Promise.FilesAreClosed), "still alive")]
     [InlineData(nameof(Promise.EndsInTime), "but its bound is")]
@@ -75,6 +76,7 @@ public sealed class StopControlTests
     {
         None,
         TasksEnd,
+        MethodsEnd,
         TimersEnd,
         FilesAreClosed,
         EndsInTime,
@@ -146,6 +148,9 @@ public sealed class StopControlTests
         {
             switch (broken)
             {
+                case Promise.MethodsEnd:
+                    _ = LingerAsync();
+                    break;
                 case Promise.FailedStartLeavesNothing:
                     throw new DiskException(DiskError.Full, "file", "the disk is full");
                 case Promise.StartAwaitsClosings:
@@ -162,6 +167,9 @@ public sealed class StopControlTests
                     break;
             }
         }
+
+        // It ends before the process does, so only the check at the stop can see it.
+        private async Task LingerAsync() => await _never.Task;
 
         public override async Task OperateAsync(int user)
         {
@@ -222,6 +230,7 @@ public sealed class StopControlTests
 
         public override async Task CloseAsync()
         {
+            _never.SetResult();
             if (broken != Promise.ScopesAreStopped)
             {
                 await _forgotten.StopAsync();

@@ -1,7 +1,13 @@
-// Decides what in a process belongs to a component that has stopped. The tasks of the test share that process, so what a caller has created
-// is excused while its call is pending, and judged afterwards.
+// Decides what in a process belongs to a component that has stopped: the entries of the ledger, and the async methods that wait. The tasks
+// of the test share that process, so what a caller has created is excused while its call is pending, and judged afterwards.
+//
+// A cancelled wait needs a step to unwind, and correct code leaves such steps behind: the loser of a Task.WhenAny, or the timer of a
+// timeout. So timers and methods are judged when the queued continuations have run. A method that nothing awaited when the stop began,
+// such as a background loop, has no such excuse: the stop had to wait for it.
 
+using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Stops;
 
@@ -13,37 +19,46 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
 
     private readonly Incarnation _process = lab.Machine.Process!;
     private readonly List<SimulatedTask> _calling = [];
+    private Task[]? _background;
 
     public static bool IsTimerOfCaller(LedgerEntry entry) => entry.Kind == LedgerKind.Timer && IsCaller(entry.CreatedBy);
 
     /// <summary>Marks the running task as waiting for a call of the component, until the result is disposed.</summary>
     public IDisposable BeginCall() => new Call(_calling, lab.World.Scheduler.Current!);
 
-    public void BeginStop()
-    {
-    }
+    /// <summary>Notes the methods that nothing awaits when the first stop begins.</summary>
+    public void BeginStop() =>
+        _background ??= [.. Methods().Select(static method => method.Task).Where(static task => !TaskInternals.IsAwaited(task))];
 
     /// <summary>Fails the run after a time, and lists what is alive then.</summary>
     public Alarm FailAfter(TimeSpan time, string name, string statement) =>
-        new(lab.World, time, () => Fail(ViolationClass.Liveness, name, statement, [.. Entries()]));
+        new(lab.World, time, () => Fail(ViolationClass.Liveness, name, statement, [.. Methods(), .. Entries()]));
 
     /// <summary>Checks the ledger at this very moment.</summary>
     public void RequireNone(string when, Func<LedgerEntry, bool>? isExcused = null) =>
         Report(when, [.. Entries().Where(entry => isExcused?.Invoke(entry) != true)]);
 
-    /// <summary>
-    /// Checks tasks and open resources at this very moment, if the stop could have waited for them. The rest is checked when all
-    /// continuations that are queued have run, but no time has passed: a wait that has been cancelled needs a step to dispose its timer.
-    /// </summary>
+    /// <summary>Checks the async methods: those in the background now, and the others when the queued continuations have run.</summary>
+    public void RequireNoMethods(string when)
+    {
+        WaitingMethod[] waiting = [.. Methods().Where(method => !IsOfPendingCall(method))];
+        Report(when, [.. waiting.Where(IsInBackground)]);
+        if (waiting.Length > 0)
+        {
+            _ = new Alarm(lab.World, StopLab.Instant, () => Report(when, [.. waiting.Where(static method => !method.Task.IsCompleted)]));
+        }
+    }
+
+    /// <summary>Checks what the stop could have waited for now, and everything when the queued continuations have run.</summary>
     public async Task RequireNoneAfterUnwindingAsync(string when)
     {
         if (component.CanStopWait)
         {
-            RequireNone(when, entry => entry.Kind == LedgerKind.Timer || IsOfPendingCall(entry));
+            Report(when, Left(IsInBackground, static entry => entry.Kind != LedgerKind.Timer));
         }
 
         await lab.SettleAsync();
-        RequireNone(when, IsOfPendingCall);
+        Report(when, Left(static _ => true, static _ => true));
     }
 
     private static bool IsCaller(string task) => task == StopLab.Main || task.StartsWith(StopLab.Starter, StringComparison.Ordinal);
@@ -57,16 +72,37 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
         _ => false,
     };
 
-    private IEnumerable<LedgerEntry> Entries() => _process.Ledger.Snapshot().Where(entry => !BelongsToTest(entry) && component.Owns(entry));
-
-    private bool IsOfPendingCall(LedgerEntry entry) => _calling.Exists(task => task.Path == entry.CreatedBy);
-
     // The outer frames of a stack only show what has resumed the code.
     private static string Describe(object alive) => alive.ToString()!.Split('\n') is [string head, .. var frames]
-        ? string.Join('\n', frames.Where(IsOfUser).Take(FramesMax).Prepend(head)) : string.Empty;
+        ? string.Join('\n', frames.Where(IsOfUser).Distinct().Take(FramesMax).Prepend(head)) : string.Empty;
 
     private static bool IsOfUser(string frame) =>
         !frame.EndsWith(":0)", StringComparison.Ordinal) && !frame.Contains(" SimGraph.Runtime.", StringComparison.Ordinal);
+
+    private IEnumerable<LedgerEntry> Entries() => _process.Ledger.Snapshot().Where(entry => !BelongsToTest(entry) && component.Owns(entry));
+
+    // The ledger has the tasks of scopes, among them those of the test and of the component's supporting parts.
+    private IEnumerable<WaitingMethod> Methods()
+    {
+        string[] supporting =
+        [
+            .. from entry in _process.Ledger.Snapshot()
+               where entry.Kind == LedgerKind.Task && !BelongsToTest(entry) && !component.Owns(entry)
+               select entry.Name,
+        ];
+        return _process.AsyncMethods.Waiting()
+            .Where(method => method.Method.DeclaringType?.DeclaringType != typeof(TaskScope) && !supporting.Contains(method.Owner.Path));
+    }
+
+    private object[] Left(Func<WaitingMethod, bool> isMethodDue, Func<LedgerEntry, bool> isEntryDue) =>
+    [
+        .. Methods().Where(method => isMethodDue(method) && !IsOfPendingCall(method)),
+        .. Entries().Where(entry => isEntryDue(entry) && !_calling.Exists(task => task.Path == entry.CreatedBy)),
+    ];
+
+    private bool IsInBackground(WaitingMethod method) => _background!.Contains(method.Task);
+
+    private bool IsOfPendingCall(WaitingMethod method) => _calling.Contains(method.Owner);
 
     private void Report(string when, object[] left)
     {

@@ -23,6 +23,9 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     /// <summary>The machine of <see cref="StopFault.SilentClient"/>.</summary>
     public const string SilentClient = "silent-client";
 
+    /// <summary>The shortest virtual time. It passes only when no continuation is queued.</summary>
+    public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
+
     /// <summary>The shortest pause of a caller between two calls.</summary>
     public static readonly TimeSpan Think = TimeSpan.FromMilliseconds(2);
 
@@ -129,7 +132,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
         delay > TimeSpan.Zero ? platform.Clock.DelayAsync(delay, Uncancelled) : Task.CompletedTask;
 
     /// <summary>Waits until all continuations that are queued have run, but practically no time has passed.</summary>
-    public Task SettleAsync() => WaitAsync(TimeSpan.FromTicks(1));
+    public Task SettleAsync() => WaitAsync(Instant);
 
     /// <summary>Waits for this many further timed events, or until none is near. Half of the plans race with the last one.</summary>
     public async Task WaitForEventsAsync(int events)
@@ -179,6 +182,15 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
         }
     }
 
+    /// <summary>Adds a line to the story of the run.</summary>
+    public void Note(string topic, string text)
+    {
+        if (world.Trace.IsRecording)
+        {
+            world.Trace.Note(Machine, topic, text);
+        }
+    }
+
     /// <summary>Opens the stored data once for each kind of disk failure, which is injected into one of the first calls.</summary>
     public async Task ReopenWithFailuresAsync(Func<Task> reopen)
     {
@@ -210,6 +222,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
 
         IsDisturbed = true;
         world.CountFault($"stop.{plan.Fault}");
+        Note("fault", plan.DescribeFault());
         switch (plan.Fault)
         {
             case StopFault.Partition:

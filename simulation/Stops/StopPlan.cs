@@ -109,6 +109,25 @@ internal sealed record StopPlan(
         return candidates.Where(candidate => candidate != plan).Distinct();
     }
 
+    /// <summary>Puts the fault into words.</summary>
+    public string DescribeFault() => Fault switch
+    {
+        StopFault.Partition => "all traffic to and from its machine is dropped",
+        StopFault.Mute => "all traffic from its machine is dropped",
+        StopFault.SilentPeers => "the other machines freeze",
+        StopFault.DeadPeers => "the other machines crash",
+        StopFault.SlowLinks => "the network becomes slow",
+        StopFault.BadNetwork => "connections are refused, stall and break at random",
+        StopFault.FailedAccept => "each waiting accept fails",
+        StopFault.SilentClient => "a client connects to each listener, and stays silent",
+        StopFault.SlowDisk => "the disk becomes slow",
+        StopFault.HungDisk => $"the disk hangs for {(int)HungTime.TotalSeconds} s",
+        StopFault.FailedFlush => "the next flush of a file fails",
+        StopFault.FailedWrite => "the next write to a file fails",
+        StopFault.FullDisk => "the disk is full",
+        _ => Fault.ToString(),
+    };
+
     // Round times are easier to read.
     private static IEnumerable<TimeSpan> Earlier(TimeSpan moment) =>
         from milliseconds in (long[])[0, 1, 10, 100, 1000, (long)moment.TotalMilliseconds / 2, (long)moment.TotalMilliseconds]

@@ -132,7 +132,11 @@ internal sealed class StopRun
     private async Task<bool> StopOnceAsync(int way)
     {
         _callers.IsStopping = true;
-        await _component.BeforeStopAsync();
+        using (_leftovers.BeginCall())
+        {
+            await _component.BeforeStopAsync();
+        }
+
         Func<TimeSpan> elapsed = _lab.TimeStop();
         _leftovers.BeginStop();
         bool inTime = true;
@@ -176,6 +180,7 @@ internal sealed class StopRun
 
         // Other callers may still wait, each with a timer. Those are checked when the last one has returned.
         _leftovers.RequireNone(when, Leftovers.IsTimerOfCaller);
+        _leftovers.RequireNoMethods(when);
 
         // Only the disk or a port may end a component with an error. A stop must not, even if it closes a part that a late task still uses.
         Task completion = _component.Completion;

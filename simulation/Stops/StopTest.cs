@@ -61,7 +61,7 @@ public static class StopTest
     {
         ArgumentException.ThrowIfNullOrEmpty(test);
         options ??= new StopTestOptions<T>();
-        var scenario = new UserScenario<T>(test, new UserSubject<T>(create, options, ofUser.Method.Module.Assembly));
+        var scenario = new UserScenario<T>(test, new UserSubject<T>(create, options, ofUser.Method.Module.Assembly), ofUser);
         SimulationTest.Run(scenario, options: new SimulationTestOptions { Seeds = options.Plans }, test: test);
     }
 }

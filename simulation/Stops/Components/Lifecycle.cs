@@ -25,9 +25,11 @@ internal sealed record Lifecycle(LifecycleStep? Start, LifecycleStep? Run, Lifec
         LifecycleStep? starting = Given("Start", start) ?? (isRunAlone ? null : Find(type, "Start", StartNames));
         LifecycleStep? running = Given("Run", run) ?? (hasPair ? null : Callable(type, "RunAsync"));
         LifecycleStep? stopping = Given("Stop", stop) ?? (isRunAlone ? null : Find(type, "Stop", StopNames));
-        LifecycleStep? disposal = Callable(type, "DisposeAsync", "Dispose");
+        LifecycleStep? disposal = DisposalOf(type);
         return running is null && stopping is null ? new(starting, null, disposal, null) : new(starting, running, stopping, disposal);
     }
+
+    public static LifecycleStep? DisposalOf(Type type) => Callable(type, "DisposeAsync", "Dispose");
 
     /// <summary>The task of a <c>BackgroundService</c>, whose failure ends its host. Null for other objects.</summary>
 #pragma warning disable VSTHRD200 // It returns a task of the object, and starts none.

@@ -19,7 +19,7 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     private T _instance = default!;
     private Task _run = Task.CompletedTask;
     private bool _isStopping;
-    private bool _isDisposed = subject.Lifecycle.Disposal is null;
+    private LifecycleStep? _disposal;
 
     public override int Operators => subject.Options.Call is null ? 0 : lab.Plan.Callers;
 
@@ -32,6 +32,9 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
         try
         {
             await GuardAsync(async () => _instance = await subject.CreateAsync(platform));
+
+            // The test may know the object by an interface that has no disposal, such as IHostedService.
+            _disposal = _lifecycle.Disposal ?? (Lifecycle.DisposalOf(typeof(T)) is null ? Lifecycle.DisposalOf(_instance.GetType()) : null);
             _created.SetResult();
             if (_lifecycle.Start is { } start)
             {
@@ -65,7 +68,7 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     public override async Task StopAsync(int way)
     {
         _isStopping = true;
-        Note(_lifecycle.Stop is { } named ? $"{NameOf(named)} is called" : $"the token of {StopName} is cancelled");
+        lab.Note("stop", _lifecycle.Stop is { } named ? $"{NameOf(named)} is called" : $"the token of {StopName} is cancelled");
         using var limit = new CancellationTokenSource();
         using var alarm = new Alarm(lab.World, subject.Options.StopLimit, () => PassLimit(limit));
         _running.Cancel();
@@ -75,25 +78,25 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
         }
 
         await _run;
-        Note($"{StopName} returns");
+        lab.Note("stop", $"{StopName} returns");
     }
 
     public override async Task CloseAsync()
     {
         try
         {
-            await GuardAsync(() => _lifecycle.Disposal?.CallAsync(_instance, StopLab.Uncancelled) ?? Task.CompletedTask);
+            await GuardAsync(() => _disposal?.CallAsync(_instance, StopLab.Uncancelled) ?? Task.CompletedTask);
         }
         catch (ObjectDisposedException) when (subject.Options.Stop is not null)
         {
             // The test's own stop has disposed the object.
         }
 
-        _isDisposed = true;
+        _disposal = null;
     }
 
     // A stop must end the work, but may leave timers, connections and files to the disposal.
-    public override bool Owns(LedgerEntry entry) => _isDisposed || entry.Kind == LedgerKind.Task;
+    public override bool Owns(LedgerEntry entry) => _disposal is null || entry.Kind == LedgerKind.Task;
 
     public override bool IsAnswer(Exception exception) => false;
 
@@ -143,14 +146,6 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
 #pragma warning restore CA1031
         {
             lab.World.Fail(Violation.OfUnhandled(exception, lab.Machine.Name, $"{subject.Name} failed"));
-        }
-    }
-
-    private void Note(string text)
-    {
-        if (lab.World.Trace.IsRecording)
-        {
-            lab.World.Trace.Note(lab.Machine, "stop", text);
         }
     }
 }

@@ -47,15 +47,16 @@ internal static class UserPlans
     }
 
     /// <summary>
-    /// The first candidates for shrinking: the fault after each of the first events, with one caller. A failure that needs a short state
-    /// is lost if the moment is merely halved.
+    /// The first candidates for shrinking: the stop, or else the fault, after each of the first events, with one caller. A failure that
+    /// needs a short state is lost if the moment is merely halved.
     /// </summary>
     public static IEnumerable<StopPlan> Earliest(StopPlan plan) =>
+        from start in new[] { plan with { Fault = StopFault.None, FaultLead = TimeSpan.Zero }, plan }.Distinct()
+        where start != plan || plan.Moment > plan.FaultLead || plan.Callers > 1
         from events in Enumerable.Range(0, EventsMax + 1)
-        where plan.Moment > plan.FaultLead || plan.Callers > 1
-        select plan with
+        select start with
         {
-            Moment = plan.FaultLead,
+            Moment = start.FaultLead,
             EventsBeforeFault = events,
             Callers = Math.Min(plan.Callers, 1),
             HasRestingUsers = false,
@@ -87,7 +88,7 @@ internal static class UserPlans
 
         if (plan.Fault != StopFault.None)
         {
-            yield return $"Inject a fault: {Describe(plan.Fault)}.";
+            yield return $"Inject a fault: {plan.DescribeFault()}.";
         }
 
         if (lead > TimeSpan.Zero)
@@ -105,22 +106,4 @@ internal static class UserPlans
     private static string Time(TimeSpan time) => time.TotalSeconds < 1
         ? string.Create(CultureInfo.InvariantCulture, $"{time.TotalMilliseconds:0.###} ms")
         : string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");
-
-    private static string Describe(StopFault fault) => fault switch
-    {
-        StopFault.Partition => "all traffic to and from its machine is dropped",
-        StopFault.Mute => "all traffic from its machine is dropped",
-        StopFault.SilentPeers => "the other machines freeze",
-        StopFault.DeadPeers => "the other machines crash",
-        StopFault.SlowLinks => "the network becomes slow",
-        StopFault.BadNetwork => "connections are refused, stall and break at random",
-        StopFault.FailedAccept => "each waiting accept fails",
-        StopFault.SilentClient => "a client connects to each listener, and stays silent",
-        StopFault.SlowDisk => "the disk becomes slow",
-        StopFault.HungDisk => $"the disk hangs for {Time(HungTime)}",
-        StopFault.FailedFlush => "the next flush of a file fails",
-        StopFault.FailedWrite => "the next write to a file fails",
-        StopFault.FullDisk => "the disk is full",
-        _ => fault.ToString(),
-    };
 }

@@ -12,7 +12,7 @@ using SimGraph.Simulation.Testing;
 namespace SimGraph.Simulation.Stops.Components;
 
 /// <summary>The scenario of a <see cref="StopTest"/>.</summary>
-internal sealed class UserScenario<T>(string name, UserSubject<T> subject)
+internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Delegate create)
     : PlannedScenario<StopPlan>, IShrinkingScenario, IShrinkPasses, IDescribedTest
     where T : notnull
 {
@@ -25,6 +25,9 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject)
     public override string Description => $"nothing outlives the stop of {subject.Name}";
 
     public override IReadOnlyList<string> RequiredProbes => [];
+
+    /// <summary>What the test has passed. <see cref="ScenarioIdentity"/> tells the rows of a theory apart by it.</summary>
+    public object[] Arguments { get; } = [create, subject.Options];
 
     BuildIdentity IScenario.Build => BuildIdentity.Of(subject.Code);
 

@@ -1,6 +1,7 @@
 // Components as users write them: with everyday .NET on the platform's clock, network and disk, and without a TaskScope.
 
 using System.Threading.Channels;
+using Microsoft.Extensions.Hosting;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
@@ -165,4 +166,38 @@ internal sealed class Journal(IPlatform platform, Mistake mistake) : IAsyncDispo
 
         await (mistake == Mistake.FileStaysOpen ? ValueTask.CompletedTask : file.DisposeAsync());
     }
+}
+
+/// <summary>Sweeps when it is asked, or after a second. It does not await the wait that loses that race.</summary>
+internal sealed class Sweeper(IPlatform platform, Mistake mistake) : BackgroundService
+{
+    private readonly SemaphoreSlim _asked = new(0);
+
+    public async Task AskAsync(CancellationToken token)
+    {
+        await Task.Delay(TimeSpan.FromMilliseconds(5), platform.Clock, token).ConfigureAwait(false);
+        _asked.Release();
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        while (!stoppingToken.IsCancellationRequested)
+        {
+            using var round = CancellationTokenSource.CreateLinkedTokenSource(stoppingToken);
+            Task pause = PauseAsync(round.Token);
+            Task first = await Task.WhenAny(pause, _asked.WaitAsync(round.Token)).ConfigureAwait(false);
+            round.Cancel();
+            if (first == pause && mistake == Mistake.LoopThrows)
+            {
+                throw new NotSupportedException("nobody has asked");
+            }
+
+            Task sweep = Task.Run(() => SweepAsync(), CancellationToken.None);
+            await (mistake == Mistake.HandlersAreForgotten ? Task.CompletedTask : sweep);
+        }
+    }
+
+    private async Task PauseAsync(CancellationToken token) => await Task.Delay(TimeSpan.FromSeconds(1), platform.Clock, token);
+
+    private async Task SweepAsync() => await Task.Delay(TimeSpan.FromMilliseconds(1), platform.Clock);
 }

@@ -22,6 +22,7 @@ public sealed class StopTestTests
 
     [Theory]
     [InlineData(Mistake.None, null)]
+    [InlineData(Mistake.LoopIsNotAwaited, "stop.outlived")]
     [InlineData(Mistake.LoopLacksToken, "stop.hangs")]
     [InlineData(Mistake.ReconnectLacksToken, "stop.hangs")]
     [InlineData(Mistake.TimerKeepsRunning, "stop.outlived")]
@@ -35,6 +36,7 @@ public sealed class StopTestTests
     [InlineData(Mistake.SecondStopReturnsEarly, null)]
     [InlineData(Mistake.StopMissesStart, null)]
     [InlineData(Mistake.QueueIsNotDrained, "stop.call-pending")]
+    [InlineData(Mistake.CallForgetsWork, "stop.outlived")]
     [InlineData(Mistake.FileStaysOpen, "stop.outlived")]
     public void An_object_is_disposed_while_calls_are_pending(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
         platform => Journal.OpenAsync(platform, mistake), new() { Call = (journal, _) => journal.AppendAsync(), Plans = Plans }));
@@ -46,6 +48,13 @@ public sealed class StopTestTests
     public void Options_add_concurrent_stops_and_stops_during_the_start(Mistake mistake, string? found) => Expect(found, () => StopTest.Run(
         platform => new Journal(platform, mistake),
         new() { Call = (journal, _) => journal.AppendAsync(), ConcurrentStops = true, StopsDuringStart = true, Plans = Plans }));
+
+    [Theory]
+    [InlineData(Mistake.None, null)]
+    [InlineData(Mistake.HandlersAreForgotten, "stop.outlived")]
+    [InlineData(Mistake.LoopThrows, "unhandled.NotSupportedException")]
+    public void A_background_service_may_leave_cancelled_waits_to_unwind(Mistake mistake, string? found) => Expect(found, () =>
+        StopTest.Run(platform => new Sweeper(platform, mistake), new() { Call = (one, token) => one.AskAsync(token), Plans = Plans }));
 
     [Fact]
     public void A_failure_names_the_line_the_shrunk_plan_and_its_replay()

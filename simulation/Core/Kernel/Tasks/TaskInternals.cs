@@ -16,6 +16,7 @@ internal static class TaskInternals
 
     private static readonly ConcurrentDictionary<Type, FieldInfo[]> PartFields = new();
     private static readonly FieldInfo? DelegateField = typeof(Task).GetField("m_action", OfInstance);
+    private static readonly FieldInfo? ContinuationField = typeof(Task).GetField("m_continuationObject", OfInstance);
     private static readonly FieldInfo? PropertiesField = typeof(Task).GetField("m_contingentProperties", OfInstance);
 
     /// <summary>Returns the state machine in the task of an async method; null for other objects.</summary>
@@ -60,6 +61,14 @@ internal static class TaskInternals
 
         return continuation as Task;
     }
+
+    /// <summary>Whether any code waits for a task, also through tasks that only combine others, as for <c>Task.WhenAll</c>.</summary>
+    public static bool IsAwaited(Task task) => ContinuationField?.GetValue(task) switch
+    {
+        null => ContinuationField is null,
+        Task next when StateMachineOf(next) is null => IsAwaited(next),
+        _ => true,
+    };
 
     /// <summary>Whether a work item only completes a task that combines others, as for <c>Task.WhenAny</c> and <c>WaitAsync</c>.</summary>
     public static bool CompletesCombinator(object workItem) => workItem.GetType().Name == "CompletionActionInvoker";
