@@ -60,6 +60,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
             (ShrinkCommand.Create(scenarios, terminal), ShrinkCommand.Examples),
             (CauseCommand.Create(scenarios, terminal), CauseCommand.Examples),
             (ScenariosCommand.Create(scenarios, terminal), []),
+            (RepeatRunsCommand.Create(), []),
             .. edition.CreateCommands(scenarios, terminal),
         ];
         var root = new RootCommand();

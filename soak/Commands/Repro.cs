@@ -246,9 +246,9 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         else
         {
             string passed = _question is null && !_isInconclusive ? "All held." : "This one run passes.";
-            if (result.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter) > 0)
+            if (HistoryCounters.CaveatOf(result.Counters) is { } caveat)
             {
-                passed = "No check has failed, but the history was not decided within the limits: it may not be linearizable.";
+                passed = $"No check has failed, but {caveat}.";
             }
 
             terminal.Out.WriteLine(

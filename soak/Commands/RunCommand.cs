@@ -4,6 +4,7 @@ using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Scenarios;
+using SimGraph.Soak.UserScenarios;
 using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Commands;
@@ -110,7 +111,8 @@ internal static class RunCommand
             PlainProgress.Watch(campaign, heading, isVerbose, terminal.Out);
         }
 
-        SummaryView.Write(campaign.Report, heading, isVerbose, terminal);
-        return campaign.Report;
+        CampaignReport report = ScenarioAssembly.CompareWithNewProcess(scenario, campaign.Report, terminal.Interrupted);
+        SummaryView.Write(report, heading, isVerbose, terminal);
+        return report;
     }
 }

@@ -7,6 +7,7 @@ internal static class ChildTool
     public const string Host = "host";
     public const string Worker = "soak-worker";
     public const string CoyoteTests = "coyote-tests";
+    public const string RepeatRuns = "repeat-runs";
 
     /// <summary>
     /// A parent that reads only <c>--summary</c> sets this variable to 1. It is not an option, because the child may be the build of an

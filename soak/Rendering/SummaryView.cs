@@ -2,6 +2,7 @@ using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Linearizability;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
@@ -163,7 +164,8 @@ internal static class SummaryView
         if (report.Violations.Count == 0)
         {
             bool isInconclusive = report is { Shortcoming: not null, Interrupted: false };
-            console.MarkupLine($"[bold]Violations[/]: {(isInconclusive ? "none, but the result is inconclusive" : "[green bold]none[/]")}");
+            string? caveat = isInconclusive ? "the result is inconclusive" : HistoryCounters.CaveatOf(report.Counters);
+            console.MarkupLine($"[bold]Violations[/]: {(caveat is null ? "[green bold]none[/]" : $"none, but {caveat}")}");
             return;
         }
 

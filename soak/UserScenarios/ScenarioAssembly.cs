@@ -4,9 +4,13 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Testing.Discovery;
+using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.UserScenarios;
 
@@ -52,6 +56,20 @@ internal static class ScenarioAssembly
     /// <summary>The path that the user gave for a scenario's assembly; null for a built-in scenario.</summary>
     public static string? PathOf(IScenario scenario) =>
         (AssemblyLoadContext.GetLoadContext(TestScenario.AssemblyOf(scenario)) as ScenarioLoadContext)?.Path;
+
+    /// <summary>Applies a <see cref="ProcessComparison"/> to the campaign of a user's scenario.</summary>
+    public static CampaignReport CompareWithNewProcess(IScenario scenario, CampaignReport report, CancellationToken cancellation)
+    {
+        if (PathOf(scenario) is not { } path)
+        {
+            return report;
+        }
+
+        var start = new ProcessStartInfo(ChildCommand.Dotnet, ["exec", typeof(ScenarioAssembly).Assembly.Location, ChildTool.RepeatRuns]);
+        report = new ProcessComparison(scenario, start, path, scenario.Name).Apply(report, cancellation);
+        return report.ProcessGap is not { } gap ? report
+            : report with { Counters = RunGaps.Add(report.Counters, new CoverageGap(GapKind.NotTried, gap, string.Empty)) };
+    }
 
     /// <summary>Loads a user's assembly, and returns its public types.</summary>
     /// <exception cref="UsageException">There is no such assembly, or it cannot be used.</exception>

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
@@ -6,6 +7,9 @@ namespace SimGraph.Simulation.Exploration;
 /// <summary>Aggregates the results of a campaign. Not thread-safe.</summary>
 internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, CampaignArtifacts artifacts)
 {
+    private const int SamplesMax = 16;
+
+    private readonly List<RunSample> _samples = [];
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly Dictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
@@ -48,6 +52,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         RunsForProbes = scenario.RunsForProbes,
         Violations = GroupsOf(areAccepted: false),
         Accepted = GroupsOf(areAccepted: true),
+        Samples = _samples,
         Races = _races.Groups,
         Interrupted = interrupted,
         Hash = _hash,
@@ -79,6 +84,10 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         {
             CountResult(result);
             _races.Count(run.Case, result.Races);
+            if (_samples.Count < SamplesMax && !run.IsSweep && RunSample.Of(run.Case, result) is { } sample)
+            {
+                _samples.Add(sample);
+            }
         }
 
         if (run.Violation is { } violation)
@@ -131,6 +140,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
                 Options = run.Outcome?.Options ?? [],
                 Hash = run.Result?.Hash ?? 0,
                 Runs = 1,
+                Sample = RunSample.Of(run.Case, run.Result),
                 CanRunAgain = run.Result is not null,
                 ArtifactPath = options.Accepts(violation) ? null : artifacts.SaveAtOnce(run),
             };

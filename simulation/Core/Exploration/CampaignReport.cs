@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Strategies;
@@ -72,6 +73,15 @@ public sealed record CampaignReport
     /// <summary>The groups that <see cref="ExplorerOptions.Accepts"/> has kept out of <see cref="Violations"/>.</summary>
     internal IReadOnlyList<ViolationGroup> Accepted { get; init; } = [];
 
+    /// <summary>The first runs that another process can repeat.</summary>
+    internal IReadOnlyList<RunSample> Samples { get; init; } = [];
+
+    /// <summary>Why a <see cref="ProcessComparison"/> was not possible; null if it was made, or not tried.</summary>
+    internal string? NotCompared { get; init; }
+
+    /// <summary>The sentence for <see cref="NotCompared"/>.</summary>
+    internal string? ProcessGap => NotCompared is null ? null : $"whether a seed gives the same run in a new process: {NotCompared}.";
+
     /// <summary>The data races of hosted programs. They do not change the <see cref="ExitCode"/>.</summary>
     internal IReadOnlyList<(RaceWarning Race, RunCase First, int Runs)> Races { get; init; } = [];
 
@@ -106,10 +116,7 @@ public sealed record CampaignReport
         { Violations: [], Interrupted: false } when Premises.ShortcomingOf(Counters) is { } unmet => unmet,
         { Violations: [], Interrupted: false, RequiredPreemptions: { } bound } when Schedules?.Covers(bound) != true =>
             FormattableString.Invariant($"dfs has not finished the bound {bound}"),
-        _ when Counters.GetValueOrDefault(WorkloadModels.ObservationsCounter, -1) == 0 =>
-            "no history has a successful read: this proves nothing",
-        _ when Counters.GetValueOrDefault(WorkloadModels.DecidedCounter, -1) == 0 =>
-            "no history was decided within the limits: this proves nothing",
+        _ when HistoryCounters.NeedsOf(Counters).FirstOrDefault(static need => !need.IsMet).Otherwise is { } unmet => unmet,
         { Profile: Profiles.Swarm, RequiredProbesMissed.Count: > 0 } when ShouldHitAllProbes =>
             $"required, and never hit: {string.Join(", ", RequiredProbesMissed)}. These situations were not tested",
         _ => null,

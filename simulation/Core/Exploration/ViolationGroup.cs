@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 
@@ -34,6 +35,9 @@ public sealed record ViolationGroup
 
     /// <summary>Its seed and plan; null if the seed has drawn the plan.</summary>
     internal FailingCase? GivenCase => Case.Plan is { } plan ? FailingCase.Of(FirstSeed, plan) : null;
+
+    /// <summary>The first run; null if another process cannot repeat it.</summary>
+    internal RunSample? Sample { get; init; }
 
     /// <summary>Whether a replay is worth trying: false when the run did not end, or never began.</summary>
     internal bool CanRunAgain { get; init; } = true;

@@ -33,15 +33,17 @@ internal sealed class RandomFaultSource(string profile, RandomFaultPlan? given)
         TimeSpan.FromMilliseconds(1 + choose(name, Math.Max(1, (int)max.TotalMilliseconds)));
 
     /// <summary>
-    /// Draws cuts toward a machine that has just sent something, so that the answer is old when it arrives. A fault at a random time hardly
-    /// ever falls between a request and its answer.
+    /// Draws delays of all links of a machine that has just sent something, so that the answer is old when it arrives. A fault at a random
+    /// time hardly ever falls between a request and its answer.
     /// </summary>
     private static IEnumerable<TriggeredFault<MachineFaultKind>> LateAnswers(Func<string, int, int> choose, TimeSpan during)
     {
-        TimeSpan max = RandomMachineFaults.DurationMax;
-        for (TimeSpan from = Below(choose, "late.pause", Min(max, during)); from < during; from += Below(choose, "late.pause", max))
+        TimeSpan pauseMax = Min(TimeSpan.FromSeconds(1), during);
+        for (TimeSpan from = Below(choose, "late.pause", pauseMax); from < during; from += Below(choose, "late.pause", pauseMax))
         {
-            yield return new(from, "send", choose("late.skip", 8), 0, MachineFaultKind.OneWayCut, 0, Below(choose, "late.duration", max));
+            TimeSpan delay = Below(choose, "late.delay", RandomMachineFaults.DurationMax);
+            yield return new(from, "send", choose("late.skip", 8), Machine: 0, MachineFaultKind.Clog, Argument: 0, delay);
+            from += delay;
         }
     }
 

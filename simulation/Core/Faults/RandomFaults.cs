@@ -12,7 +12,7 @@ public static class RandomFaults
     private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>
-    /// For the given time, the machines repeatedly crash, lose power, stop, pause or are cut off in one or both directions, and
+    /// For the given time, the machines repeatedly crash, lose power, stop, pause, are cut off or get their messages late, and
     /// restart from their disks. Faults strike at random moments, and at events such as a flush. Then everything heals: the network has no
     /// more faults, and all the machines are running. If the scenario is a function, a failure is shrunk to the faults that it needs.
     /// </summary>
@@ -33,8 +33,8 @@ public static class RandomFaults
             {
                 Triggers = plan.Triggers,
                 SweptKinds = RandomMachineFaults.Kinds,
-                Adjust = fault =>
-                    fault.Kind == MachineFaultKind.OneWayCut ? fault with { Others = world.Machines, IsDetached = false } : fault,
+                Adjust = fault => fault is { Kind: MachineFaultKind.Clog, Duration: { } time }
+                    ? fault with { Others = world.Machines, Amount = Math.Max(1, (int)time.TotalMilliseconds) } : fault,
             }.Start();
             await harness.Clock.DelayAsync(duration, CancellationToken.None);
         }

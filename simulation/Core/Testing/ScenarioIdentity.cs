@@ -16,8 +16,9 @@ namespace SimGraph.Simulation.Testing;
 internal sealed record ScenarioIdentity(string Code, string Values)
 {
     private const string Option = "test";
-    private const int DepthMax = 6;
-    private const int ItemsMax = 100;
+
+    /// <summary>Objects may refer to each other.</summary>
+    private const int ValuesMax = 1_000;
 
     public static ScenarioIdentity Of(IScenario scenario) =>
         scenario is FunctionScenario function ? function.Identity : new(scenario.Name, HashOf(FieldsOf(scenario)));
@@ -47,36 +48,37 @@ internal sealed record ScenarioIdentity(string Code, string Values)
         return $"{type?.Name}.{method.Name.TrimStart('<').Split('>')[0]}";
     }
 
-    private static string HashOf(IEnumerable<object?> values)
+    private static string HashOf(IEnumerable<object?> roots)
     {
         var text = new StringBuilder();
-        Write(values, text, DepthMax);
-        return StableHash.Of(text.ToString()).ToString("x16", CultureInfo.InvariantCulture);
-    }
-
-    // Other objects are left out: they may belong to the test framework, and a hashed collection has another order in each process.
-    private static void Write(IEnumerable<object?> values, StringBuilder text, int depth)
-    {
-        foreach (object? value in depth > 0 ? values : [])
+        var open = new Queue<object?>(roots);
+        for (int count = 0; count < ValuesMax && open.TryDequeue(out object? value); count++)
         {
             if (value is string or Enum or decimal or TimeSpan or Guid or Type || value?.GetType().IsPrimitive == true)
             {
                 text.Append(CultureInfo.InvariantCulture, $"{value};");
             }
-            else if (value is Delegate function)
+            else
             {
-                Write([NameOf(function.Method), .. function.Target is { } target ? FieldsOf(target) : []], text, depth - 1);
-            }
-            else if (value is Array items)
-            {
-                Write(items.Cast<object?>().Take(ItemsMax), text, depth - 1);
-            }
-            else if (value is ITuple || value?.GetType() is { Name: ['<', ..] } || value?.GetType().GetMethod("<Clone>$") is not null)
-            {
-                Write(FieldsOf(value), text, depth - 1);
+                Array.ForEach([.. PartsOf(value)], open.Enqueue);
             }
         }
+
+        return StableHash.Of(text.ToString()).ToString("x16", CultureInfo.InvariantCulture);
     }
+
+    // Other objects are left out: they may belong to the test framework, and a hashed collection has another order in each process.
+    private static IEnumerable<object?> PartsOf(object? value) => value switch
+    {
+        null => [],
+        Delegate function => [NameOf(function.Method), function.Target],
+        Array items => items.Cast<object?>().Take(ValuesMax),
+        _ when value is ITuple || value.GetType().GetMethod("<Clone>$") is not null || UsesSimulator(value.GetType()) => FieldsOf(value),
+        _ => [],
+    };
+
+    private static bool UsesSimulator(Type type) =>
+        Array.Exists(type.Assembly.GetReferencedAssemblies(), static used => used.Name == "SimGraph.Simulation");
 
     private static IEnumerable<object?> FieldsOf(object value)
     {

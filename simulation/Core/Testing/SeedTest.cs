@@ -4,6 +4,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 
@@ -12,6 +13,8 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>Repeats one run on the thread of the test, for a debugger to step through, and writes its events to files.</summary>
 internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options, string test)
 {
+    private string? _caveat;
+
     /// <summary>The time limit for the cause search; null to skip the search.</summary>
     public TimeSpan? CauseTime { get; init; }
 
@@ -35,7 +38,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         }
 
         // A filter selects all rows of a theory. The other rows ask for other choices, so they take only the seed and the plan.
-        if (recorded.Code == own.Code && recorded != own)
+        if (recorded.Values is not "" && recorded != own && !artifact.Choices.Picks)
         {
             artifact = artifact with { Choices = new ChoiceRecording { Omitted = long.MaxValue } };
         }
@@ -66,6 +69,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         try
         {
             result = run(capture.Attach(request with { TraceListener = happened => log.WriteLine(EventLine.Format(happened)) })).Result;
+            _caveat = HistoryCounters.CaveatOf(result.Counters);
             violation = result.Violation ?? check();
         }
 #pragma warning disable CA1031 // An exception that the scenario throws outside its world is also a violation.
@@ -90,7 +94,8 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         }
 
         // A passing test has no other way to report the file paths.
-        Console.WriteLine($"{shown.Run.Title}: no violation.{string.Concat(shown.Notes.Select(static note => $"\n  {note.Value}"))}");
+        string files = string.Concat(shown.Notes.Select(static note => $"\n  {note.Value}"));
+        TestOutput.WriteLine($"{shown.Run.Title}: no violation{(_caveat is null ? string.Empty : $", but {_caveat}")}.{files}");
     }
 
     private IReadOnlyList<string> Explain(Func<IPlannedScenario, FailingCase> caseOf, TimeSpan time)

@@ -3,6 +3,7 @@ using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Strategies;
+using SimGraph.Simulation.Testing.Discovery;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -40,11 +41,13 @@ public static class SimulationTest
             return;
         }
 
+        // The caller may be a method that several tests share, and a command can select only a test.
+        test = TestMethod.OnStack()?.Name ?? test;
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
         if (!TryRunSelected(scenario, options, test, variables))
         {
             TimeSpan? limit = variables.Time ?? time ?? (options.Seeds is null ? DefaultTime : null);
-            Console.WriteLine($"{test}: {new TimedTest(scenario, options, test).Run(limit)}");
+            TestOutput.WriteLine($"{test}: {new TimedTest(scenario, options, test).Run(limit)}");
         }
     }
 
@@ -107,7 +110,7 @@ public static class SimulationTest
 
         ScheduleCoverage coverage =
             new TimedTest(scenario, options, test).RunSchedules(preemptions, seed, variables.Time ?? time ?? DefaultTimeOfSchedules);
-        Console.WriteLine($"{test}: {coverage}");
+        TestOutput.WriteLine($"{test}: {coverage}");
         return coverage;
     }
 

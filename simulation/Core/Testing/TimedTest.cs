@@ -3,6 +3,7 @@ using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Strategies;
@@ -21,12 +22,13 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             Seeds = time is null ? options.Seeds : null,
             Sweeps = Sweep.PlannerFor(scenario, options.Profile),
         };
-        CampaignReport report = new Explorer(scenario, limits).Run(CancellationToken.None);
+        var identity = ScenarioIdentity.Of(scenario);
+        CampaignReport report = TestProcess.Compare(new Explorer(scenario, limits).Run(CancellationToken.None), scenario, identity);
         Judge(report, time ?? report.WallTime);
+        string caveat = HistoryCounters.CaveatOf(report.Counters) is { } open ? $", but {open}" : string.Empty;
         string passed = (scenario as IDescribedTest)?.DescribePass(report)
-            ?? (report.Runs == 1 ? "1 seed passed." : $"{report.Runs} seeds passed.");
-        long undecided = report.Counters.GetValueOrDefault(WorkloadModels.UndecidedCounter);
-        return undecided == 0 ? passed : $"{passed} Histories that were not decided within the limits: {undecided}.";
+            ?? (report.Runs == 1 ? $"1 seed passed{caveat}." : $"{report.Runs} seeds passed{caveat}.");
+        return report.ProcessGap is { } gap ? $"{passed} Not checked: {gap}" : passed;
     }
 
     /// <summary>Runs every schedule of a seed up to a bound on preemptions.</summary>
@@ -49,9 +51,15 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
     private void Judge(CampaignReport report, TimeSpan time)
     {
+        if (report.Violations is [var found, { First.Class: ViolationClass.Nondeterminism } differing])
+        {
+            string message = $"{Explain(differing).Message}\n\nIn this process, a run has also failed:\n\n{Explain(found).Message}";
+            throw new SimulationFailedException(message, differing.First, differing.FirstSeed);
+        }
+
         if (report.Violations.Count > 0)
         {
-            throw Explain(report.Violations[0]);
+            throw Explain(report.Violations[0], report.ProcessGap);
         }
 
         if (report.Shortcoming is { } shortcoming)
@@ -72,7 +80,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         return $"{report.Runs} runs in {Seconds(report.WallTime)}: {shortcoming}.\n\n{coverage}{(needsTime ? longer : string.Empty)}";
     }
 
-    private SimulationFailedException Explain(ViolationGroup group)
+    private SimulationFailedException Explain(ViolationGroup group, string? gap = null)
     {
         var analysis = new FailureAnalysis(scenario, options.Profile, path => RepeatCommand.OfRecording(path, test))
         {
@@ -88,6 +96,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             ? described.DescribePlan((shown.Smallest ?? analysis.CaseOf(found)).Plan)
             : shown.Smallest is { } smallest ? RegressionTest.PlanOf(smallest).Trim() : null;
         string plan = steps is null ? string.Empty : $"\n\nThe plan:\n  {steps.Replace("\n", "\n  ", StringComparison.Ordinal)}";
+        shown = gap is null ? shown : shown.With("not checked", gap);
         return new SimulationFailedException($"{shown.ToReport()}{plan}", shown.Run.Violation, group.FirstSeed);
     }
 

@@ -119,6 +119,11 @@ internal static class WorkerCommand
 
         // On a busy machine, a short turn can be over before its first run.
         report = report.Runs > 0 ? report : Run(options with { Seeds = 1, Time = null });
+        if (!isWarm || request.Turn.IsRepetition || report.Violations is not [])
+        {
+            report = ScenarioAssembly.CompareWithNewProcess(scenario, report, CancellationToken.None);
+        }
+
         return TurnResult.Of(report) with { NovelSeeds = corpus.TakeSeeds() };
     }
 }

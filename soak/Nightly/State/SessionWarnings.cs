@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Rendering;
@@ -14,7 +15,11 @@ internal static class SessionWarnings
     private const int SentencesMax = 20;
 
     public static IEnumerable<KeyValuePair<string, long>> Of(CampaignReport report) =>
-        report.Races.Select(static seen => OfRace(seen.Race.Subject, seen.Runs));
+    [
+        .. report.Races.Select(static seen => OfRace(seen.Race.Subject, seen.Runs)),
+        .. report.Counters.Where(static counter => counter is { Key: WorkloadModels.UndecidedCounter, Value: > 0 })
+            .Select(counter => KeyValuePair.Create($"{Prefix}a history of {report.Scenario} was not decided", counter.Value)),
+    ];
 
     public static IEnumerable<KeyValuePair<string, long>> Of(SuiteReport report) => report.Findings
         .Where(static finding => !finding.IsAccepted)

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Linearizability;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.State;
@@ -26,7 +27,8 @@ internal sealed record TurnResult(
         report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(RunSummaryViolation.Of)],
         [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed)
     {
-        Counters = Premises.Sum(report.CountersAndFaults().Concat(SessionWarnings.Of(report))),
+        Counters = Premises.Sum(report.CountersAndFaults().Concat(SessionWarnings.Of(report)).Concat(
+            HistoryCounters.NeedsOf(report.Counters).Select(need => Premises.Of(need.IsMet, $"in {report.Scenario}, {need.Otherwise}")))),
     };
 
     public TurnResult Plus(TurnResult next) => new(

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Reflection.Emit;
+using Xunit;
 
 namespace SimGraph.Tests.Soak;
 
@@ -9,6 +10,28 @@ internal static class UserAssembly
     /// <summary>Writes an assembly with one scenario for each class name.</summary>
     /// <returns>The path of the assembly.</returns>
     public static string Write(string folder, params string[] scenarios) => Write(folder, "My.Tests", version: null, scenarios);
+
+    /// <summary>Writes an assembly whose class Mine has the <see cref="UserTests"/>, and what another process needs to load it.</summary>
+    public static string WriteTests(string folder)
+    {
+        var assembly = new PersistedAssemblyBuilder(new AssemblyName("My.Tests"), typeof(object).Assembly);
+        TypeBuilder type = assembly.DefineDynamicModule("My.Tests").DefineType("Mine", TypeAttributes.Public, typeof(UserTests));
+        ILGenerator code =
+            type.DefineConstructor(MethodAttributes.Public, CallingConventions.Standard, [typeof(ITestOutputHelper)]).GetILGenerator();
+        code.Emit(OpCodes.Ldarg_0);
+        code.Emit(OpCodes.Ldarg_1);
+        code.Emit(OpCodes.Call, typeof(UserTests).GetConstructors(BindingFlags.NonPublic | BindingFlags.Instance)[0]);
+        code.Emit(OpCodes.Ret);
+        type.CreateType();
+        foreach (string file in Directory.GetFiles(AppContext.BaseDirectory, "xunit.v3.*.dll").Append(typeof(UserTests).Assembly.Location))
+        {
+            File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
+        }
+
+        string path = Path.Combine(folder, "My.Tests.dll");
+        assembly.Save(path);
+        return path;
+    }
 
     /// <summary>Writes a stand-in simulator assembly, as found next to a user assembly that was built with that version.</summary>
     public static void WriteSimulator(string folder, string version) => Write(folder, "SimGraph.Simulation", version, []);

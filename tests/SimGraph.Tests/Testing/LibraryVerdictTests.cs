@@ -23,6 +23,17 @@ public sealed class LibraryVerdictTests
         history.Check();
     }));
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("refused", false)]
+    public void A_refused_write_must_not_be_read(string read, bool passes) => Assert.Equal(passes, FailureOf(async (world, _, _) =>
+    {
+        var history = new KeyValueHistory(world);
+        await history.TryPutAsync("client", "key", "refused", () => Task.FromResult(false));
+        await history.GetAsync("client", "key", () => Task.FromResult(read));
+        history.Check();
+    }) is null);
+
     [Fact]
     public void A_store_that_never_answers_is_inconclusive() => Assert.Contains(
         "no history has a successful read", FailureOf(async (world, _, _) => (await AfterFailedWritesAsync(world)).Check()));

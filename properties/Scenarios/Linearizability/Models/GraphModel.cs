@@ -15,6 +15,20 @@ internal sealed class GraphModel : ISequentialModel<GraphState, GraphAction>
     private const int BytesPerEntry = 64;
     private const int ShownMax = 8;
 
+    // A set with an unknown outcome whose number no get has returned can count as failed, unless a sum may depend on it.
+    public IReadOnlyList<Operation<GraphAction>> WithoutUnobserved(IReadOnlyList<Operation<GraphAction>> history)
+    {
+        IEnumerable<GraphAction> actions = history.Select(static operation => operation.Action);
+        var summed = actions.Where(static one => one.Kind == GraphActionKind.Add).Select(static one => one.Cell).ToHashSet();
+        var seen = actions.Where(static one => one is { Kind: GraphActionKind.Get, Outcome: Outcome.Done })
+            .Select(static one => (one.Cell, one.Number)).ToHashSet();
+        return [.. history.Where(operation => !operation.IsPending || MayBeSeen(operation.Action))];
+
+        bool MayBeSeen(GraphAction action) => action.Kind == GraphActionKind.Set
+            ? summed.Contains(action.Cell) || seen.Contains((action.Cell, action.Argument))
+            : !IsRead(action);
+    }
+
     public IReadOnlyList<Partition<GraphState, GraphAction>> Split(IReadOnlyList<Operation<GraphAction>> history) =>
         GraphPartitions.Of(history);
 

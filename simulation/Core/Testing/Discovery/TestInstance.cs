@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Reflection.Emit;
 
 namespace SimGraph.Simulation.Testing.Discovery;
 
@@ -53,10 +54,31 @@ internal sealed class TestInstance : IDisposable
 
     private static object? ArgumentOf(ParameterInfo parameter) => parameter switch
     {
-        { ParameterType: { IsInterface: true, Name: "ITestOutputHelper" } type } => DispatchProxy.Create(type, typeof(NoOutput)),
+        { ParameterType: { IsInterface: true, Name: "ITestOutputHelper" } type } => DiscardingOutput(type),
         { HasDefaultValue: true } => parameter.DefaultValue,
         _ => throw new NotSupportedException($"its class needs the fixture {parameter.ParameterType.Name}"),
     };
+
+    /// <summary>Implements the output of xunit. A DispatchProxy cannot serve two copies of xunit in one process.</summary>
+    private static object DiscardingOutput(Type contract)
+    {
+        TypeBuilder type = AssemblyBuilder.DefineDynamicAssembly(new("TestOutput"), AssemblyBuilderAccess.Run)
+            .DefineDynamicModule("TestOutput").DefineType("TestOutput", TypeAttributes.Public, typeof(object), [contract]);
+        foreach (MethodInfo method in contract.GetMethods())
+        {
+            Type[] parameters = [.. method.GetParameters().Select(static parameter => parameter.ParameterType)];
+            const MethodAttributes Implementing = MethodAttributes.Public | MethodAttributes.Virtual;
+            ILGenerator code = type.DefineMethod(method.Name, Implementing, method.ReturnType, parameters).GetILGenerator();
+            if (method.ReturnType != typeof(void))
+            {
+                code.Emit(OpCodes.Ldnull);
+            }
+
+            code.Emit(OpCodes.Ret);
+        }
+
+        return Activator.CreateInstance(type.CreateType())!;
+    }
 
 #pragma warning disable VSTHRD002 // The caller has no synchronization context, and nothing else to do.
     private static void Wait(object? result) => (result is ValueTask value ? value.AsTask() : result as Task)?.GetAwaiter().GetResult();
@@ -69,12 +91,4 @@ internal sealed class TestInstance : IDisposable
         .Where(method => !method.IsStatic && _target is not null && method.CustomAttributes.Any(attribute => attribute.Is(names)));
 
     private void Call(MethodInfo? method) => Wait(method?.Invoke(_target, new object?[method.GetParameters().Length]));
-
-    /// <summary>Discards what a test of xunit writes.</summary>
-#pragma warning disable CA1852 // DispatchProxy derives from it.
-    internal class NoOutput : DispatchProxy
-#pragma warning restore CA1852
-    {
-        protected override object? Invoke(MethodInfo? targetMethod, object?[]? args) => null;
-    }
 }

@@ -1,4 +1,6 @@
+using System.Diagnostics;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 
 namespace SimGraph.Simulation.Testing.Discovery;
 
@@ -16,8 +18,22 @@ internal sealed record TestMethod(Type Class, MethodInfo Method)
         attribute.Is("Ignore", "Explicit", "Skip") || attribute.NamedArguments.Any(static named =>
             named is { MemberName: "Skip" or "Ignore", TypedValue.Value: string } or { MemberName: "Explicit", TypedValue.Value: true }));
 
-    public static bool IsTest(MethodInfo method) =>
-        method.CustomAttributes.Any(static attribute => attribute.Is("Fact", "Test", "TestCase", "TestCaseSource", "TestMethod"));
+    public static bool IsTest(MethodInfo method)
+    {
+        try
+        {
+            return method.CustomAttributes.Any(static one => one.Is("Fact", "Test", "TestCase", "TestCaseSource", "TestMethod"));
+        }
+        catch (Exception error) when (error is IOException or TypeLoadException or NotSupportedException or InvalidOperationException)
+        {
+            // The attributes of generated code cannot be read, and neither can those from a missing assembly.
+            return false;
+        }
+    }
+
+    /// <summary>Returns the test that has called this method, also through others; null if there is none.</summary>
+    public static MethodInfo? OnStack() =>
+        new StackTrace().GetFrames().Select(static frame => SourceOf(frame.GetMethod())).OfType<MethodInfo>().FirstOrDefault(IsTest);
 
     /// <summary>Lists the tests of an assembly in the order of their source.</summary>
     public static IEnumerable<TestMethod> In(Assembly assembly) =>
@@ -38,4 +54,10 @@ internal sealed record TestMethod(Type Class, MethodInfo Method)
             return partial.Types.OfType<Type>();
         }
     }
+
+    /// <summary>After an await, the stack has only the state machine of a method.</summary>
+    private static MethodBase? SourceOf(MethodBase? method) =>
+        method?.DeclaringType is { DeclaringType: { } outer } type && type.IsAssignableTo(typeof(IAsyncStateMachine))
+            ? Array.Find(outer.GetMethods(), one => one.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType == type)
+            : method;
 }

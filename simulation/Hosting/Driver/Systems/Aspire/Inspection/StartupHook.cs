@@ -19,7 +19,9 @@ internal sealed class StartupHook(string result) : IObserver<DiagnosticListener>
         // The runtime would abort, and leave a core dump.
         AppDomain.CurrentDomain.UnhandledException += static (_, failure) => Fail($"{failure.ExceptionObject}");
         new Thread(EndOrphan) { IsBackground = true }.Start();
+#pragma warning disable CS0436 // The simulator has a startup hook too.
         _ = DiagnosticListener.AllListeners.Subscribe(new StartupHook(Environment.GetEnvironmentVariable(AppHost.ResultVariable)!));
+#pragma warning restore CS0436
     }
 
     public void OnNext(DiagnosticListener value)

@@ -1,0 +1,102 @@
+// A test assembly is a program, but its Main belongs to the test framework. So the child is that program with this assembly as a startup
+// hook, which does the work and exits before Main. It has the test's runtime and dependencies, and pays for no test discovery.
+
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.InteropServices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Processes;
+using SimGraph.Simulation.Testing.Discovery;
+
+namespace SimGraph.Simulation.Testing;
+
+/// <summary>Repeats runs of the current test in a new process, which finds the scenario by invoking that test.</summary>
+internal static class TestProcess
+{
+    private const string ChildName = "SIMGRAPH_REPEATS_TEST";
+    private const string DataOfHostedRun = "SimGraph.Checks.Report";
+
+    public static bool IsChild => Environment.GetEnvironmentVariable(ChildName) is not null;
+
+    /// <summary>Applies a <see cref="ProcessComparison"/>. Call it on the stack of the test.</summary>
+    /// <param name="report">The campaign.</param>
+    /// <param name="scenario">Its scenario.</param>
+    /// <param name="identity">The identity that the scenario had before its runs.</param>
+    public static CampaignReport Compare(CampaignReport report, IScenario scenario, ScenarioIdentity identity)
+    {
+        MethodInfo? test = TestMethod.OnStack();
+        string folder = RuntimeEnvironment.GetRuntimeDirectory();
+        string dotnet = Path.GetFullPath(Path.Join(folder, "..", "..", "..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
+        if (ObstacleOf(test, dotnet) is { } obstacle)
+        {
+            return report with { NotCompared = obstacle };
+        }
+
+        var start = new ProcessStartInfo(dotnet, ["exec", test!.Module.Assembly.Location]);
+        start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(TestProcess).Assembly.Location;
+        start.Environment[ChildName] = "1";
+        return new ProcessComparison(scenario, start, test.DeclaringType!.Name, test.Name, identity.ToString())
+            .Apply(report, CancellationToken.None);
+    }
+
+    /// <summary>The work of the child.</summary>
+    public static void Serve()
+    {
+        // A program that the test starts must not inherit the hook.
+        Environment.SetEnvironmentVariable("DOTNET_STARTUP_HOOKS", null);
+        RepeatingProcess.Serve(static request =>
+        {
+            RepeatReply? reply = null;
+            string? problem = null;
+
+            // Several rows can have one identity. The one that repeats the most runs is the right one.
+            void Keep(RepeatReply next) => reply = reply is null || (uint)next.Position > (uint)reply.Position ? next : reply;
+
+            IEnumerable<TestMethod> tests = TestMethod.In(Assembly.GetEntryAssembly()!)
+                .Where(test => test.Method.DeclaringType!.Name == request.Scenario[0] && test.Method.Name == request.Scenario[1]);
+            foreach (TestMethod test in tests)
+            {
+                List<object?[]> rows = [];
+                problem = TestDiscovery.ProblemOf(() => rows = TestRows.Of(test)) ?? problem;
+                foreach (object?[] row in rows.TakeWhile(_ => reply is not { Position: < 0 }))
+                {
+                    problem = TestDiscovery.ProblemOf(() => Invoke(test, row, request, Keep)) ?? problem;
+                }
+            }
+
+            return reply ?? new() { Problem = $"the test cannot be repeated there: {problem ?? "its scenario has other values"}" };
+        });
+    }
+
+    // The runs take place inside the entry point, while the resources of the test are alive. After a match, the test is ended.
+    private static void Invoke(TestMethod test, object?[] row, RepeatRequest request, Action<RepeatReply> answer)
+    {
+        using var instance = new TestInstance(test);
+        ScenarioCollector.Collect(() => instance.Run(row), subject =>
+        {
+            if (subject is IScenario scenario && ScenarioIdentity.Of(scenario).ToString() == request.Scenario[2])
+            {
+                RepeatReply reply = RepeatingProcess.Repeat(scenario, request);
+                answer(reply);
+                if (reply.Position < 0)
+                {
+                    throw new OperationCanceledException();
+                }
+            }
+        });
+    }
+
+    private static string? ObstacleOf(MethodInfo? test, string dotnet) => test switch
+    {
+        null => "no test of xunit, NUnit, MSTest or TUnit is on the stack",
+        _ when Debugger.IsAttached => "a debugger is attached",
+        _ when AppContext.GetData(DataOfHostedRun) is not null => "`simgraph test` simulates this process",
+        _ when test.Module.Assembly is not { EntryPoint: not null, Location: not "" } => "the assembly of the test is no program",
+        _ when !File.Exists(dotnet) => $"there is no {dotnet}",
+
+        // Without its hook, the child would run all tests.
+        _ when IsChild || (AppContext.TryGetSwitch("System.StartupHookProvider.IsSupported", out bool hasHooks) && !hasHooks) =>
+            "startup hooks are turned off",
+        _ => null,
+    };
+}
