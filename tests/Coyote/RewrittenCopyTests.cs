@@ -3,6 +3,8 @@ using Microsoft.Coyote.Rewriting;
 using SimGraph.Coyote;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
 using Xunit;
 
 namespace SimGraph.Tests.CoyotePackage;
@@ -81,7 +83,34 @@ public sealed class RewrittenCopyTests(ITestOutputHelper output)
         Failures.Few);
 
     [Fact]
+    public void A_simulation_in_the_same_process_changes_no_schedule()
+    {
+        static async Task RaceAsync(IPlatform platform)
+        {
+            int count = 0;
+            await Task.WhenAll(Task.Run(() => count++), Task.Run(async () => await Task.Run(() => count++)));
+            Assert.Equal(2, count);
+        }
+
+        string alone = Failures.Of(RaceAsync);
+        string? beside = null;
+        RunResult result = new World(new WorldOptions { Seed = 1 }).Run(async (_, platform) =>
+        {
+            // The simulator's process-wide hooks are on while its thread waits here.
+            var other = new Thread(() => beside = Record.Exception(static () => CoyoteTest.Run(RaceAsync, Failures.Few))?.Message);
+            other.UnsafeStart();
+            other.Join();
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), default);
+        });
+        Assert.Null(result.Violation);
+        Assert.Equal(StepsOf(alone), StepsOf(beside!));
+    }
+
+    [Fact]
     public void Options_are_checked() => Assert.Throws<ArgumentOutOfRangeException>(static () => new CoyoteTestOptions { Schedules = 0 });
+
+    private static string StepsOf(string report) =>
+        report[report.IndexOf("The last steps", StringComparison.Ordinal)..report.IndexOf("To run this", StringComparison.Ordinal)];
 
     private enum Mode
     {
