@@ -44,7 +44,7 @@ public sealed class RewriteCheckTests
         string other = Path.Join(folder.Path, "Microsoft.Coyote.dll");
         string original = typeof(Assert).Assembly.Location;
         File.Copy(original, other);
-        Assert.Equal(1, CoyoteModule.ChangeAll(folder.Path, "Tests", output));
+        Assert.Equal(1, CoyoteModule.ChangeAll(folder.Path, output));
         Assert.Contains("error FINE005: the build can change only Coyote 1.7.11", output.ToString(), StringComparison.Ordinal);
         Assert.Equal(File.ReadAllBytes(original), File.ReadAllBytes(other));
     }
