@@ -53,7 +53,9 @@ public static class CoyoteTest
             (uint? seed, bool isLiveness, string text) = RewrittenCopies.Of(identity.Program).Explore(scenario, identity, options);
             if (seed is not null)
             {
-                var violation = new Violation(isLiveness ? ViolationClass.Liveness : ViolationClass.Safety, "coyote.schedule", text);
+                // Some frameworks print the violation too, so it has only the first line.
+                var violation = new Violation(
+                    isLiveness ? ViolationClass.Liveness : ViolationClass.Safety, "coyote.schedule", text.Split('\r', '\n')[0]);
                 throw new SimulationFailedException(text, violation, seed);
             }
 
