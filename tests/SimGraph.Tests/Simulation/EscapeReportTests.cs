@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Simulation;
 
-/// <summary>A real timer or work on the real pool fails the run at once. The message names the call, its line and its replacement.</summary>
+/// <summary>A real timer or work on the real pool fails the run. The message names the call, its line and its replacement.</summary>
 public sealed class EscapeReportTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);

@@ -14,7 +14,7 @@ internal static class TaskInternals
     private const BindingFlags OfInstance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
     private const int WrappersMax = 6;
 
-    private static readonly ConcurrentDictionary<Type, FieldInfo[]> PartFields = new();
+    private static readonly ConcurrentDictionary<(Type Type, string Prefix), FieldInfo[]> Fields = new();
     private static readonly FieldInfo? DelegateField = typeof(Task).GetField("m_action", OfInstance);
     private static readonly FieldInfo? ContinuationField = typeof(Task).GetField("m_continuationObject", OfInstance);
     private static readonly FieldInfo? PropertiesField = typeof(Task).GetField("m_contingentProperties", OfInstance);
@@ -26,8 +26,7 @@ internal static class TaskInternals
     public static int? AwaitNumberOf(object stateMachine) => Read(stateMachine, "<>1__state") is int state and >= 0 ? state : null;
 
     /// <summary>Returns the task or other source that a suspended state machine awaits.</summary>
-    public static object? AwaitedBy(object stateMachine) => stateMachine.GetType().GetFields(OfInstance)
-        .Where(static field => field.Name.StartsWith("<>u__", StringComparison.Ordinal))
+    public static object? AwaitedBy(object stateMachine) => FieldsOf(stateMachine, "<>u__")
         .Select(field => FirstReferenceIn(field.GetValue(stateMachine)))
         .FirstOrDefault(static awaited => awaited is not null);
 
@@ -35,8 +34,8 @@ internal static class TaskInternals
     public static object? SourceOf(Task task) => Read(task, "_source");
 
     /// <summary>Returns the tasks of <c>ValueTask.AsTask</c> that a combinator waits for. The runtime announces none of them.</summary>
-    public static IEnumerable<Task> AdaptersIn(Task task) => PartFields.GetOrAdd(task.GetType(), FindPartFields) is [_, ..] fields
-        ? PartsOf(task, fields).Where(static part => SourceOf(part) is not null) : [];
+    public static IEnumerable<Task> AdaptersIn(Task task) =>
+        FieldsOf(task, "_task") is [_, ..] fields ? PartsOf(task, fields).Where(static part => SourceOf(part) is not null) : [];
 
     /// <summary>Returns the method that a task of <c>Task.Run</c> will execute.</summary>
     public static MethodInfo? BodyOf(Task task) => (DelegateField?.GetValue(task) as Delegate)?.Method;
@@ -84,13 +83,14 @@ internal static class TaskInternals
     private static IEnumerable<Task> PartsOf(Task combinator, FieldInfo[] fields) => fields.Select(field => field.GetValue(combinator))
         .SelectMany(static value => value as IEnumerable<Task?> ?? [value as Task]).OfType<Task>();
 
-    private static FieldInfo[] FindPartFields(Type type) => [.. type.GetFields(OfInstance | BindingFlags.DeclaredOnly)
-        .Where(static one => one.Name.StartsWith("_task", StringComparison.Ordinal))];
+    private static FieldInfo[] FieldsOf(object owner, string prefix) => Fields.GetOrAdd(
+        (owner.GetType(), prefix),
+        static key => Array.FindAll(key.Type.GetFields(OfInstance), field => field.Name.StartsWith(key.Prefix, StringComparison.Ordinal)));
 
     private static object? Read(object? owner, string field) => owner?.GetType().GetField(field, OfInstance)?.GetValue(owner);
 
     private static object? FirstReferenceIn(object? value) => value?.GetType() is not { IsValueType: true } type ? value
         : type.IsPrimitive ? null
-        : type.GetFields(OfInstance).Select(field => FirstReferenceIn(field.GetValue(value)))
+        : FieldsOf(value, prefix: "").Select(field => FirstReferenceIn(field.GetValue(value)))
             .FirstOrDefault(static found => found is not null);
 }

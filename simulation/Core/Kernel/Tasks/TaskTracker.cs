@@ -123,8 +123,9 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         Unobserved.Conclude();
     }
 
-    private static bool IsFailingTask() => Array.Exists(
-        new StackTrace().GetFrames(), static frame => frame.GetMethod()?.Name is "SetException" or "TrySetException");
+    // Frames beyond an async method belong to another task, whose failure has resumed that method.
+    private static bool IsFailingTask() => new StackTrace().GetFrames().Select(static frame => frame.GetMethod()?.Name)
+        .FirstOrDefault(static name => name is "MoveNext" or "SetException" or "TrySetException") is not (null or "MoveNext");
 
     private void Add(Task task, SimulatedTask owner)
     {
@@ -137,6 +138,8 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
     private SimulatedTask CreatorTask() => _creator.Task ?? _creator.Process!.TimerTask;
 
-    private IEnumerable<Incarnation> LiveProcesses() =>
-        world.Machines.Prepend(world.Harness).Select(static machine => machine.Process).OfType<Incarnation>();
+    // The running process comes first, because it usually has the task that is looked for.
+    private IEnumerable<Incarnation> LiveProcesses() => world.Machines.Prepend(world.Harness)
+        .Select(static machine => machine.Process).OfType<Incarnation>()
+        .OrderBy(process => process != world.Scheduler.Current?.Incarnation);
 }
