@@ -54,7 +54,7 @@ public sealed class CounterScenario : PlannedScenario<CounterPlan>
             {
                 // A server without power sends no reset, so the client needs a timeout.
                 using var deadline = Deadline.After(platform.Clock, TimeSpan.FromSeconds(1), stop);
-                await using IConnection server = await platform.Network.ConnectAsync(CounterServer.Address, deadline.Token);
+                await using IConnection server = await platform.Network.ConnectAsync(new("server", CounterServer.Port), deadline.Token);
                 if (await server.ReadAsync(number, deadline.Token) == 1)
                 {
                     if (number[0] <= last)
