@@ -1,6 +1,7 @@
 // A function decides only while it runs which machines get faults, and for how long. So its plan is found by running it: the plan is what
 // RandomFaults has drawn. Drawing changes nothing else in a run, so a run that is given this plan is the same run.
 
+using System.Collections.Concurrent;
 using System.Reflection;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
@@ -14,6 +15,11 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>Wraps a test's function as a scenario.</summary>
 internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task> play, NetworkOptions network) : IShrinkingScenario
 {
+    private const int PlansMax = 1_024;
+
+    /// <summary>The plans of recent seeds. Without them, each sweep would cost two runs.</summary>
+    private readonly ConcurrentDictionary<(ulong Seed, string Profile), RandomFaultPlan> _plans = new();
+
     public string Name => name;
 
     public string Description => "a test function";
@@ -29,13 +35,33 @@ internal sealed class FunctionScenario(string name, Func<World, IPlatform, Task>
     /// <summary>Computed before any run, which may change the captured variables.</summary>
     public ScenarioIdentity Identity { get; } = ScenarioIdentity.Of(play, network);
 
-    public ScenarioOutcome Run(ScenarioRequest request) => Run(request, new RandomFaultSource(request.Profile, given: null));
+    public ScenarioOutcome Run(ScenarioRequest request)
+    {
+        var faults = new RandomFaultSource(request.Profile, given: null);
+        ScenarioOutcome outcome = Run(request, faults);
+        if (request is { Windows: not null, Choices: null } && !outcome.Result.Stopped)
+        {
+            if (_plans.Count >= PlansMax)
+            {
+                _plans.Clear();
+            }
+
+            _plans[(request.Seed, request.Profile)] = faults.Played;
+        }
+
+        return outcome;
+    }
 
     public ScenarioOutcome Run(ScenarioRequest request, object plan) =>
         Run(request, new RandomFaultSource(request.Profile, (RandomFaultPlan)plan));
 
     public object Plan(ScenarioRequest request)
     {
+        if (request.Choices is null && _plans.TryGetValue((request.Seed, request.Profile), out RandomFaultPlan? known))
+        {
+            return known;
+        }
+
         var faults = new RandomFaultSource(request.Profile, given: null);
         Run(new ScenarioRequest { Seed = request.Seed, Profile = request.Profile, Choices = request.Choices }, faults);
         return faults.Played;
