@@ -26,9 +26,16 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
     /// <summary>Marks the running task as waiting for a call of the component, until the result is disposed.</summary>
     public IDisposable BeginCall() => new Call(_calling, lab.World.Scheduler.Current!);
 
-    /// <summary>Notes the methods that nothing awaits when the first stop begins.</summary>
-    public void BeginStop() =>
-        _background ??= [.. Methods().Select(static method => method.Task).Where(static task => !TaskInternals.IsAwaited(task))];
+    /// <summary>
+    /// Notes the methods that nothing awaits when the first stop begins. Those of the platform do not count, because they may report their
+    /// end through another task.
+    /// </summary>
+    public void BeginStop() => _background ??=
+    [
+        .. from method in Methods()
+           where method.Method.Module != typeof(TaskScope).Module && !TaskInternals.IsAwaited(method.Task)
+           select method.Task,
+    ];
 
     /// <summary>Fails the run after a time, and lists what is alive then.</summary>
     public Alarm FailAfter(TimeSpan time, string name, string statement) =>
