@@ -10,10 +10,11 @@ internal static class EscapeAdvice
 
     private const string PlainAwaits = "use a plain await, without ConfigureAwait(false)";
 
-    /// <summary>Describes a call whose source line is known.</summary>
+    /// <summary>Names the call, its place and its replacement.</summary>
     /// <param name="call">The escaping call.</param>
     /// <param name="isPool">True if work went to the thread pool; false if a real timer was set.</param>
-    public static string Describe(OutsideCall call, bool isPool)
+    /// <param name="place">The user's line; null if it is unknown.</param>
+    public static string Describe(OutsideCall call, bool isPool, string? place)
     {
         string what = !isPool ? "uses the real clock" : StartsWork(call) ? "runs code on the thread pool" : "continues on the thread pool";
         string instead = call.Namespace switch
@@ -21,27 +22,29 @@ internal static class EscapeAdvice
             "System.IO.Pipelines" when isPool => "pass PipeScheduler.Inline in the PipeOptions, or read the stream itself",
             var space when space.StartsWith("System.IO", StringComparison.Ordinal) => "use IPlatform.Disk",
             var space when space.StartsWith("System.Net", StringComparison.Ordinal) => $"use IPlatform.Network; {NeedsThreads}",
+            _ when call.IsInPackage && !isPool => $"give that package IPlatform.Clock or an infinite timeout; {NeedsThreads}",
             _ => isPool ? InsteadOfPool(call) : InsteadOfTimer(call),
         };
-        return $"{call.Name} {what}: {call.Place} ({instead}). Stack:\n{call.Stack}";
+        return $"{call.Name} {what}{(place is null ? string.Empty : $": {place}")} ({instead}). Stack:\n{call.Stack}";
     }
 
-    /// <summary>Describes an await that the simulator itself completed, for example with a timer.</summary>
-    /// <param name="call">The call that completed the await.</param>
-    /// <param name="reached">The location that the continuation has reached; null if unknown.</param>
-    public static string DescribeAwait(OutsideCall call, string? reached) =>
-        $"an await continues on the thread pool{(reached is null ? string.Empty : $", where it has reached {reached}")} "
-        + $"({PlainAwaits}; {NeedsThreads}). Stack:\n{call.Stack}";
+    /// <summary>Describes a task with a thread of its own. No event shows its start, so the line is unknown.</summary>
+    public static string DescribeLongRunning(SimulatedTask starter) =>
+        $"TaskCreationOptions.LongRunning starts a real thread, in task {starter.Path} of {starter.Incarnation.Machine.Name} "
+        + $"({InsteadOfThreads})";
 
     private static bool StartsWork(OutsideCall call) => !call.IsAwait && call.Type is "Task" or "TaskFactory" or "ThreadPool" or "Parallel";
 
     private static string InsteadOfPool(OutsideCall call) => call switch
     {
         { IsAwait: true, Type: "" } => PlainAwaits,
+        { Namespace: "System.Threading.Channels" } => "await the channel's ValueTask in an async method, without AsTask",
+        { Namespace: "System.Threading.Tasks.Dataflow" or "System.Threading.Tasks.Dataflow.Internal" } => $"use channels; {NeedsThreads}",
         { Type: "Parallel" } => $"use a loop, or Task.WhenAll of async calls; {NeedsThreads}",
         { Type: "Task" or "TaskFactory" } => $"use TaskScope.Run, or await a plain Task.Run and never block on it; {NeedsThreads}",
         { Type: "ThreadPool" } => InsteadOfThreads,
-        _ => $"use Mailbox, AsyncLock or AsyncSignal; {NeedsThreads}",
+        { Namespace: "System.Linq" or "System.Linq.Parallel" } => $"leave out AsParallel; {NeedsThreads}",
+        _ => $"{PlainAwaits}; {NeedsThreads}",
     };
 
     private static string InsteadOfTimer(OutsideCall call) => call switch

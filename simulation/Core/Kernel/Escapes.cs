@@ -39,13 +39,8 @@ internal sealed class Escapes
     /// <returns>The violation's message.</returns>
     public string Describe(OutsideCall call, bool isPool)
     {
-        if (call.Place is not null)
-        {
-            return EscapeAdvice.Describe(call, isPool);
-        }
-
-        _unplaced = call;
-        return EscapeAdvice.DescribeAwait(call, reached: null);
+        _unplaced = call.Place is null && isPool ? call : null;
+        return EscapeAdvice.Describe(call, isPool, call.Place);
     }
 
     /// <summary>Determines the escape message after the run has ended.</summary>
@@ -64,7 +59,7 @@ internal sealed class Escapes
         if (violation?.Name == Name && _unplaced is { } call)
         {
             SpinWait.SpinUntil(HasPlace, Grace);
-            return EscapeAdvice.DescribeAwait(call, Volatile.Read(ref _place));
+            return EscapeAdvice.Describe(call, isPool: true, Volatile.Read(ref _place));
         }
 
         lock (_gate)

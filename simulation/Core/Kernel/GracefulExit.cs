@@ -11,6 +11,7 @@ internal static class GracefulExit
     public static void Check(Incarnation process)
     {
         (World world, Machine machine) = (process.World, process.Machine);
+        process.Services.Check();
         foreach ((Exception exception, SimulatedTask owner) in process.AsyncMethods.Unobserved())
         {
             world.ReportUnobserved(owner, exception);

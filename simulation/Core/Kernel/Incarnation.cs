@@ -20,6 +20,7 @@ public sealed partial class Incarnation
         Ledger = new Ledger(machine.World);
         Clock = new SimulatedClock(this);
         AsyncMethods = new AsyncMethods(this);
+        Services = new BackgroundServices(this);
         TimerContext = new EventContext(machine.World, this);
     }
 
@@ -45,6 +46,8 @@ public sealed partial class Incarnation
 
     /// <summary>The process's async methods, also those that no scope knows. Empty if the world does not track them.</summary>
     internal AsyncMethods AsyncMethods { get; }
+
+    internal BackgroundServices Services { get; }
 
     /// <summary>The context in which the callbacks of the process's timers run.</summary>
     internal EventContext TimerContext { get; }

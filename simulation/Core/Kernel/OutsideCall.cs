@@ -18,6 +18,9 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
     /// <summary>Whether the call is awaited, and only its continuation reaches the real machine.</summary>
     public bool IsAwait { get; private init; }
 
+    /// <summary>Whether code without symbols makes the call, which the user probably cannot change.</summary>
+    public bool IsInPackage { get; private init; }
+
     /// <summary>Finds the call on the current stack.</summary>
     public static OutsideCall Find() => In(new StackTrace(1).GetFrames());
 
@@ -28,14 +31,22 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
         int end = Array.FindIndex(stack, IsScheduler);
         StackFrame[] frames = first < 0 ? [] : stack[first..(end < first ? stack.Length : end)];
         int caller = Array.FindIndex(frames, static frame => !IsOfBaseLibrary(frame));
-        int called = Math.Max(0, (caller < 0 ? frames.Length : caller) - 1);
+        StackFrame[] ofDotNet = caller < 0 ? frames : frames[..caller];
+
+        // The end of a task may resume a library, such as Dataflow. That library's call is then the one to replace.
+        int ofLibrary = Array.FindLastIndex(ofDotNet, static frame => AssemblyOf(frame) is { } one && one != typeof(Task).Assembly);
+        int called = ofLibrary >= 0 ? ofLibrary : Math.Max(0, ofDotNet.Length - 1);
         MethodBase? method = frames.Length > 0 ? frames[called].GetMethod() : null;
+        (string type, string name) = method?.DeclaringType is null ? ("code", "unknown") : NamesOf(method);
         return new OutsideCall(
             method?.DeclaringType?.Namespace ?? string.Empty,
-            method?.DeclaringType?.Name.Split('`')[0] ?? "code",
-            PublicName(method?.Name ?? "unknown"),
+            type,
+            PublicName(name),
             PlaceIn(frames),
-            string.Concat(frames.Skip(called).Select(TextOf)));
+            string.Concat(frames.Skip(called).Select(TextOf)))
+        {
+            IsInPackage = Array.Find(frames, IsOfUser) is { } nearest && LineOf(nearest) is null,
+        };
     }
 
     /// <summary>Describes the await of a suspended async method.</summary>
@@ -44,33 +55,32 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
     /// <param name="state">The number of the await.</param>
     public static OutsideCall OfAwait(MethodBase? called, MethodBase moveNext, int state)
     {
-        string[] name = called is null ? ["", "", "ConfigureAwait(false)"] : CallSites.NameOf(called).Split('.');
+        (string type, string name) = called is null ? (string.Empty, "ConfigureAwait(false)") : NamesOf(called);
         string caller = CallSites.NameOf(moveNext);
         SourceLines.Line? line = SourceLines.OfAwait(moveNext, state);
-        return new OutsideCall(
-            string.Join('.', name[..^2]), name[^2].Split('`')[0], name[^1], line?.ToString() ?? caller, TextOf($"   at {caller}()", line))
+        string space = called?.DeclaringType?.Namespace ?? string.Empty;
+        return new OutsideCall(space, type, PublicName(name), line?.ToString() ?? caller, TextOf($"   at {caller}()", line))
         {
             IsAwait = true,
         };
     }
 
-    /// <summary>Whether code outside the core library, such as a channel, is queuing a work item to the thread pool.</summary>
-    public static bool IsQueuedByLibrary(StackFrame[] stack) =>
-        Array.Find(stack, static frame => !IsOfReport(frame) && !IsOfThreadPool(frame)) is { } queuing
-        && AssemblyOf(queuing) != typeof(ThreadPool).Assembly;
+    /// <summary>Whether a frame belongs to the reporting mechanism itself.</summary>
+    public static bool IsOfReport(StackFrame frame) => frame.GetMethod()?.DeclaringType is { } type
+        && (type.Assembly == typeof(World).Assembly
+            || type.Namespace == "System.Diagnostics.Tracing" || type == typeof(SynchronizationContext));
 
-    /// <summary>Whether the cancellation callback of a channel is queuing a work item to the thread pool.</summary>
-    public static bool IsQueuedByCancelledChannel(StackFrame[] stack)
+    // A lambda or a state machine has the names of the type and the method whose source contains it.
+    private static (string Type, string Method) NamesOf(MethodBase method)
     {
-        StackFrame[] queuing = [.. stack.SkipWhile(static frame => IsOfReport(frame) || IsOfThreadPool(frame))];
-        int caller = Array.FindIndex(queuing, static frame => !IsOfType(frame, "System.Threading.Channels."));
-        return caller > 0 && IsOfType(queuing[caller], "System.Threading.CancellationToken");
+        Type type = method.DeclaringType!;
+        while (type.Name.StartsWith('<') && type.DeclaringType is { } outer)
+        {
+            type = outer;
+        }
+
+        return (type.Name.Split('`')[0], type == method.DeclaringType ? method.Name : CallSites.NameOf(method).Split('.')[^1]);
     }
-
-    private static bool IsOfThreadPool(StackFrame frame) => IsOfType(frame, "System.Threading.ThreadPool");
-
-    private static bool IsOfType(StackFrame frame, string prefix) =>
-        frame.GetMethod()?.DeclaringType?.FullName?.StartsWith(prefix, StringComparison.Ordinal) is true;
 
     private static string TextOf(StackFrame frame) => TextOf(new StackTrace(frame).ToString().TrimEnd(), LineOf(frame));
 
@@ -111,11 +121,6 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
         _ when name.EndsWith("Core", StringComparison.Ordinal) => name[..^4],
         _ => name,
     };
-
-    // True for the frames of the reporting mechanism itself.
-    private static bool IsOfReport(StackFrame frame) => frame.GetMethod()?.DeclaringType is { } type
-        && (type.Assembly == typeof(World).Assembly
-            || type.Namespace == "System.Diagnostics.Tracing" || type == typeof(SynchronizationContext));
 
     private static bool IsScheduler(StackFrame frame) =>
         frame.GetMethod() is { Name: "Step" or "FireNext" } method && method.DeclaringType == typeof(Scheduler);

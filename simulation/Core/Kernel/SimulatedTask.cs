@@ -47,6 +47,9 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>True once the body has ended. A continuation that arrives later is orphaned work.</summary>
     internal bool HasEnded { get; set; }
 
+    /// <summary>True if the task has called <c>Task.Run</c>. Such work belongs to the process, so it is not orphaned.</summary>
+    internal bool HasStartedPoolWork { get; set; }
+
     StateMachinePool IStateMachinePoolOwner.StateMachines => Incarnation.World.Scheduler.StateMachines;
 
     IStopObserver? IStopObserverOwner.StopObserver => Incarnation.Machine.StopObserver;

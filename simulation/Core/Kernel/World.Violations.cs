@@ -35,8 +35,8 @@ public sealed partial class World
         WaitingMethod? method = TaskInternals.TaskResumedBy(continuation) is { } resumed ? WaitingMethod.Of(resumed, task) : null;
         Fail(
             task, ViolationClass.Leak, "leak.orphan",
-            $"a continuation of {NameOf(task)} is queued after the task has ended: an async call that was never awaited outlived it"
-                + (method is null ? string.Empty : $": {method}"));
+            $"a continuation of {NameOf(task)} is queued after the task has ended: an async call that it did not await outlived it"
+                + $"{(method is null ? string.Empty : $": {method}")}. Await the call, or start it with TaskScope.Run");
     }
 
     /// <summary>Reports the exception of a task that nothing has awaited, unless the scenario expects it.</summary>
@@ -46,6 +46,15 @@ public sealed partial class World
         if (!machine.ExpectsTaskFailure(exception))
         {
             Fail(Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));
+        }
+    }
+
+    /// <summary>Reports a <c>BackgroundService</c> that has failed, unless the scenario expects the exception.</summary>
+    internal void ReportFailedService(Machine machine, string service, Exception exception)
+    {
+        if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception)))
+        {
+            Fail(Violation.OfUnhandled(exception, machine.Name, $"{service}.ExecuteAsync on {machine.Name} failed"));
         }
     }
 

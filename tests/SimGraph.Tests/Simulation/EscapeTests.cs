@@ -41,7 +41,7 @@ public sealed class EscapeTests
 
         Assert.Equal(ViolationClass.Nondeterminism, result.Violation!.Class);
         Assert.Equal("nondeterminism.escape", result.Violation.Name);
-        Assert.Contains("   at ", result.Violation.Message, StringComparison.Ordinal);
+        Assert.Contains(route == "LongRunning" ? "starts a real thread" : "   at ", result.Violation.Message, StringComparison.Ordinal);
     }
 
     [Fact]

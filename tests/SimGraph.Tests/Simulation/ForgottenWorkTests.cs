@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using Microsoft.Extensions.Hosting;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
@@ -151,6 +152,25 @@ public sealed class ForgottenWorkTests
         Assert.Contains("started by timer callback", violation!.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(Ending.Stop)]
+    [InlineData(Ending.Crash)]
+    [InlineData(Ending.None)]
+    public void The_stop_of_a_BackgroundService_does_not_hide_its_exception(Ending ending)
+    {
+        Violation? violation = Run(
+            static async (platform, stop) =>
+            {
+                using var service = new FailingService(platform);
+                await service.StartAsync(stop);
+                await Worlds.UntilStoppedAsync(stop);
+                await service.StopAsync(CancellationToken.None);
+            },
+            ending);
+
+        Assert.StartsWith("FailingService.ExecuteAsync on m failed", violation?.Message, StringComparison.Ordinal);
+    }
+
     private static Violation? Run(Func<IPlatform, CancellationToken, Task> program, Ending ending = Ending.Stop) =>
         Worlds.Run(1, async (world, harness) =>
         {
@@ -197,5 +217,10 @@ public sealed class ForgottenWorkTests
     {
         _line = line;
         return value;
+    }
+
+    private sealed class FailingService(IPlatform platform) : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => FailAsync(platform, 1);
     }
 }

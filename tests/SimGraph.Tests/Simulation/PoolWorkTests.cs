@@ -1,5 +1,6 @@
 using System.Threading.Channels;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using Xunit;
@@ -70,6 +71,31 @@ public sealed class PoolWorkTests
         machine.Boot(async (_, stop) => await (readsAll ? reader.ReadAllAsync(stop).SumAsync(stop) : reader.ReadAsync(stop)));
         await harness.Clock.DelayAsync(Second, CancellationToken.None);
         await machine.StopAsync(Second);
+    }).Violation);
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void The_task_of_a_read_completes_before_it_is_awaited(bool isCancelled) => Assert.Null(Worlds.Run(1, async (_, platform) =>
+    {
+        var channel = Channel.CreateBounded<int>(1);
+        using var source = new CancellationTokenSource();
+        List<Task> reads = [channel.Reader.ReadAsync(source.Token).AsTask()];
+        await platform.Clock.DelayAsync(Second, CancellationToken.None);
+        (isCancelled ? source.Cancel : (Action)(() => channel.Writer.TryWrite(1)))();
+        await platform.Clock.DelayAsync(Second, CancellationToken.None);
+        Assert.Equal(isCancelled ? TaskStatus.Canceled : TaskStatus.RanToCompletion, reads[0].Status);
+    }).Violation);
+
+    [Fact]
+    public void Work_of_Task_Run_may_outlive_the_task_that_starts_it() => Assert.Null(Worlds.Run(1, static async (_, platform) =>
+    {
+        Task work = Task.CompletedTask;
+        await using var scope = new TaskScope(platform.Tasks, "test");
+        await scope.Run("start", _ => Task.FromResult(work = Task.Run(WorkAsync, CancellationToken.None))).Completion;
+        await work;
+
+        async Task WorkAsync() => await platform.Clock.DelayAsync(Second, CancellationToken.None);
     }).Violation);
 
     [Fact]

@@ -25,6 +25,11 @@ internal sealed class DetachedContinuation(IThreadPoolWorkItem operation, Action
         return new DetachedContinuation(operation, callback, stateField.GetValue(operation));
     }
 
+    /// <summary>Whether an operation is still in its channel's list of waiters, and was not cancelled.</summary>
+    public static bool IsPending(IThreadPoolWorkItem operation) =>
+        FieldOf(operation.GetType(), "<Next>k__BackingField")?.GetValue(operation) is not null
+        && FieldOf(operation.GetType(), "_error")?.GetValue(operation) is null;
+
     public void Execute()
     {
         operation.Execute();

@@ -1,6 +1,7 @@
 // Everyday code reaches the thread pool without asking for it: ConfigureAwait(false), Task.WhenAny and SemaphoreSlim all do. The runtime
 // announces each work item just before it queues it (EscapeListener). At the next announcement, or at the end of the step, the item is
 // either in the thread's local queue, and becomes a step of the task that owns it, or it has gone to the real pool, which fails the run.
+// Channels always use the real pool, so their continuations are detached at the announcement.
 
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
@@ -17,17 +18,27 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
     public void Announce(int hash)
     {
         Settle();
-
-        // Source lines are slow to read, and rarely needed. The waiter is looked up now, before a real thread can resume it.
-        StackFrame[] stack = new StackTrace().GetFrames();
-        AwaitingCall? waiter = !OutsideCall.IsQueuedByLibrary(stack) ? null
-            : AwaitingCall.In(tasks.All()).FirstOrDefault(call => HasHash(call.Awaited, hash) || HasHash(call.Task, hash));
-        DetachedContinuation? detached =
-            waiter?.Awaited is IThreadPoolWorkItem operation && HasHash(operation, hash) ? DetachedContinuation.TakeFrom(operation) : null;
-        _announced = detached is null
-            ? new Announcement(hash, stack) { UsersAwait = waiter?.FindUsersAwait(tasks.All()) }
-            : new Announcement(hash, stack) { Detached = (detached, waiter!.Task) };
         world.Scheduler.HasPoolWork = true;
+
+        // Source lines are slow to read, and rarely needed.
+        _announced = new Announcement(hash, new QueuingStack(new StackTrace().GetFrames()));
+        if (_announced.Stack.IsOfTasks)
+        {
+            return;
+        }
+
+        // The waiter is looked up now, before a real thread can resume it.
+        AwaitingCall? waiter = FindWaiter(tasks.All(), hash)
+            ?? (_announced.Stack.CompletesChannelOperation ? FindWaiter(HeldTasks.In(tasks.All()), hash) : null);
+        if (waiter?.Awaited is IThreadPoolWorkItem operation && DetachedContinuation.TakeFrom(operation) is { } detached)
+        {
+            _announced = _announced with { Detached = (detached, waiter.Task) };
+        }
+        else if (!_announced.Stack.IsOfCancellation)
+        {
+            waiter ??= AwaitingCall.In(tasks.All()).FirstOrDefault(call => HasHash(call.Task, hash));
+            _announced = _announced with { UsersAwait = waiter?.FindUsersAwait(tasks.All()) };
+        }
     }
 
     /// <summary>Schedules the announced item, or reports its escape.</summary>
@@ -40,6 +51,7 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
 
         _announced = null;
         object? item = queue.Take();
+        bool isHarmless = item is null && announced.Detached is null && (IsHousekeeping(announced) || WasCancelled(announced));
         if (announced.Detached is var (continuation, resumed))
         {
             Schedule(continuation, resumed);
@@ -48,53 +60,58 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
         {
             Schedule(item, TaskInternals.TaskResumedBy(item));
         }
-        else if (item is not null || !(WasCancelled(announced) || IsHousekeeping(announced)))
+        else if (!isHarmless)
         {
-            world.ReportOutsideWork(announced.UsersAwait ?? OutsideCall.In(announced.Stack), isPool: true);
+            world.ReportOutsideWork(announced.UsersAwait ?? OutsideCall.In(announced.Stack.Frames), isPool: true);
         }
     }
 
     public void Dispose() => queue.Dispose();
 
+    // Hash codes have only 26 bits, so operations that cannot be the item are left out first.
+    private static AwaitingCall? FindWaiter(IEnumerable<Task> among, int hash) => AwaitingCall.In(among).FirstOrDefault(
+        call => call.Awaited is IThreadPoolWorkItem operation && !DetachedContinuation.IsPending(operation) && HasHash(operation, hash));
+
     // .NET implements asynchronous calls on real files by work items of the file's handle.
     private static bool IsFileAccess(object item) => item.GetType().DeclaringType == typeof(Microsoft.Win32.SafeHandles.SafeFileHandle);
 
-    // When a wait for a channel is cancelled, the channel removes it from its list on the real pool. That runs no code of the user.
+    // After a channel has completed a cancelled operation, it removes that from its list on the real pool, which runs no code of the user.
     private static bool IsHousekeeping(Announcement announced) =>
-        announced.UsersAwait is null && OutsideCall.IsQueuedByCancelledChannel(announced.Stack);
+        announced.Stack is { IsOfCancellation: true, CompletesChannelOperation: false };
 
-    private static bool HasHash(object? value, int hash) => value is not null && RuntimeHelpers.GetHashCode(value) == hash;
+    private static bool HasHash(object value, int hash) => RuntimeHelpers.GetHashCode(value) == hash;
 
     // A task that is cancelled before it has begun takes itself out of the queue.
     private bool WasCancelled(Announcement announced) => tasks.All().Any(task => task.IsCanceled && HasHash(task, announced.Hash));
 
     private void Schedule(object item, Task? resumed)
     {
-        // A combinator belongs to whichever tasks await it, so it must complete even if the process that has triggered it ends.
-        if (TaskInternals.CompletesCombinator(item))
-        {
-            world.Scheduler.Schedule(new UnownedItem(item), 0);
-            return;
-        }
-
         if (resumed is not null && tasks.IsOfEndedProcess(resumed))
         {
             return;
         }
 
-        SynchronizationContext? owner = resumed is null ? null : tasks.OwnerOf(resumed);
-        owner ??= world.Scheduler.Current ?? (SynchronizationContext.Current as EventContext)?.Process?.TimerTask;
+        // A combinator or an adapter belongs to whichever tasks await it, so it completes even if the process that has triggered it ends.
+        bool isShared = TaskInternals.CompletesCombinator(item) || (resumed is not null && TaskInternals.SourceOf(resumed) is not null);
+        SimulatedTask? owner = isShared ? null
+            : (resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current
+                ?? (SynchronizationContext.Current as EventContext)?.Process?.TimerTask;
         if (owner is null)
         {
             world.Scheduler.Schedule(new UnownedItem(item), 0);
+            return;
         }
-        else
+
+        if (item is Task { Status: TaskStatus.WaitingToRun } started)
         {
-            owner.Post(static state => LocalPoolQueue.Execute(state!), item);
+            owner.HasStartedPoolWork = true;
+            owner.Incarnation.Services.NoteStart(started);
         }
+
+        owner.Post(static state => LocalPoolQueue.Execute(state!), item);
     }
 
-    private sealed record Announcement(int Hash, StackFrame[] Stack)
+    private sealed record Announcement(int Hash, QueuingStack Stack)
     {
         public OutsideCall? UsersAwait { get; init; }
 

@@ -37,8 +37,8 @@ internal static class TaskInternals
     public static IEnumerable<Task> AdaptersIn(Task task) =>
         FieldsOf(task, "_task") is [_, ..] fields ? PartsOf(task, fields).Where(static part => SourceOf(part) is not null) : [];
 
-    /// <summary>Returns the method that a task of <c>Task.Run</c> will execute.</summary>
-    public static MethodInfo? BodyOf(Task task) => (DelegateField?.GetValue(task) as Delegate)?.Method;
+    /// <summary>Returns what a task of <c>Task.Run</c> will execute.</summary>
+    public static Delegate? DelegateOf(Task task) => DelegateField?.GetValue(task) as Delegate;
 
     /// <summary>Returns the first exception of a faulted task, unless code has awaited the task or read its exception.</summary>
     public static Exception? UnobservedExceptionOf(Task task)

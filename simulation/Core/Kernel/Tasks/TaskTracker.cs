@@ -1,7 +1,9 @@
 // A TaskScope knows its tasks, but `_ = ReadAsync()` is in no scope. So the world follows every .NET task that its code creates, and gives
 // it to the simulated task that was running then. That answers three questions: which async methods of a process still wait, which
 // exceptions nothing has observed, and whose code a work item of the thread pool is.
-// The runtime announces a task by its ID, and the task itself is available at the next announcement: see ActiveTaskHook.
+//
+// A task arrives in two steps, because ActiveTaskHook is called before the runtime changes its table. The first call has only the task's
+// ID: Announce notes which simulated task is running. At the next call, or in Collect, the task is in the table, and Receive stores it.
 
 using System.Diagnostics;
 
@@ -64,6 +66,11 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         {
             SimulatedTask owner = CreatorTask();
             Add(task, owner);
+            if (task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning))
+            {
+                world.Fail(ViolationClass.Nondeterminism, Escapes.Name, EscapeAdvice.DescribeLongRunning(owner));
+            }
+
             foreach (Task adapter in TaskInternals.AdaptersIn(task))
             {
                 Add(adapter, owner);
@@ -108,6 +115,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     public void Release(Incarnation process)
     {
         _ofEndedProcesses.UnionWith(process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted));
+        process.Services.Check();
         process.AsyncMethods.HandOver(Unobserved);
     }
 
@@ -116,6 +124,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     {
         foreach (Incarnation process in LiveProcesses())
         {
+            process.Services.Check();
             process.AsyncMethods.HandOver(Unobserved);
         }
 
@@ -123,7 +132,8 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         Unobserved.Conclude();
     }
 
-    // Frames beyond an async method belong to another task, whose failure has resumed that method.
+    // Whether the announced task is just receiving an exception. The search ends at the nearest async method, because
+    // the frames beyond it may belong to another task, whose failure has resumed that method.
     private static bool IsFailingTask() => new StackTrace().GetFrames().Select(static frame => frame.GetMethod()?.Name)
         .FirstOrDefault(static name => name is "MoveNext" or "SetException" or "TrySetException") is not (null or "MoveNext");
 

@@ -1,0 +1,42 @@
+using System.Reflection;
+
+namespace SimGraph.Simulation.Kernel.Tasks;
+
+/// <summary>
+/// Finds the tasks that async methods keep for later, in their variables or in the objects that those refer to. The runtime announces the
+/// task of <c>ValueTask.AsTask</c> only when it is awaited.
+/// </summary>
+internal static class HeldTasks
+{
+    private const int DepthMax = 5;
+    private const int ObjectsMax = 10_000;
+
+    /// <summary>Returns the nearest tasks first.</summary>
+    /// <param name="methods">The tasks of the async methods.</param>
+    public static IEnumerable<Task> In(IEnumerable<Task> methods)
+    {
+        var seen = new HashSet<object>(ReferenceEqualityComparer.Instance);
+        List<object> level = [.. methods.Select(TaskInternals.StateMachineOf).OfType<object>()];
+        for (int depth = 0; depth < DepthMax; depth++)
+        {
+            level = [.. level.SelectMany(ReferencesOf).OfType<object>().Where(seen.Add).Take(ObjectsMax)];
+            foreach (Task task in level.OfType<Task>())
+            {
+                yield return task;
+            }
+        }
+    }
+
+    private static IEnumerable<object?> ReferencesOf(object owner) => owner switch
+    {
+        object?[] items => items,
+        Task or MemberInfo => [],
+        _ when owner.GetType().IsPrimitive || owner.GetType().Assembly == typeof(World).Assembly => [],
+        _ => FieldsOf(owner.GetType()).Where(static field => !field.FieldType.IsPrimitive && !field.FieldType.IsPointer)
+            .Select(field => field.GetValue(owner)),
+    };
+
+    private static IEnumerable<FieldInfo> FieldsOf(Type? type) => type is null ? []
+        : type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
+            .Concat(FieldsOf(type.BaseType));
+}
