@@ -43,7 +43,7 @@ public sealed class SampleProtocolTests : IDisposable
 
         CommandRun replay = States("--replay", script);
         Assert.Equal(2, replay.ExitCode);
-        Assert.StartsWith(replay.Out, run.Out);
+        Assert.StartsWith(WithoutLineNumber(replay.Out), WithoutLineNumber(run.Out));
 
         // The repaired Paxos sends other messages, so its script ends early.
         Assert.Equal(repaired is null ? 7 : 0, States("--replay", script, "--protocol", repaired ?? "Paxos").ExitCode);
@@ -79,6 +79,9 @@ public sealed class SampleProtocolTests : IDisposable
     }
 
     private static CommandRun States(params string[] arguments) => CommandRun.Of([], ["states", "--assembly", Sample, .. arguments]);
+
+    // The line of a frame changes when the JIT optimizes its method.
+    private static string WithoutLineNumber(string output) => System.Text.RegularExpressions.Regex.Replace(output, ":line [0-9]+", "");
 
     private CommandRun Search(string arguments) => States(["--artifacts", _folder.Path, "--protocol", .. arguments.Split(' ')]);
 }

@@ -156,10 +156,11 @@ public sealed class TreeStopTests
                 replacing = lab.Tree.ReplaceAsync(replacement, None);
                 await lab.Tree.StopAsync();
                 await Task.WhenAny(replacing);
+                check(replacing);
             }).Exited;
         });
 
         Assert.Null(result.Violation);
-        check(replacing!);
+        Assert.NotNull(replacing);
     }
 }
