@@ -13,6 +13,20 @@ internal static class CodeEdits
     internal static Instruction CallHook(ModuleDefinition module, string name, params TypeReference[] parameters) =>
         Instruction.Create(OpCodes.Call, CoyoteModule.HookOf(module, "CodeHooks", name, module.TypeSystem.Void, parameters));
 
+    /// <summary>Replaces the type parameters in the signature of a method by the type arguments of a call.</summary>
+    internal static TypeReference Close(TypeReference type, MethodReference called) => type switch
+    {
+        GenericParameter parameter =>
+            ((IGenericInstance)(parameter.Type == GenericParameterType.Type ? called.DeclaringType : (MemberReference)called))
+                .GenericArguments[parameter.Position],
+        ByReferenceType reference => new ByReferenceType(Close(reference.ElementType, called)),
+        IModifierType modified => Close(modified.ElementType, called),
+        ArrayType array => new ArrayType(Close(array.ElementType, called)),
+        GenericInstanceType generic =>
+            generic.ElementType.MakeGenericInstanceType([.. generic.GenericArguments.Select(argument => Close(argument, called))]),
+        _ => type,
+    };
+
     /// <summary>Inserts code before instructions, so that branches, handlers and source lines lead to the new code.</summary>
     internal static void InsertBefore(MethodBody body, IReadOnlyList<(Instruction Place, Instruction[] Added)> insertions)
     {

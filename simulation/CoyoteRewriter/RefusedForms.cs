@@ -14,9 +14,12 @@ internal static class RefusedForms
     private const string Tasks = "System.Threading.Tasks.";
     private const string Threading = "System.Threading.";
     private const string Builders = "System.Runtime.CompilerServices.PoolingAsyncValueTaskMethodBuilder";
-    private const string Clock = "wait on the clock of the platform: clock.DelayAsync or Deadline.After";
+    private const string Clock = "wait on the clock of the platform: clock.DelayAsync or Deadline.After (SimGraph.Runtime.Time)";
     private const string Awaited = "make the method async and await the call";
-    private const string Primitive = "use lock(object), AsyncLock, AsyncSignal or Mailbox";
+    private const string Primitive = "use lock(object), or AsyncLock, AsyncSignal or Mailbox" + Concurrency;
+    private const string Concurrency = " (SimGraph.Runtime.Concurrency)";
+    private const string Mailbox = "use Mailbox" + Concurrency;
+    private const string RealTime = "it counts real time, which Coyote does not control";
     private const string FalseDeadlock = "Coyote does not see the wait, and reports a false deadlock";
 
     /// <summary>The assemblies of Coyote itself, whose methods it does not intercept.</summary>
@@ -41,6 +44,16 @@ internal static class RefusedForms
             && method.ReturnType.GetElementType().FullName is Tasks + "ValueTask" or Tasks + "ValueTask`1"
             && IsForeign(method, rewritten)
             && !IsStored(instruction.Next));
+
+    /// <summary>Whether a call that needs no replacement works in the copies of a user's assemblies, whose tests have more hooks.</summary>
+    internal static bool WorksInCopies(Instruction call, MethodReference method) => (TypeOf(method), method.Name) switch
+    {
+        (Threading + "Channels.Channel", "CreateBounded") or (Threading + "Lock", ".ctor") => true,
+        (Threading + "PeriodicTimer", not ".ctor") => true,
+        (Threading + "SemaphoreSlim", _) => method.Parameters.Count == 1 && call.Previous.OpCode == OpCodes.Ldc_I4_0,
+        ("System.Random", ".ctor") => method.HasParameters,
+        _ => false,
+    };
 
     private static IEnumerable<RefusedForm> Crashing()
     {
@@ -69,21 +82,25 @@ internal static class RefusedForms
             "ReaderWriterLockSlim", "SpinLock", "Mutex", "Semaphore"])
         {
             yield return OfType(
-                Threading + type, Harm.Unseen, "a thread that waits there would hang the schedule", Primitive);
+                Threading + type, Harm.Unseen, "Coyote does not control it, so a wait there would hang the schedule", Primitive);
         }
 
-        foreach (string type in (string[])[Threading + "Timer", Threading + "PeriodicTimer", "System.Timers.Timer"])
+        foreach (string type in (string[])[Threading + "Timer", "System.Timers.Timer"])
         {
-            yield return OfType(type, Harm.Unseen, $"it counts real time, and {FalseDeadlock}", Clock);
+            yield return OfType(type, Harm.Unseen, RealTime, Clock);
         }
 
-        yield return OfType("System.Collections.Concurrent.BlockingCollection`1", Harm.Unseen, FalseDeadlock, "use Mailbox");
-        yield return OfMember(Threading + "Channels.Channel", "CreateBounded", Harm.Unseen, "its writers hang", "use Mailbox");
-        yield return OfMember(Threading + "Channels.ChannelReader", "ReadAllAsync", Harm.Unseen, FalseDeadlock, "use Mailbox");
-        foreach (string member in (string[])["WaitAsync", "WhenEach", "ContinueWith", "RunSynchronously", "Start", ".ctor"])
+        yield return OfType(Threading + "PeriodicTimer", Harm.Unseen, $"without a TimeProvider, {RealTime}", Clock);
+        yield return OfMember(Tasks + "Task", "WaitAsync", Harm.Unseen, $"without a TimeProvider, {RealTime}", Clock, HasRealLimit);
+        yield return OfMember(
+            Tasks + "Task", "WaitAsync", Harm.Unseen, FalseDeadlock, "await the task itself", static method => !HasRealLimit(method));
+        yield return OfType("System.Collections.Concurrent.BlockingCollection`1", Harm.Unseen, FalseDeadlock, Mailbox);
+        yield return OfMember(Threading + "Channels.Channel", "CreateBounded", Harm.Unseen, "its writers hang", Mailbox);
+        yield return OfMember(Threading + "Channels.ChannelReader", "ReadAllAsync", Harm.Unseen, FalseDeadlock, Mailbox);
+        foreach (string member in (string[])["WhenEach", "ContinueWith", "RunSynchronously", "Start", ".ctor"])
         {
             yield return OfMember(
-                Tasks + "Task", member, Harm.Unseen, $"Coyote does not replace it, and {FalseDeadlock}",
+                Tasks + "Task", member, Harm.Unseen, "Coyote does not control the task that it runs or returns",
                 "await the task, and start work with TaskScope.Run (in tests: Task.Run)");
         }
 
@@ -105,7 +122,7 @@ internal static class RefusedForms
                 Threading + "CancellationTokenSource",
                 member,
                 Harm.Unseen,
-                $"it counts real time, and {FalseDeadlock}",
+                "it counts real time unless the source has a TimeProvider, which the build cannot tell",
                 Clock,
                 static method => method.Parameters.Count > 0 && !Takes(method, "System.TimeProvider"));
         }
@@ -123,7 +140,7 @@ internal static class RefusedForms
         foreach (string member in (string[])["Wait", "WaitAsync"])
         {
             yield return OfMember(
-                Threading + "SemaphoreSlim", member, Harm.Misread, "time-out and token are ignored", "use AsyncLock",
+                Threading + "SemaphoreSlim", member, Harm.Misread, "time-out and token are ignored", "use AsyncLock" + Concurrency,
                 static method => method.Parameters.Count > 0);
         }
 
@@ -167,6 +184,8 @@ internal static class RefusedForms
 
     private static bool Takes(MethodReference method, string type) =>
         method.Parameters.Any(parameter => parameter.ParameterType.GetElementType().FullName == type);
+
+    private static bool HasRealLimit(MethodReference method) => Takes(method, "System.TimeSpan") && !Takes(method, "System.TimeProvider");
 
     private static bool MayBeValueType(TypeReference type) =>
         type is GenericParameter parameter ? !parameter.HasReferenceTypeConstraint : type.IsValueType;

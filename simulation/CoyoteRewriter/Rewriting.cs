@@ -30,7 +30,10 @@ internal sealed class Rewriting(string output, string[] files)
         }
 
         Directory.CreateDirectory(folder);
-        var review = new AssemblyReview(files.Select(static file => Path.GetFileNameWithoutExtension(file)), except: []);
+        HashSet<string> names = [.. files.Select(static file => Path.GetFileNameWithoutExtension(file))];
+        using var package = new ModuleFile(Path.Join(_output, Package));
+        var replaced = new ReplacedCalls(package.Module);
+        var refusals = new Refusals(new AssemblyReview(names, except: []), replaced);
         foreach (string file in files)
         {
             using var copy = new ModuleFile(Path.Join(_output, file));
@@ -39,8 +42,10 @@ internal sealed class Rewriting(string output, string[] files)
             if (file is not (Package or Runtime))
             {
                 SpanOverloads.ReplaceIn(copy.Module);
-                Refusals.AddTo(copy.Module, review);
+                ReplacedCalls.StoreValueTasks(copy.Module, RefusedForms.UnstoredValueTask(names));
+                refusals.AddTo(copy.Module);
                 SchedulingPoints.AddTo(copy.Module);
+                replaced.ReplaceIn(copy.Module);
             }
 
             copy.Save(Path.Join(folder, file));
@@ -53,6 +58,7 @@ internal sealed class Rewriting(string output, string[] files)
 
         // Coyote copies this dependency of its own, but the test process has it already.
         File.Delete(Path.Join(folder, "Microsoft.ApplicationInsights.dll"));
+        File.WriteAllLines(Path.Join(folder, "refused.txt"), refusals.Describe());
         File.WriteAllText(Path.Join(folder, "complete"), string.Empty);
         return 0;
     }

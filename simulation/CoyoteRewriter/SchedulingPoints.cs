@@ -11,7 +11,8 @@ namespace SimGraph.CoyoteRewriter;
 /// <summary>Inserts a call before each access to memory that threads may share.</summary>
 internal static class SchedulingPoints
 {
-    private const string Collections = "System.Collections.Generic";
+    private const string Threading = "System.Threading";
+    private const string Tasks = Threading + ".Tasks";
 
     internal static void AddTo(ModuleDefinition module)
     {
@@ -25,6 +26,7 @@ internal static class SchedulingPoints
             {
                 (Instruction Place, Instruction[] Added)[] hooks = [.. method.Body.Instructions.Select(one => (one, HookFor(method, one)))];
                 CodeEdits.InsertBefore(method.Body, Array.FindAll(hooks, static one => one.Added.Length > 0));
+                MarkStarts(method);
             }
         }
     }
@@ -39,45 +41,47 @@ internal static class SchedulingPoints
 
     private static Instruction[] HookFor(MethodDefinition method, Instruction instruction)
     {
-        if (StepOf(method, instruction) is not var (hook, subject))
+        if (StepOf(method, instruction) is var (hook, subject))
         {
-            return [];
+            TypeReference text = method.Module.TypeSystem.String;
+            return
+            [
+                Instruction.Create(OpCodes.Ldstr, subject), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, instruction)),
+                CodeEdits.CallHook(method.Module, hook, text, text),
+            ];
         }
 
-        SequencePoint? point = AssemblyReview.PointOf(method, instruction.Offset);
-        string place = point is null ? AssemblyReview.NameOf(method) : $"{point.Document.Url.Split('/', '\\')[^1]}:{point.StartLine}";
-        TypeReference text = method.Module.TypeSystem.String;
-        Instruction[] texts = [Instruction.Create(OpCodes.Ldstr, subject), Instruction.Create(OpCodes.Ldstr, place)];
-        if (!hook.EndsWith("Collection", StringComparison.Ordinal))
-        {
-            return [.. texts, CodeEdits.CallHook(method.Module, hook, text, text)];
-        }
-
-        // The collection lies on the stack below the arguments.
-        var called = (MethodReference)instruction.Operand;
-        VariableDefinition[] arguments = [.. called.Parameters.Select(one => new VariableDefinition(Close(one.ParameterType, called)))];
-        Array.ForEach(arguments, method.Body.Variables.Add);
-        return
-        [
-            .. arguments.Reverse().Select(static one => Instruction.Create(OpCodes.Stloc, one)), Instruction.Create(OpCodes.Dup), .. texts,
-            CodeEdits.CallHook(method.Module, hook, method.Module.TypeSystem.Object, text, text),
-            .. arguments.Select(static one => Instruction.Create(OpCodes.Ldloc, one)),
-        ];
+        return instruction is { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called }
+            && instruction.Previous?.OpCode != OpCodes.Constrained
+            ? CollectionHooks.For(method, called, () => PlaceOf(method, instruction))
+            : [];
     }
 
-    /// <summary>Replaces the type parameters in the signature of a method by the type arguments of a call.</summary>
-    private static TypeReference Close(TypeReference type, MethodReference called) => type switch
+    // The hook follows the call directly, and not the next instruction, to which a branch may lead.
+    private static void MarkStarts(MethodDefinition method)
     {
-        GenericParameter parameter =>
-            ((IGenericInstance)(parameter.Type == GenericParameterType.Type ? called.DeclaringType : (MemberReference)called))
-                .GenericArguments[parameter.Position],
-        ByReferenceType reference => new ByReferenceType(Close(reference.ElementType, called)),
-        IModifierType modified => Close(modified.ElementType, called),
-        ArrayType array => new ArrayType(Close(array.ElementType, called)),
-        GenericInstanceType generic =>
-            generic.ElementType.MakeGenericInstanceType([.. generic.GenericArguments.Select(argument => Close(argument, called))]),
-        _ => type,
-    };
+        TypeSystem types = method.Module.TypeSystem;
+        foreach (Instruction start in method.Body.Instructions.Where(IsStart).ToArray())
+        {
+            Instruction[] added =
+            [
+                Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, start)),
+                CodeEdits.CallHook(method.Module, "Started", types.Object, types.String),
+            ];
+            method.Body.SimplifyMacros();
+            int index = method.Body.Instructions.IndexOf(start);
+            Array.ForEach(added, instruction => method.Body.Instructions.Insert(++index, instruction));
+            method.Body.OptimizeMacros();
+        }
+    }
+
+    private static bool IsStart(Instruction instruction) =>
+        instruction is { OpCode.Code: Code.Call, Operand: MethodReference { Name: "Run", DeclaringType.FullName: Tasks + ".Task" } };
+
+    private static string PlaceOf(MethodDefinition method, Instruction instruction) =>
+        AssemblyReview.PointOf(method, instruction.Offset) is { } point
+            ? $"{point.Document.Url.Split('/', '\\')[^1]}:{point.StartLine}"
+            : AssemblyReview.NameOf(method);
 
     private static (string Hook, string Subject)? StepOf(MethodDefinition method, Instruction instruction) => instruction switch
     {
@@ -90,19 +94,45 @@ internal static class SchedulingPoints
         { OpCode.Code: (>= Code.Stelem_I and <= Code.Stelem_Ref) or Code.Stelem_Any } => ("Write", IndirectIn(method)),
         { OpCode.Code: (>= Code.Stind_Ref and <= Code.Stind_R8) or Code.Stobj } => ("Write", IndirectIn(method)),
         { Previous.OpCode.Code: Code.Constrained } => null,
-        { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference called } => StepOf(called),
+        { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called } => StepOf(method, called),
         _ => null,
     };
 
-    private static (string Hook, string Subject)? StepOf(MethodReference called) => called switch
+    private static (string Hook, string Subject)? StepOf(MethodDefinition method, MethodReference called) => called switch
     {
-        { Name: "Enter", DeclaringType.FullName: "System.Threading.Monitor" } => ("Wait", "asks for a lock"),
-        { Name: "AwaitUnsafeOnCompleted" or "AwaitOnCompleted" } => ("Wait", "awaits"),
-        { Name: "get_Count", DeclaringType.Namespace: Collections } => ("Read", $"{NameOf(called.DeclaringType)}.Count"),
-        { HasThis: true, Name: not ".ctor", DeclaringType: { IsValueType: false, Namespace: Collections } } =>
-            (AccessHooks.Mutates(called) ? "ChangeCollection" : "ReadCollection", $"{NameOf(called.DeclaringType)}.{called.Name}"),
+        { Name: "Enter" or "EnterScope", DeclaringType.FullName: Threading + ".Monitor" or Threading + ".Lock" } =>
+            ("Lock", "asks for a lock"),
+        { Name: "AwaitUnsafeOnCompleted" or "AwaitOnCompleted" } => ("Await", method.DeclaringType.FullName.Replace('/', '+')),
+        { Name: "CreateTimer", DeclaringType.FullName: "System.TimeProvider" }
+            or { Name: ".ctor", DeclaringType.FullName: Threading + ".PeriodicTimer" } => ("Write", "a timer"),
+        _ when CollectionHooks.Counts(called) => ("Read", $"{NameOf(called.DeclaringType)}.Count"),
+        _ when IsOfSharedObject(called) => (IsQuery(called.Name) ? "Read" : "Write", NameOf(called.DeclaringType) switch
+        {
+            "ChannelReader" or "ChannelWriter" => "a channel",
+            "Task" or "TaskCompletionSource" => "the state of a task",
+            "CancellationToken" or "CancellationTokenSource" => "the state of a token",
+            "PeriodicTimer" or "ITimer" => "a timer",
+            var type => $"a {type}",
+        }),
         _ => null,
     };
+
+    // Each call of these objects is atomic, but another thread can come between a check and the act.
+    private static bool IsOfSharedObject(MethodReference called) => called is { HasThis: true, Name: not ".ctor" }
+        && (called.DeclaringType.Namespace, NameOf(called.DeclaringType)) switch
+        {
+            (Threading, "CancellationTokenSource" or "SemaphoreSlim" or "PeriodicTimer" or "ITimer") => true,
+            (Threading, "CancellationToken") => called.Name.EndsWith("Requested", StringComparison.Ordinal)
+                || called.Name.EndsWith("Register", StringComparison.Ordinal),
+            (Threading + ".Channels", "ChannelReader" or "ChannelWriter") => true,
+            (Tasks, "TaskCompletionSource") => called.Name != "get_Task",
+            (Tasks, "Task") => called.Name.StartsWith("get_Is", StringComparison.Ordinal) || called.Name == "get_Status",
+            ("System", "Lazy") => called.Name == "get_IsValueCreated",
+            _ => false,
+        };
+
+    private static bool IsQuery(string name) =>
+        name.StartsWith("get_", StringComparison.Ordinal) || name is "TryPeek" or "ThrowIfCancellationRequested";
 
     // Of the compiler's types, only closures are shared. Its caches of delegates are filled in the first schedule, and not in a replay's.
     private static bool IsShared(FieldReference field) =>

@@ -1,5 +1,6 @@
 // Coyote starts a thread for each continuation, and waits until that thread runs. This pass changes the copy of Microsoft.Coyote.dll in the
-// output of a test project, so that it asks simulation/Coyote/Hooks/OperationHooks.cs for threads. It changes no choice of Coyote.
+// output of a test project, so that it asks simulation/Coyote/Hooks/OperationHooks.cs for threads. It changes no choice of Coyote,
+// except that simulation/Coyote/Hooks/PoolWork.cs takes part in each step of a user's test.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -25,6 +26,8 @@ internal sealed class ThreadHooks(CoyoteModule module)
         module.Edit(Runtime, "StartControlledThread", hooks.EnableWithoutThread);
         module.Edit(Runtime, "ScheduleNextOperation", hooks.RedirectSignals);
         module.Edit(Runtime, "PauseOperation", hooks.RedirectWait);
+        module.Edit(Runtime, "OnStarted", hooks.AnnounceOperation);
+        module.Edit(Runtime, "ScheduleNextOperation", hooks.AnnounceStep);
     }
 
     private static ParameterDefinition ParameterOf(MethodBody body, string name) =>
@@ -94,6 +97,17 @@ internal sealed class ThreadHooks(CoyoteModule module)
     private void RedirectWait(MethodBody body) => Replace(
         body, body.Instructions.Single(static one => IsCallOf(one, "ControlledOperation", "WaitSignal")),
         Instruction.Create(OpCodes.Call, module.Hook(Hooks, "Pause", module.Types.Void, Object)));
+
+    // PoolWork.BeginOperation();
+    private void AnnounceOperation(MethodBody body) =>
+        Insert(body, 0, Instruction.Create(OpCodes.Call, module.Hook("PoolWork", "BeginOperation", module.Types.Void)));
+
+    // if (!PoolWork.BeginStep(type == SchedulingPointType.ContinueWith)) return false;
+    private void AnnounceStep(MethodBody body) => Insert(
+        body, 0, Instruction.Create(OpCodes.Ldarg, ParameterOf(body, "type")), Constant("SchedulingPointType", "ContinueWith"),
+        Instruction.Create(OpCodes.Ceq),
+        Instruction.Create(OpCodes.Call, module.Hook("PoolWork", "BeginStep", module.Types.Boolean, module.Types.Boolean)),
+        Instruction.Create(OpCodes.Brtrue, body.Instructions[0]), Instruction.Create(OpCodes.Ldc_I4_0), Instruction.Create(OpCodes.Ret));
 
     private Instruction Constant(string type, string member) =>
         Instruction.Create(OpCodes.Ldc_I4, (int)module.TypeOf($"Runtime.{type}").Fields.Single(field => field.Name == member).Constant);

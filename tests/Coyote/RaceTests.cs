@@ -99,7 +99,7 @@ public sealed class RaceTests
             _ = SleepAsync();
             return Task.CompletedTask;
         });
-        Assert.Matches($@"(?s)still waits.*{Failures.Above(4)} +awaits", report);
+        Assert.Matches($@"last await at {Failures.Above(4)}\) still waits", report);
     }
 
     [Fact]

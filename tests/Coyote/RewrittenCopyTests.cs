@@ -61,7 +61,7 @@ public sealed class RewrittenCopyTests(ITestOutputHelper output)
     [Fact]
     public void A_task_of_a_library_that_is_not_rewritten_is_refused()
     {
-        string report = Failures.Of(static async _ => await System.Threading.Channels.Channel.CreateUnbounded<int>().Reader.Completion);
+        string report = Failures.Of(static async _ => await Assert.ThrowsAsync<IOException>(static () => new TaskCompletionSource().Task));
         Assert.Contains("<CoyoteAssembly", report, StringComparison.Ordinal);
         Assert.Contains(Failures.Above(2).Replace(":", ":line ", StringComparison.Ordinal), report, StringComparison.Ordinal);
     }

@@ -6,11 +6,12 @@
 
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
+using System.Text.RegularExpressions;
 
 namespace SimGraph.Simulation.Suites;
 
 /// <summary>A failing schedule and the test that it belongs to.</summary>
-internal sealed record CoyoteTrace
+internal sealed partial record CoyoteTrace
 {
     /// <summary>Holds the path of the trace that a test replays.</summary>
     public const string ReplayVariable = "SIMGRAPH_COYOTE_REPLAY";
@@ -49,6 +50,11 @@ internal sealed record CoyoteTrace
 
     /// <summary>The trace in Coyote's format.</summary>
     public required string Trace { get; init; }
+
+    // Only the beginning of a report is not the user's text. The last form is the assertion of the database's scenarios.
+    [GeneratedRegex(@"^(Deadlock|The test did not end|The schedule hangs|Step limit reached|(Found|\S+ detected) (potential )?liveness bug)"
+        + "|Liveness bug: expected that ")]
+    private static partial Regex LivenessReport { get; }
 
     public string ToText() => string.Join(
         '\n',
@@ -94,8 +100,7 @@ internal sealed record CoyoteTrace
         : [string.Create(CultureInfo.InvariantCulture, $"input {Input.Count(static character => character == '\n') + 1}"), Input];
 
     /// <summary>Whether the report of a failed schedule is that of a deadlock, or of something that never ends.</summary>
-    public static bool IsLiveness(string bug) =>
-        bug.Contains("liveness", StringComparison.OrdinalIgnoreCase) || bug.StartsWith("Deadlock", StringComparison.Ordinal);
+    public static bool IsLiveness(string bug) => LivenessReport.IsMatch(bug);
 
     /// <summary>Reads a variable <c>SIMGRAPH_COYOTE_X</c>, or its other name <c>SIMGRAPH_FINE_LANE_X</c>.</summary>
     public static string? Setting(string name) => Environment.GetEnvironmentVariable(name)

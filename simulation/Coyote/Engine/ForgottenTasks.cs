@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using SimGraph.Coyote.Hooks;
 
 namespace SimGraph.Coyote.Engine;
 
@@ -38,6 +39,7 @@ internal static class ForgottenTasks
             owner = outer;
         }
 
-        return $"{owner.Name}.{machine.Name.TrimStart('<').Split('>')[0]}";
+        string place = StepLog.LastAwaitOf(machine) is { } line ? $" (last await at {line})" : string.Empty;
+        return $"{owner.Name}.{machine.Name.TrimStart('<').Split('>')[0]}{place}";
     }
 }

@@ -28,21 +28,39 @@ internal sealed class PlatformScenario
             program, method, name, () => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario), limits)
         {
             Explain = bug => BugReport.Of(bug, steps),
+            WarmsUpReplays = true,
         };
-        CoyoteOutcome outcome = search.Run((uint)schedules);
+        CoyoteOutcome outcome = Run(search, (uint)schedules);
         string replay = $"simgraph repro \"{outcome.TraceFile}\" --assembly \"{program.Location}\"{Environment.NewLine}"
             + $"To debug it, run this test with {CoyoteTrace.ReplayVariable} set to that trace.";
         return outcome.Failure(name, replay) is { } failure
-            ? (outcome.Seed, CoyoteTrace.IsLiveness(outcome.Bug ?? "liveness"), failure)
+            ? (outcome.Seed, outcome.Bug is null || CoyoteTrace.IsLiveness(outcome.Bug), failure)
             : (null, false, $"{name}: {SummaryOf(outcome)}");
+    }
+
+    private static CoyoteOutcome Run(ScheduleSearch search, uint schedules)
+    {
+        using var hangs = new HangWatch();
+        StepLog.HasOverlapped = false;
+        PoolWork.IsCaught = true;
+        try
+        {
+            return search.Run(schedules);
+        }
+        finally
+        {
+            PoolWork.IsCaught = false;
+        }
     }
 
     private static string SummaryOf(CoyoteOutcome outcome) => outcome switch
     {
         { Schedules: 0 } => "no schedule ran, because an environment variable selects another test",
-        { Trace: not null } => "the replayed schedule held; no other schedule ran",
+        { Trace: not null } => "the replayed schedule held; no other schedule was checked",
         _ => $"{outcome.Schedules} schedules from seed {outcome.Seed} held "
-            + $"({outcome.Paths} distinct, at most {outcome.LongestSteps} steps). They are a sample, so others may still fail.",
+            + $"({outcome.Paths} distinct, at most {outcome.LongestSteps} steps). "
+            + (StepLog.HasOverlapped ? "They are a sample, so others may still fail."
+                : "No two threads ever ran concurrently, so no race on memory was tested: start the work with Task.Run."),
     };
 
     private async Task RunAsync(Func<IPlatform, Task> scenario)
@@ -53,12 +71,20 @@ internal sealed class PlatformScenario
         Promise.Make<TestEnds>();
         var time = Task.Run(AdvanceTime);
         await scenario(platform);
+        (string? unfinished, int steps) = (StepLog.FirstUnfinishedStart(), StepLog.Count);
         Specification.Assert(
             !platform.Alive.Any(), "Tasks still run at the end of the test: {0}. Stop their owners first.",
             string.Join(", ", platform.Alive));
         _hasEnded = true;
         await time;
         CheckForgottenTasks();
+
+        // A task that has only signalled the test, and takes no further step, does no harm.
+        Specification.Assert(
+            unfinished is null || StepLog.Count == steps,
+            "The task of Task.Run at {0} still runs at the end of the test. Await it.", unfinished);
+        string? timer = _clock.PeriodicTimerPlace;
+        Specification.Assert(timer is null, "The periodic timer from {0} is still set at the end of the test. Dispose it.", timer);
         Promise.Keep<TestEnds>();
     }
 

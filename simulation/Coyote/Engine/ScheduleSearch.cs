@@ -34,13 +34,16 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
     /// <summary>Turns Coyote's report of a bug into that of the outcome. It is called before any further schedule runs.</summary>
     internal Func<string, string> Explain { get; init; } = static bug => bug;
 
+    /// <summary>Whether the scenario may fill static caches, so that its first schedules in a process differ from later ones.</summary>
+    internal bool WarmsUpReplays { get; init; }
+
     /// <summary>Runs the scenario until a schedule fails or all have run, or else serves a replay or a soak session.</summary>
     /// <param name="schedules">The number of schedules, before the factor is applied.</param>
     internal CoyoteOutcome Run(uint schedules)
     {
         if (CoyoteReplay.Current is { } asked)
         {
-            return asked.Run(Name, Replay);
+            return asked.Run(Name, trace => WarmsUpReplays ? ReplayColdOrWarm(trace, schedules) : Replay(trace));
         }
 
         if (SuiteExploration.Current is { } session)
@@ -64,6 +67,18 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         var text when uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out uint value) && value >= least => value,
         var text => throw new ArgumentException($"{name}={text}: expected a number from {least} to {uint.MaxValue}"),
     };
+
+    // The trace may be from a process that had run other schedules before. It then fits only after some have run here too.
+    private CoyoteOutcome ReplayColdOrWarm(string trace, uint schedules)
+    {
+        if (Replay(trace) is { Bug: not null } cold)
+        {
+            return cold;
+        }
+
+        CoyoteOutcome search = SearchFrom(DefaultSeed, schedules);
+        return search.Trace == trace ? search : Replay(trace);
+    }
 
     private SuiteBatch RunBatch(SuiteExploration session, uint seed, uint schedules)
     {

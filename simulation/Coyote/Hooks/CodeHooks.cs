@@ -20,7 +20,15 @@ internal static class CodeHooks
     public static void ChangeCollection(object? collection, string method, string place) => Call(collection, isWrite: true, method, place);
 
     /// <summary>Coyote has a scheduling point here already.</summary>
-    public static void Wait(string action, string place) => StepLog.Add(StepKind.Wait, action, place);
+    public static void Lock(string action, string place)
+    {
+        StepLog.Add(StepKind.Wait, action, place);
+        StepLog.Approach();
+    }
+
+    public static void Await(string stateMachine, string place) => StepLog.AddAwait(stateMachine, place);
+
+    public static void Started(object task, string place) => StepLog.AddStart((Task)task, place);
 
     public static void Refuse(string message) => Specification.Assert(false, "{0}", message);
 
@@ -38,11 +46,20 @@ internal static class CodeHooks
 
     public static T[] ToArray<T>(ReadOnlySpan<T> items) => items.ToArray();
 
-    // The target of an interface's method may be thread-safe, or the user's own.
-    private static void Call(object? collection, bool isWrite, string method, string place)
+    /// <summary>A scheduling point that the report does not show.</summary>
+    internal static void Interleave()
     {
-        if (_initializers == 0 && collection?.GetType().Namespace == "System.Collections.Generic" && StepLog.IsOfThisThread)
+        if (_initializers == 0 && StepLog.IsOfThisThread)
         {
+            SchedulingPoint.Interleave();
+        }
+    }
+
+    private static void Call(object? target, bool isWrite, string method, string place)
+    {
+        if (_initializers == 0 && CollectionCalls.CollectionOf(target) is { } collection && StepLog.IsOfThisThread)
+        {
+            StepLog.Approach();
             CollectionCalls.Interleave(collection, isWrite, method, place);
             StepLog.Add(isWrite ? StepKind.Write : StepKind.Read, $"a {collection.GetType().Name.Split('`')[0]}", place);
         }
@@ -52,6 +69,7 @@ internal static class CodeHooks
     {
         if (_initializers == 0 && StepLog.IsOfThisThread)
         {
+            StepLog.Approach();
             SchedulingPoint.Interleave();
             StepLog.Add(kind, memory, place);
         }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 using Microsoft.Coyote.Specifications;
@@ -16,6 +17,18 @@ internal static class CollectionCalls
     /// <summary>Call it at the beginning of each schedule.</summary>
     internal static void Begin() => _pending = [];
 
+    /// <summary>
+    /// The collection behind a query or a view such as <c>Values</c>, or else the object itself. Null for a thread-safe or a user's type.
+    /// </summary>
+    internal static object? CollectionOf(object? target) => target?.GetType() switch
+    {
+        { Namespace: "System.Linq" } type => CollectionOf(FieldOf(type, "_source")?.GetValue(target)),
+        { Namespace: "System.Collections.Generic", Name: "KeyCollection" or "ValueCollection" } type =>
+            FieldOf(type, "_dictionary")?.GetValue(target) ?? target,
+        { Namespace: "System.Collections.Generic" } => target,
+        _ => null,
+    };
+
     /// <summary>Lets other threads run just before a call.</summary>
     internal static void Interleave(object collection, bool isWrite, string method, string place)
     {
@@ -33,6 +46,8 @@ internal static class CollectionCalls
         SchedulingPoint.Interleave();
         pending.Remove(call);
     }
+
+    private static FieldInfo? FieldOf(Type type, string name) => type.GetField(name, BindingFlags.NonPublic | BindingFlags.Instance);
 
     private sealed record Call(object Collection, bool IsWrite, string Method, string Place);
 }

@@ -22,6 +22,10 @@ internal static class CoyoteInternals
     private static readonly FieldInfo Tasks = FieldOf("ControlledTasks");
     private static readonly FieldInfo ThreadRuntime = FieldOf("ThreadLocalRuntime");
     private static readonly FieldInfo ThreadOperation = FieldOf("ExecutingOperation");
+    private static readonly FieldInfo Scheduled = FieldOf("ScheduledOperation");
+    private static readonly MethodInfo CreateOperation = MethodOf("CreateControlledOperation");
+    private static readonly MethodInfo CreateThread = MethodOf("CreateControlledThread");
+    private static readonly MethodInfo StartThread = MethodOf("StartControlledThread");
     private static readonly Func<object, bool> IsEnabled = CompileIsEnabled();
 
     /// <summary>Null on a thread that Coyote does not control.</summary>
@@ -41,6 +45,22 @@ internal static class CoyoteInternals
 
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     internal static extern void WaitSignal([UnsafeAccessorType(Operation)] object operation);
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method)]
+    internal static extern void RegisterKnownControlledTask([UnsafeAccessorType(Runtime)] object runtime, Task task);
+
+    /// <summary>Adds an operation, and takes no step.</summary>
+    internal static void StartOperation(object runtime, Action body)
+    {
+        object? Call(MethodInfo method, params object?[] arguments) =>
+            method.Invoke(runtime, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null);
+        object? operation = Call(CreateOperation, [null]);
+        Call(StartThread, Call(CreateThread, operation, body, null, null, 0), operation, null);
+    }
+
+    /// <summary>Null if the schedule has ended.</summary>
+    internal static Thread? RunningThreadOf(object runtime) =>
+        IsRunning(runtime) && Scheduled.GetValue(runtime) is { } operation ? ThreadsOf(runtime).GetValueOrDefault(IdOf(operation)) : null;
 
     internal static bool IsRunning(object runtime) => Running.Equals(Status.GetValue(runtime));
 
@@ -81,6 +101,10 @@ internal static class CoyoteInternals
         return Expression.Lambda<Func<object, bool>>(
             Expression.Equal(status, Expression.Constant(Enum.Parse(status.Type, "Enabled"))), operation).Compile();
     }
+
+    private static MethodInfo MethodOf(string name) =>
+        Type.GetType(Runtime, throwOnError: true)!.GetMethod(name, BindingFlags.NonPublic | BindingFlags.Instance)
+            ?? throw new MissingMethodException(Runtime, name);
 
     private static FieldInfo FieldOf(string name) =>
         Type.GetType(Runtime, throwOnError: true)!.GetField(name, BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static)

@@ -11,10 +11,23 @@ internal static class StepLog
     private const int StepsShown = 24;
 
     private static readonly Queue<Step> Steps = [];
-    private static object? _runtime;
+    private static readonly HashSet<ulong> Approaching = [];
+    private static readonly Dictionary<string, string> Awaits = [];
+    private static readonly List<(Task Task, string Place)> Starts = [];
+
+    /// <summary>Coyote's runtime of the latest schedule.</summary>
+    internal static object? Runtime { get; private set; }
+
+    /// <summary>Whether two threads have been about to use memory or a lock at once, in any schedule since it was cleared.</summary>
+    internal static bool HasOverlapped { get; set; }
+
+    internal static int Count => Steps.Count;
+
+    /// <summary>The source line of the latest step, or null.</summary>
+    internal static string? LastPlace { get; private set; }
 
     /// <summary>False for the threads of an ended schedule, which still run their finally blocks, and for finalizers.</summary>
-    internal static bool IsOfThisThread => CoyoteInternals.RuntimeOfThread is { } runtime && runtime == _runtime
+    internal static bool IsOfThisThread => CoyoteInternals.RuntimeOfThread is { } runtime && runtime == Runtime
         && CoyoteInternals.IsRunning(runtime);
 
     /// <summary>The stack of the thread on which the schedule has failed. Coyote's own has no source lines.</summary>
@@ -24,18 +37,59 @@ internal static class StepLog
     internal static void Begin()
     {
         Steps.Clear();
+        Approaching.Clear();
+        Awaits.Clear();
+        Starts.Clear();
+        LastPlace = null;
         FailedStack = string.Empty;
-        _runtime = CoyoteInternals.RuntimeOfThread;
-        ((ICoyoteRuntime)_runtime!).OnFailure += static _ => FailedStack = new StackTrace(fNeedFileInfo: true).ToString();
+        Runtime = CoyoteInternals.RuntimeOfThread;
+        ((ICoyoteRuntime)Runtime!).OnFailure += static _ => FailedStack = new StackTrace(fNeedFileInfo: true).ToString();
     }
 
     internal static void Add(StepKind kind, string subject, string place)
     {
         if (IsOfThisThread)
         {
-            Steps.Enqueue(new Step(CoyoteInternals.IdOf(CoyoteInternals.OperationOfThread!), kind, subject, place));
+            ulong operation = CoyoteInternals.IdOf(CoyoteInternals.OperationOfThread!);
+            Approaching.Remove(operation);
+            Steps.Enqueue(new Step(operation, kind, subject, place));
+            LastPlace = place;
         }
     }
+
+    /// <summary>Notes that this thread is about to use memory or a lock, until its next step.</summary>
+    internal static void Approach()
+    {
+        if (!HasOverlapped && IsOfThisThread)
+        {
+            Approaching.Add(CoyoteInternals.IdOf(CoyoteInternals.OperationOfThread!));
+            HasOverlapped = Approaching.Count > 1;
+        }
+    }
+
+    internal static void AddAwait(string stateMachine, string place)
+    {
+        if (IsOfThisThread)
+        {
+            Add(StepKind.Wait, "awaits", place);
+            Awaits[stateMachine] = place;
+        }
+    }
+
+    internal static void AddStart(Task task, string place)
+    {
+        if (IsOfThisThread)
+        {
+            Starts.Add((task, place));
+        }
+    }
+
+    /// <summary>The line at which an async method has last waited, or null.</summary>
+    internal static string? LastAwaitOf(Type stateMachine) =>
+        Awaits.GetValueOrDefault((stateMachine.IsGenericType ? stateMachine.GetGenericTypeDefinition() : stateMachine).FullName!);
+
+    /// <summary>The line of the first <c>Task.Run</c> whose task has not ended, or null.</summary>
+    internal static string? FirstUnfinishedStart() => Starts.Find(static start => !start.Task.IsCompleted).Place;
 
     /// <summary>The last waits, and the last accesses to memory that several operations use and one of them writes.</summary>
     internal static string[] Describe()

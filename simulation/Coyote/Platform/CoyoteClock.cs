@@ -1,6 +1,8 @@
 // Time advances only when a scenario advances it. A timer callback runs on the stack of the task that advanced the clock, so Coyote chooses
 // its place in the schedule.
 
+using SimGraph.Coyote.Hooks;
+
 namespace SimGraph.Coyote.Platform;
 
 /// <summary>A virtual clock driven by the scenario. Thread-safe.</summary>
@@ -26,6 +28,9 @@ internal sealed class CoyoteClock : TimeProvider
 
     /// <summary>For the conditions that Coyote's scheduler evaluates, which must contain no scheduling point.</summary>
     internal bool HasTimers => ((System.Collections.ICollection)_timers).Count > 0;
+
+    /// <summary>Where the user's code has created a periodic timer that is still set, or null.</summary>
+    internal string? PeriodicTimerPlace => _timers.FirstOrDefault(static timer => timer.PeriodTicks > 0)?.Place;
 
     public override long GetTimestamp()
     {
@@ -90,6 +95,8 @@ internal sealed class CoyoteClock : TimeProvider
     private sealed class VirtualTimer(CoyoteClock clock, TimerCallback callback, object? state) : ITimer
     {
         private bool _disposed;
+
+        internal string? Place { get; } = StepLog.LastPlace;
 
         internal long DueTicks { get; set; }
 
