@@ -9,9 +9,10 @@ internal static class CallSites
 {
     private const int FramesMax = 12;
 
-    /// <summary>Returns one line per frame, innermost first, excluding the caller's frame.</summary>
+    /// <summary>Returns one line per frame, innermost first, from the caller's caller to the scheduler's step.</summary>
     public static string Capture() => string.Join('\n', new StackTrace(2, fNeedFileInfo: true).GetFrames()
-        .Where(static frame => IsOwn(frame.GetMethod()?.DeclaringType))
+        .TakeWhile(static frame => frame.GetMethod() is not { Name: nameof(Scheduler.Run) } run || run.DeclaringType != typeof(Scheduler))
+        .Where(static frame => frame.GetMethod()?.DeclaringType is { Namespace: not "SimGraph.Runtime.Pooling" } type && IsOwn(type))
         .Take(FramesMax)
         .Select(static frame => string.Create(
             CultureInfo.InvariantCulture,

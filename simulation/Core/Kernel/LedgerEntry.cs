@@ -32,6 +32,6 @@ public sealed class LedgerEntry
     public override string ToString()
     {
         string text = $"{Kind} {Name} (created by {CreatedBy} at {CreatedAt.TotalSeconds:0.000000} s)";
-        return CreationStack is null ? text : $"{text}\n{CreationStack}";
+        return CreationStack is null or "" ? text : $"{text}\n{CreationStack}";
     }
 }

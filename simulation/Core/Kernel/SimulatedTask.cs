@@ -39,6 +39,9 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>A hash of the task's last action, kept while a trigger is waiting for a site.</summary>
     internal ulong LastAction { get; set; }
 
+    /// <summary>Like <see cref="LastAction"/>, but only since triggers have begun to count sites.</summary>
+    internal ulong LastCountedAction { get; set; }
+
     internal uint ContinuationCount { get; set; }
 
     /// <summary>The stack of the hosted program whose system call this task executes, if events carry stacks.</summary>

@@ -152,10 +152,20 @@ public sealed class EventTriggers
         }
 
         ulong current = StableHash.Combine(StableHash.OfLetters(target), action);
-        ulong site = StableHash.Combine(StableHash.Combine(task.KindKey, task.LastAction), current);
+        ulong SiteAfter(ulong previous) => StableHash.Combine(StableHash.Combine(task.KindKey, previous), current);
+
+        ulong swept = SiteAfter(task.LastAction);
         task.LastAction = current;
-        Sweep?.Observe(task, site, current, KindOf(onDisk, action));
-        int count = _siteCounts is null ? 0 : ++CollectionsMarshal.GetValueRefOrAddDefault(_siteCounts, site, out _);
+        Sweep?.Observe(task, swept, current, KindOf(onDisk, action));
+        if (_siteCounts is null)
+        {
+            return;
+        }
+
+        // Only some runs of a seed are watched for sweeps, so a trigger must not depend on an action that only a sweep has seen.
+        ulong site = SiteAfter(task.LastCountedAction);
+        task.LastCountedAction = current;
+        int count = ++CollectionsMarshal.GetValueRefOrAddDefault(_siteCounts, site, out _);
         if (count > RareCountMax || !int.IsPow2(count))
         {
             return;
