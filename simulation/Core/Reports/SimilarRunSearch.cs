@@ -47,9 +47,11 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         _cancellation = cancellation;
         _clock.Start();
         TraceRecord[] faults = failing.Need == FaultNeed.NotNeeded ? [] : Faults();
-        return WithoutOne(faults) ?? WithoutLast(faults) ?? (LatestReseeded() is { } reseeded
-            ? Record(reseeded, static first => $"with other random choices from {TimeOf(first)} on") : null);
+        return WithoutOne(faults) ?? WithoutLast(faults) ?? (LatestReseeded() is { } reseeded ? Record(reseeded, DescribeReseeded) : null);
     }
+
+    private static string DescribeReseeded(TraceRecord first) => "in a rerun with other random values, delays and order of tasks"
+        + (TimeOf(first) == StoryText.Seconds(TimeSpan.Zero) ? string.Empty : $" after {TimeOf(first)}");
 
     private static string TimeOf(TraceRecord happened) => StoryText.Seconds(happened.At);
 

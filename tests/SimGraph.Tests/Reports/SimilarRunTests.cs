@@ -102,7 +102,7 @@ public sealed class SimilarRunTests
         (RecordedRun failing, SimilarRun? similar) = Search(
             request => isReplayed ? Replay.Run(scenario, artifact, request).Outcome : scenario.Run(request with { Seed = seed }));
 
-        Assert.StartsWith("with other random choices from 20.0", similar!.Difference, StringComparison.Ordinal);
+        Assert.Contains("order of tasks after 20.0", similar!.Difference, StringComparison.Ordinal);
         Assert.Equal(20, failing.Events[(int)similar.FailingEvent - 1].First);
         Assert.Equal(20, similar.Passing.Events[(int)similar.PassingEvent - 1].First);
     }

@@ -162,7 +162,7 @@ public sealed class CommandLineTests
         string drawn = File.ReadAllText(page);
         Assert.Contains("interleavings-initialisation-order, profile swarm, seed 3", drawn, StringComparison.Ordinal);
         Assert.Contains("<canvas ", drawn, StringComparison.Ordinal);
-        Assert.Contains("passes     with other random choices from ", run.Out, StringComparison.Ordinal);
+        Assert.Contains("passes     in a rerun with other random values", run.Out, StringComparison.Ordinal);
     }
 
     [Fact]
