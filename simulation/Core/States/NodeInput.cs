@@ -26,7 +26,7 @@ internal sealed class NodeInput(int id, InputKind kind, int node, int from, obje
     public string Key => key;
 
     /// <summary>The content as it was when the input was made.</summary>
-    public string Text { get; } = ValueText.Of(content);
+    public required string Text { get; init; }
 
     /// <summary>The line of a script.</summary>
     public string LineOf(bool isDuplicate = false) => kind switch

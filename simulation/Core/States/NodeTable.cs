@@ -20,7 +20,10 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
         string key = ValueText.KeyOf(content);
         if (!_inputByKey.TryGetValue((kind, node, from, key), out NodeInput? input))
         {
-            _inputByKey[(kind, node, from, key)] = input = new NodeInput(Inputs.Count, kind, node, from, content, key);
+            // Two enums may have a member of the same name, and a script must tell them apart.
+            string type = content is Enum && content.GetType() != typeof(TMessage) ? $"{content.GetType().Name}." : string.Empty;
+            input = new NodeInput(Inputs.Count, kind, node, from, content, key) { Text = type + ValueText.Of(content) };
+            _inputByKey[(kind, node, from, key)] = input;
             Inputs.Add(input);
         }
 
@@ -42,7 +45,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
     /// <exception cref="ImpureStepException">A stored state has changed.</exception>
     public void VerifyStates()
     {
-        if (States.Find(static state => ValueText.KeyOf(state.Value) != state.Key) is { } changed)
+        if (States.Find(static state => ValueText.KeyOfMutable(state.Value) != state.Key) is { } changed)
         {
             throw new ImpureStepException(
                 $"a state has changed after its step, to {ValueText.Of(changed.Value)}. Check and IsGoal must only read their argument, "
@@ -51,7 +54,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
     }
 
     private static (string Value, string Timers) KeyOf(TState value, ProtocolNode<TMessage> node) =>
-        (ValueText.KeyOf(value), ValueText.Of(node.Timers));
+        (ValueText.KeyOfMutable(value), ValueText.Of(node.Timers));
 
     private static void RequireUnchanged(NodeInput input, object? message)
     {

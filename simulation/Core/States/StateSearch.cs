@@ -18,11 +18,12 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
     private int _depth;
     private bool _hasReachedGoal;
 
-    /// <summary>After a failure, the steps that lead to it.</summary>
-    public IReadOnlyList<TStep> StepsToFailure()
+    /// <summary>The steps to the state at which the search is, or has failed.</summary>
+    public IReadOnlyList<TStep> CurrentSteps()
     {
-        var steps = new TStep[_path?.Length ?? 0];
-        for (Path? path = _path; path is not null; path = path.Before)
+        Path? last = _path;
+        var steps = new TStep[last?.Length ?? 0];
+        for (Path? path = last; path is not null; path = path.Before)
         {
             steps[path.Length - 1] = path.Last;
         }

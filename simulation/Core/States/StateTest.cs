@@ -7,6 +7,7 @@ namespace SimGraph.Simulation.States;
 public static class StateTest
 {
     private static readonly TimeSpan DefaultTime = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan TimerMax = TimeSpan.FromMilliseconds(uint.MaxValue - 1);
 
     /// <summary>Visits every state of a protocol within its bounds.</summary>
     /// <param name="protocol">The protocol.</param>
@@ -31,15 +32,23 @@ public static class StateTest
     private static void Run(UserModel model, string name, TimeSpan? time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(time ?? DefaultTime, TimeSpan.Zero, nameof(time));
-#pragma warning disable RS0030 // A test has a real time limit, and prints its result.
-        using var timeout = new CancellationTokenSource(TestVariables.Read(Environment.GetEnvironmentVariable).Time ?? time ?? DefaultTime);
+
+        // The test is invoked only for a scenario that it also runs.
+        if (ScenarioCollector.IsCollecting)
+        {
+            return;
+        }
+
+#pragma warning disable RS0030 // A test has a real time limit.
+        TimeSpan limit = TestVariables.Read(Environment.GetEnvironmentVariable).Time ?? time ?? DefaultTime;
+        using var timeout = new CancellationTokenSource(limit < TimerMax ? limit : TimerMax);
+#pragma warning restore RS0030
         ModelVerdict verdict = model.Search(new StateSearchOptions(), timeout.Token);
         if (verdict.Class is not { } failure)
         {
-            Console.WriteLine(verdict.TextFor(name));
+            TestOutput.WriteLine(verdict.TextFor(name));
             return;
         }
-#pragma warning restore RS0030
 
         Violation? violation = failure == ViolationClass.Harness ? null : new(failure, "states", verdict.Summary, 0, TimeSpan.Zero);
         throw new SimulationFailedException(verdict.TextFor(name), violation, seed: null);

@@ -2,6 +2,7 @@
 // states. Neither a violation nor a pass counts if the code has changed the model's own fields or a stored state: the search moves between
 // executions, so such a change carries facts from one into another.
 
+using System.Diagnostics;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 
@@ -13,13 +14,20 @@ internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpa
 {
     private const int AlternativesMax = 12;
 
+    private static ModelVerdict Stuck => new(
+        ViolationClass.Harness, "inconclusive: the time is up or the search was interrupted, and the code does not return from a step.");
+
     public override ModelVerdict Search(StateSearchOptions options, CancellationToken cancellation)
     {
         IUserSpace<TState, TStep> space = createSpace(false);
         var fields = new FieldSnapshot(model);
         var search = new StateSearch<TState, TStep>(space, options with { DepthMax = space.DepthMax });
-        StateSearchResult result = search.Run(cancellation);
-        string[] steps = result.Failure is null ? [] : [.. search.StepsToFailure().Select(space.LineOf)];
+        if (UserThread.Run(() => search.Run(cancellation), cancellation) is not { } result)
+        {
+            return Stuck with { Story = [.. search.CurrentSteps().Select(space.LineOf)] };
+        }
+
+        string[] steps = result.Failure is null ? [] : [.. search.CurrentSteps().Select(space.LineOf)];
         try
         {
             if (result.Failure is UsageException mistake)
@@ -46,7 +54,10 @@ internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpa
         }
     }
 
-    public override ModelVerdict Replay(IReadOnlyList<string> steps)
+    public override ModelVerdict Replay(IReadOnlyList<string> steps, CancellationToken cancellation) =>
+        UserThread.Run(() => Take(steps), cancellation) ?? Stuck;
+
+    private ModelVerdict Take(IReadOnlyList<string> steps)
     {
         IUserSpace<TState, TStep> space = createSpace(true);
         List<string> story = [];
@@ -115,24 +126,35 @@ internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpa
             + string.Concat(possible.Take(AlternativesMax).Select(static other => $"\n  possible: {other}"))
             + (possible.Length > AlternativesMax ? $"\n  and {possible.Length - AlternativesMax} more" : string.Empty));
 
-    private static ModelVerdict Violated(Exception failure, bool isChecking, List<string> story)
+    private static string? PlaceOf(Exception failure)
     {
-        bool isAssertion = failure is InvariantViolationException;
-        string message = (isAssertion ? failure.Message : $"{failure.GetType().Name}: {failure.Message}").ReplaceLineEndings("\n  ");
         string[] own = [$"{typeof(Invariant).FullName}.", $"{typeof(UserModel).Namespace}."];
         CodeFrame? culprit = CodeFrame.CulpritOf(ExceptionText.FramesIn(failure.StackTrace)
             .Where(frame => !Array.Exists(own, prefix => frame.Method.StartsWith(prefix, StringComparison.Ordinal))));
-        string place = culprit is null ? string.Empty : $"\n  at {culprit.Source ?? culprit.Method}";
+        return culprit?.Source ?? culprit?.Method;
+    }
+
+    private ModelVerdict Violated(Exception failure, bool isChecking, List<string> story)
+    {
+        bool isAssertion = failure is InvariantViolationException;
+        string message = (isAssertion ? failure.Message : $"{failure.GetType().Name}: {failure.Message}").ReplaceLineEndings("\n  ");
+        string place = ((isChecking ? LineOfModel(failure) : null) ?? PlaceOf(failure)) is { } known ? $"\n  at {known}" : string.Empty;
         string steps = StepCount(story.Count(static line => !line.StartsWith('#')));
         return isAssertion || isChecking
             ? new ModelVerdict(ViolationClass.Safety, $"violation after {steps}: {message}{place}")
             : new ModelVerdict(ViolationClass.Unhandled, $"exception after {steps}: {message}{place}");
     }
 
+    /// <summary>The innermost frames of a failed assertion belong to its library.</summary>
+    private string? LineOfModel(Exception failure) => new StackTrace(failure, fNeedFileInfo: true).GetFrames()
+        .Where(frame => frame.GetMethod()?.Module.Assembly == model.GetType().Assembly && frame.GetFileName() is not null)
+        .Select(static frame => FormattableString.Invariant($"{frame.GetFileName()}:line {frame.GetFileLineNumber()}")).FirstOrDefault();
+
     private ModelVerdict Confirm(Exception failure, string[] steps) =>
-        Replay(steps) is { Class: not (null or ViolationClass.Harness) } confirmed
+        Take(steps) is { Class: not (null or ViolationClass.Harness) } confirmed
             ? confirmed
             : Impure(new ImpureStepException(
                 $"these steps have failed in the search, but not when they were repeated: {failure.Message}\n  "
-                    + "The code must not use a clock, random numbers, or data outside the state.")) with { Story = steps };
+                    + "The code must not use a clock, random numbers, or data outside the state, "
+                    + "and different steps must not have the same text.")) with { Story = steps };
 }

@@ -25,6 +25,9 @@ internal sealed class ValueText
     private readonly List<object> _owners = [];
     private readonly bool _namesAllTypes;
 
+    /// <summary>Numbers the mutable objects in the order of their first occurrence; null if sharing does not matter.</summary>
+    private Dictionary<object, int>? _mutables;
+
     private ValueText(bool namesAllTypes) => _namesAllTypes = namesAllTypes;
 
     /// <summary>One line for people and scripts, such as <c>Promise { Ballot = 1, Votes = [0, 2] }</c>.</summary>
@@ -34,6 +37,13 @@ internal sealed class ValueText
     /// <summary>A text that is equal only for values of the same types and content. It is valid within this process.</summary>
     /// <exception cref="UsageException">The value cannot be compared.</exception>
     public static string KeyOf(object? value) => new ValueText(namesAllTypes: true).Write(value)._text.ToString();
+
+    /// <summary>
+    /// Like <see cref="KeyOf"/>, for a value that a handler may change. Two fields that share a list then behave differently from two
+    /// that have equal lists.
+    /// </summary>
+    public static string KeyOfMutable(object? value) =>
+        new ValueText(namesAllTypes: true) { _mutables = new(ReferenceEqualityComparer.Instance) }.Write(value)._text.ToString();
 
     /// <summary>The name in the source, also for the field behind a property or a parameter of a primary constructor.</summary>
     public static string NameOf(FieldInfo field) => field.Name.TrimStart('<').Split('>')[0];
@@ -79,6 +89,8 @@ internal sealed class ValueText
         return new Shape(NameOf(type), [.. fields], hasItems)
         {
             Generic = generic,
+            IsMutable = !type.IsValueType && (fields.Exists(static field => !field.IsInitOnly)
+                || (hasItems && type.Namespace != typeof(ImmutableArray).Namespace)),
             IsSorted = generic == typeof(ImmutableHashSet<>) || generic == typeof(ImmutableDictionary<,>)
                 || generic == typeof(ConcurrentDictionary<,>),
             GroupKey = hasItems ? type.GetInterface(typeof(IGrouping<,>).Name)?.GetProperty(nameof(IGrouping<,>.Key)) : null,
@@ -116,6 +128,10 @@ internal sealed class ValueText
         {
             _text.Append('^').Append(_owners.Count - cycle);
         }
+        else if (EarlierNumberOf(value) is { } number)
+        {
+            _text.Append('@').Append(number);
+        }
         else
         {
             _owners.Add(value);
@@ -125,6 +141,11 @@ internal sealed class ValueText
 
         return this;
     }
+
+    /// <summary>Returns null unless the value is a mutable object that has occurred before.</summary>
+    private int? EarlierNumberOf(object value) =>
+        _mutables is null || value is Array { Length: 0 } || !Shapes.GetOrAdd(value.GetType(), ShapeOf).IsMutable
+        || _mutables.TryAdd(value, _mutables.Count) ? null : _mutables[value];
 
     private void WriteParts(object value, Shape shape)
     {
@@ -203,6 +224,8 @@ internal sealed class ValueText
         public string[] FieldNames { get; } = Array.ConvertAll(Fields, NameOf);
 
         public Type? Generic { get; init; }
+
+        public bool IsMutable { get; init; }
 
         public bool IsSorted { get; init; }
 

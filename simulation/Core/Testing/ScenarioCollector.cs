@@ -10,6 +10,8 @@ internal static class ScenarioCollector
 {
     private static readonly AsyncLocal<Action<object>?> Receiver = new();
 
+    public static bool IsCollecting => Receiver.Value is not null;
+
     /// <summary>Returns true if the scenario was collected. The entry point must then return without running it.</summary>
     public static bool TryCollect(IScenario scenario) => TryCollectSubject(scenario);
 

@@ -55,14 +55,16 @@ internal sealed class ProtocolRun(string assembly, string? wanted, Terminal term
     {
         StateScript script = Read(path);
         Type type = Select(wanted ?? script.Model)[0];
-        ModelVerdict verdict = With(type, model => model.Replay(script.Steps));
+        ModelVerdict verdict = With(type, model => model.Replay(script.Steps, terminal.Interrupted));
         terminal.Out.WriteLine(verdict.TextFor(type.Name));
         if (verdict.Class is null)
         {
             terminal.Out.WriteLine($"Other executions may still fail. Search them: {Command} --protocol {type.FullName}");
         }
 
-        return CommandExit.CodeOf(verdict.Class is { } found ? [found] : []);
+        return verdict.Class == ViolationClass.Harness && terminal.Interrupted.IsCancellationRequested
+            ? ExitCodes.Interrupted
+            : CommandExit.CodeOf(verdict.Class is { } found ? [found] : []);
     }
 
     private static StateScript Read(string path)

@@ -54,7 +54,40 @@ public sealed class UserModelTests
 
     [Fact]
     public void A_crash_cancels_the_timers() =>
-        Assert.Contains("step 2 of the script is not possible", ModelOf(new Ticker()).Replay(["crash n0", "timeout n0 \"tick\""]).Summary);
+        Assert.Contains(
+            "step 2 of the script is not possible",
+            ModelOf(new Ticker()).Replay(["crash n0", "timeout n0 \"tick\""], TestContext.Current.CancellationToken).Summary);
+
+    [Fact]
+    public void A_shared_list_differs_from_a_copy_and_equally_named_messages_replay()
+    {
+        ModelVerdict verdict = Search(new Snapshots { Duplicates = 0 });
+
+        Assert.Equal(ViolationClass.Safety, verdict.Class);
+        Assert.Equal(["deliver n0 > n0 Share.Now", "timeout n0 \"append\""], verdict.Story.Where(static line => line[0] != '#'));
+        Assert.DoesNotContain("xunit", verdict.Summary);
+    }
+
+    [Fact]
+    public void A_handler_that_does_not_return_ends_with_the_time()
+    {
+        using var time = new CancellationTokenSource();
+        var released = new TaskCompletionSource();
+        var ticker = new Ticker
+        {
+            OnCrash = () =>
+            {
+                time.Cancel();
+                ((IAsyncResult)released.Task).AsyncWaitHandle.WaitOne();
+            },
+        };
+
+        ModelVerdict verdict = ModelOf(ticker).Search(new StateSearchOptions(), time.Token);
+        released.SetResult();
+
+        Assert.Contains("does not return", verdict.Summary);
+        Assert.Equal(["crash n0"], verdict.Story);
+    }
 
     [Fact]
     public void An_endless_exchange_is_inconclusive() =>
@@ -157,6 +190,8 @@ public sealed class UserModelTests
     {
         public int TicksMax { get; init; } = 2;
 
+        public Action? OnCrash { get; init; }
+
         public override int Nodes => 1;
 
         public override int OnStart(ProtocolNode<string> node) => OnTimer(node, -1, "tick");
@@ -169,11 +204,61 @@ public sealed class UserModelTests
             return state + 1;
         }
 
-        public override int OnRestart(ProtocolNode<string> node, int state) => state;
+        public override int OnRestart(ProtocolNode<string> node, int state)
+        {
+            OnCrash?.Invoke();
+            return state;
+        }
 
         public override void Check(IReadOnlyList<int> nodes) => Assert.InRange(nodes[0], 0, TicksMax);
 
         public override bool IsGoal(IReadOnlyList<int> nodes) => nodes[0] > 0;
+    }
+
+    private enum Copy
+    {
+        Now,
+    }
+
+    private enum Share
+    {
+        Now,
+    }
+
+    /// <summary>The state is a log and its snapshot. The first message takes the snapshot, and one of the two forgets to copy.</summary>
+    private sealed class Snapshots : Protocol<List<List<int>>, Enum>
+    {
+        public override int Nodes => 1;
+
+        public override List<List<int>> OnStart(ProtocolNode<Enum> node)
+        {
+            node.Send(0, Copy.Now);
+            node.Send(0, Share.Now);
+            return [[]];
+        }
+
+        public override List<List<int>> OnMessage(ProtocolNode<Enum> node, List<List<int>> state, int from, Enum message)
+        {
+            if (state is [var log])
+            {
+                state.Add(message is Copy ? [.. log] : log);
+                node.SetTimer("append");
+            }
+
+            return state;
+        }
+
+        public override List<List<int>> OnTimer(ProtocolNode<Enum> node, List<List<int>> state, string timer)
+        {
+            state[0].Add(1);
+            return state;
+        }
+
+        public override List<List<int>> OnRestart(ProtocolNode<Enum> node, List<List<int>> state) => state;
+
+        public override void Check(IReadOnlyList<List<List<int>>> nodes) => Assert.Empty(nodes[0].ElementAtOrDefault(1) ?? []);
+
+        public override bool IsGoal(IReadOnlyList<List<List<int>>> nodes) => nodes[0][0].Count > 0;
     }
 
     private sealed class Counters(bool isCopied) : IStateSpace<int[], int>

@@ -25,7 +25,7 @@ internal static class ConsensusSearch
         IStateSpace<TState, TStep> space = createSpace(script);
         try
         {
-            _ = search.StepsToFailure().Aggregate(space.Initial(), space.Next);
+            _ = search.CurrentSteps().Aggregate(space.Initial(), space.Next);
         }
         catch (Exception failure) when (failure is ProtocolViolationException or InvariantViolationException)
         {
