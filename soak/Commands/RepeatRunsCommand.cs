@@ -1,6 +1,7 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
@@ -11,10 +12,20 @@ internal static class RepeatRunsCommand
     public static Command Create()
     {
         var command = new Command(ChildTool.RepeatRuns, "Repeats runs for `run` and `soak`.") { Hidden = true };
-        command.SetAction(static _ => RepeatingProcess.Serve(static request =>
-            ScenarioAssembly.Load(request.Scenario[0]).FirstOrDefault(one => one.Name == request.Scenario[1]) is { } scenario
-                ? RepeatingProcess.Repeat(scenario, request)
-                : new() { Problem = "the scenario has another name there" }));
+        command.SetAction(static _ => RepeatingProcess.Serve(Answer));
         return command;
+    }
+
+    private static RepeatReply Answer(RepeatRequest request)
+    {
+        (string assembly, string scenario) = (request.Scenario[0], request.Scenario[1]);
+        try
+        {
+            return RepeatingProcess.Repeat(ScenarioChoice.OfAssembly(assembly).Open(scenario), request);
+        }
+        catch (UsageException)
+        {
+            return new() { Problem = "the scenario cannot be created there" };
+        }
     }
 }

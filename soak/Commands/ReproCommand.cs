@@ -77,7 +77,9 @@ internal static class ReproCommand
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };
             RunArtifact artifact = HostedPrograms.LoadRecording(wanted, choice, terminal.Interrupted);
-            if (choice.Name is null || ScenarioNames.FindTest(choice.All, choice.Name)?.Name != artifact.Scenario)
+
+            // A part of a test's name selects it too.
+            if (choice.Name is { } name && name != artifact.Scenario && ScenarioNames.FindTest(choice.All, name)?.Name != artifact.Scenario)
             {
                 Check(parsed, what.Scenario, artifact.Scenario);
             }

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Scenarios;
-using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
 
@@ -29,7 +28,7 @@ internal sealed class ScenarioArguments(IReadOnlyList<IScenario> own)
 
         // The default scenario is a built-in one, so it does not apply to another assembly.
         bool isNamed = parsed.GetResult(Scenario) is { Implicit: false };
-        IReadOnlyList<IScenario> all = ScenarioAssembly.Load(path, parsed.InvocationConfiguration.Error);
-        return new ScenarioChoice(all, isNamed ? parsed.GetValue(Scenario) : null);
+        var choice = ScenarioChoice.OfAssembly(path, parsed.InvocationConfiguration.Error);
+        return choice with { Name = isNamed ? parsed.GetValue(Scenario) : null };
     }
 }

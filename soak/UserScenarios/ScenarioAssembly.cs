@@ -18,14 +18,15 @@ internal static class ScenarioAssembly
 {
     private const string ScenarioClass = "public class that implements IScenario and has a public constructor without parameters";
 
-    /// <summary>Returns the public scenario classes, ordered by name, and then the scenarios of the tests.</summary>
+    /// <summary>Returns the public scenario classes, ordered by name, and on demand the scenarios of the tests.</summary>
     /// <param name="path">The assembly.</param>
     /// <param name="notes">Receives a line for each test whose scenario cannot be used; null to drop them.</param>
     /// <exception cref="UsageException">There is no such assembly, it cannot be used, or it has no scenarios.</exception>
-    public static IReadOnlyList<IScenario> Load(string path, TextWriter? notes = null)
+    public static (IScenario[] Classes, Lazy<IReadOnlyList<TestScenario>> Tests) Load(string path, TextWriter? notes)
     {
-        (IReadOnlyList<IScenario> scenarios, _) = Read(path, notes);
-        return scenarios is [] ? throw HasNoScenario(path) : scenarios;
+        (Assembly assembly, IScenario[] classes) = OpenClasses(path);
+        Lazy<IReadOnlyList<TestScenario>> tests = new(() => ScenariosOf(Collect(path, assembly, notes), classes));
+        return classes is [] && tests.Value is [] ? throw HasNoScenario(path) : (classes, tests);
     }
 
     public static UsageException HasNoScenario(string path) =>
@@ -34,23 +35,9 @@ internal static class ScenarioAssembly
     /// <summary>Like <see cref="Load"/>, but accepts an assembly without scenarios, and adds the tests that run something else.</summary>
     public static (IReadOnlyList<IScenario> Scenarios, IReadOnlyList<CollectedTest> Others) Read(string path, TextWriter? notes)
     {
-        (Type[] types, IReadOnlyList<CollectedTest> tests) = Open(path, static one => (one.GetExportedTypes(), TestDiscovery.Collect(one)));
-        foreach (var problem in tests.Where(static test => test.Problem is not null).DistinctBy(static test => (test.Test, test.Problem)))
-        {
-            notes?.WriteLine($"Left out: the test {problem.Name}, because {problem.Problem}");
-        }
-
-        List<IScenario> scenarios = [.. ClassesOf(types, path)];
-        (Type, ScenarioIdentity)[] classes = [.. scenarios.Select(static one => (one.GetType(), ScenarioIdentity.Of(one)))];
-        foreach (CollectedTest test in tests)
-        {
-            if (test.Subject is IScenario passed && !classes.Contains((passed.GetType(), ScenarioIdentity.Of(passed))))
-            {
-                scenarios.Add(TestScenario.Of(test, passed));
-            }
-        }
-
-        return (scenarios, [.. tests.Where(static test => test.Subject is not (null or IScenario))]);
+        (Assembly assembly, IScenario[] classes) = OpenClasses(path);
+        IReadOnlyList<CollectedTest> tests = Collect(path, assembly, notes);
+        return ([.. classes, .. ScenariosOf(tests, classes)], [.. tests.Where(static test => test.Subject is not (null or IScenario))]);
     }
 
     /// <summary>The path that the user gave for a scenario's assembly; null for a built-in scenario.</summary>
@@ -73,7 +60,34 @@ internal static class ScenarioAssembly
 
     /// <summary>Loads a user's assembly, and returns its public types.</summary>
     /// <exception cref="UsageException">There is no such assembly, or it cannot be used.</exception>
-    public static Type[] ExportedTypes(string path) => Open(path, static assembly => assembly.GetExportedTypes());
+    public static Type[] ExportedTypes(string path) => Loading(path, Open(path).GetExportedTypes);
+
+    private static (Assembly Assembly, IScenario[] Classes) OpenClasses(string path)
+    {
+        Assembly assembly = Open(path);
+        return (assembly, ClassesOf(Loading(path, assembly.GetExportedTypes), path));
+    }
+
+    private static IReadOnlyList<CollectedTest> Collect(string path, Assembly assembly, TextWriter? notes)
+    {
+        IReadOnlyList<CollectedTest> tests = Loading(path, () => TestDiscovery.Collect(assembly));
+        foreach (var problem in tests.Where(static test => test.Problem is not null).DistinctBy(static test => (test.Test, test.Problem)))
+        {
+            notes?.WriteLine($"Left out: the test {problem.Name}, because {problem.Problem}");
+        }
+
+        return tests;
+    }
+
+    /// <summary>A test that only passes one of the classes adds no scenario.</summary>
+    private static TestScenario[] ScenariosOf(IReadOnlyList<CollectedTest> tests, IScenario[] classes)
+    {
+        static (Type, ScenarioIdentity) KeyOf(IScenario scenario) => (scenario.GetType(), ScenarioIdentity.Of(scenario));
+
+        HashSet<(Type, ScenarioIdentity)> known = [.. classes.Select(KeyOf)];
+        return [.. tests.Where(test => test.Subject is IScenario passed && !known.Contains(KeyOf(passed)))
+            .Select(static test => TestScenario.Of(test, (IScenario)test.Subject!))];
+    }
 
     private static IScenario[] ClassesOf(Type[] types, string path)
     {
@@ -88,7 +102,7 @@ internal static class ScenarioAssembly
         return scenarios;
     }
 
-    private static T Open<T>(string path, Func<Assembly, T> read)
+    private static Assembly Open(string path)
     {
         if (!File.Exists(path))
         {
@@ -96,7 +110,7 @@ internal static class ScenarioAssembly
         }
 
         string file = Path.GetFullPath(path);
-        try
+        return Loading(path, () =>
         {
             // Reads the file's header, because the resolver does not check whether the file is an assembly.
             _ = AssemblyName.GetAssemblyName(file);
@@ -108,7 +122,16 @@ internal static class ScenarioAssembly
             context.EnterContextualReflection();
             Assembly assembly = context.LoadFromAssemblyPath(file);
             CheckRuntime(path, assembly);
-            return read(assembly);
+            return assembly;
+        });
+    }
+
+    /// <summary>Turns a failure to load the assembly, or one that it needs, into a message.</summary>
+    private static T Loading<T>(string path, Func<T> read)
+    {
+        try
+        {
+            return read();
         }
         catch (BadImageFormatException)
         {

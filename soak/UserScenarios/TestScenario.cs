@@ -10,7 +10,12 @@ namespace SimGraph.Soak.UserScenarios;
 internal class TestScenario : IScenario
 {
     private readonly CollectedTest _test;
+    private readonly Lock _gate = new();
+
+    /// <summary>As discovery has collected it. It only describes the scenario, and never runs.</summary>
     private readonly IScenario _scenario;
+
+    private PausedTest? _paused;
 
     private TestScenario(CollectedTest test, IScenario scenario) =>
         (_test, _scenario, Identity) = (test, scenario, ScenarioIdentity.Of(scenario));
@@ -51,8 +56,10 @@ internal class TestScenario : IScenario
             return recording;
         }
 
-        TestScenario[] same = Array.FindAll(similar, test => wanted is null ? test.Identity == recorded : test == wanted);
-        return (same is [] && wanted is null ? similar : same) switch
+        // After an edit, the captured values may differ, and the method alone must identify the test.
+        TestScenario[] same = Array.FindAll(similar, test => test.Identity == recorded);
+        TestScenario[] candidates = wanted is not null ? Array.FindAll(similar, test => test == wanted) : same is [] ? similar : same;
+        return candidates switch
         {
             [] => recording,
             [var only] => recording with { Scenario = only.Name },
@@ -61,7 +68,27 @@ internal class TestScenario : IScenario
         };
     }
 
-    public ScenarioOutcome Run(ScenarioRequest request) => Identified(_scenario.Run(request));
+    /// <summary>Returns the scenario to run. The first call invokes the test, which then stays a <see cref="PausedTest"/>.</summary>
+    /// <exception cref="UsageException">The test cannot be invoked.</exception>
+    public IScenario Open()
+    {
+        lock (_gate)
+        {
+            return (_paused ??= new PausedTest(_test)).Scenario;
+        }
+    }
+
+    /// <summary>Lets the test end, so that what it has set up does not affect another scenario.</summary>
+    public void Close()
+    {
+        lock (_gate)
+        {
+            _paused?.Dispose();
+            _paused = null;
+        }
+    }
+
+    public ScenarioOutcome Run(ScenarioRequest request) => Identified(Open().Run(request));
 
     // The identity lets the test accept the recording. A function adds its own.
     private ScenarioOutcome Identified(ScenarioOutcome outcome) => _scenario is FunctionScenario || outcome.Result.Violation is null
@@ -69,11 +96,11 @@ internal class TestScenario : IScenario
 
     private sealed class Planned(CollectedTest test, IPlannedScenario planned) : TestScenario(test, planned), IShrinkingScenario
     {
-        private IPlannedScenario Inner => (IPlannedScenario)_scenario;
+        private IPlannedScenario Inner => (IPlannedScenario)Open();
 
-        public Type PlanType => Inner.PlanType;
+        public Type PlanType => ((IPlannedScenario)_scenario).PlanType;
 
-        public bool IsPlanRecorded => Inner.IsPlanRecorded;
+        public bool IsPlanRecorded => ((IPlannedScenario)_scenario).IsPlanRecorded;
 
         public object Plan(ScenarioRequest request) => Inner.Plan(request);
 

@@ -1,6 +1,7 @@
 // A running test knows neither its arguments nor the name that the commands give it. But it has its scenario, whose code and captured
 // values are the same in every process. So they connect a test with its recordings, and with its repetition in another process.
 
+using System.Collections;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -54,7 +55,7 @@ internal sealed record ScenarioIdentity(string Code, string Values)
         var open = new Queue<object?>(roots);
         for (int count = 0; count < ValuesMax && open.TryDequeue(out object? value); count++)
         {
-            if (value is string or Enum or decimal or TimeSpan or Guid or Type || value?.GetType().IsPrimitive == true)
+            if (IsPlain(value))
             {
                 text.Append(CultureInfo.InvariantCulture, $"{value};");
             }
@@ -67,15 +68,44 @@ internal sealed record ScenarioIdentity(string Code, string Values)
         return StableHash.Of(text.ToString()).ToString("x16", CultureInfo.InvariantCulture);
     }
 
-    // Other objects are left out: they may belong to the test framework, and a hashed collection has another order in each process.
+    private static bool IsPlain(object? value) =>
+        value is string or Enum or decimal or TimeSpan or Guid or Type || value?.GetType().IsPrimitive == true;
+
+    // Other objects are left out, because they may belong to the test framework.
     private static IEnumerable<object?> PartsOf(object? value) => value switch
     {
         null => [],
         Delegate function => [NameOf(function.Method), function.Target],
-        Array items => items.Cast<object?>().Take(ValuesMax),
+        DateTime time => [time.Ticks],
+        DateTimeOffset time => [time.UtcTicks],
+        IEnumerable items when value is Array || IsCollection(value.GetType()) => ItemsOf(items),
         _ when value is ITuple || value.GetType().GetMethod("<Clone>$") is not null || UsesSimulator(value.GetType()) => FieldsOf(value),
         _ => [],
     };
+
+    private static bool IsCollection(Type type) => type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true;
+
+    // A hashed collection has another order in each process, so only its plain items count, in sorted order.
+    private static object?[] ItemsOf(IEnumerable collection)
+    {
+        static IEnumerable<object?> Sorted(IEnumerable items) => items.Cast<object?>().Where(IsPlain)
+            .Select(static item => Convert.ToString(item, CultureInfo.InvariantCulture)).Order(StringComparer.Ordinal);
+
+        try
+        {
+            return collection switch
+            {
+                IList list => [.. list.Cast<object?>().Take(ValuesMax)],
+                IDictionary map => [.. Sorted(map.Keys), .. Sorted(map.Values)],
+                _ => [.. Sorted(collection)],
+            };
+        }
+        catch (InvalidOperationException)
+        {
+            // Another thread is changing it, or it is the default of an ImmutableArray.
+            return [];
+        }
+    }
 
     private static bool UsesSimulator(Type type) =>
         Array.Exists(type.Assembly.GetReferencedAssemblies(), static used => used.Name == "SimGraph.Simulation");

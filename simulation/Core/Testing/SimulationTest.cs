@@ -102,6 +102,7 @@ public static class SimulationTest
             return new ScheduleCoverage { Obstacle = "the scenario was only collected" };
         }
 
+        test = TestMethod.OnStack()?.Name ?? test;
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
         if (TryRunSelected(scenario, options, test, variables))
         {

@@ -26,6 +26,12 @@ public sealed record SimulationTestOptions
     /// <summary>The number of concurrent runs, each on its own thread. Default: the number of cores.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
+    /// <summary>
+    /// Whether <c>Run</c> checks that seeds give the same runs in a new process, which invokes the test again. Default true. Turn it off
+    /// if the test has effects outside its scenario that must not happen twice, or calls <c>Run</c> very often.
+    /// </summary>
+    public bool RepeatsInNewProcess { get; init; } = true;
+
     /// <exception cref="ArgumentException">A value is out of its range.</exception>
     internal void Validate()
     {

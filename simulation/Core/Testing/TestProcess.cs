@@ -50,7 +50,8 @@ internal static class TestProcess
             string? problem = null;
 
             // Several rows can have one identity. The one that repeats the most runs is the right one.
-            void Keep(RepeatReply next) => reply = reply is null || (uint)next.Position > (uint)reply.Position ? next : reply;
+            int EqualRunsOf(RepeatReply one) => one.Position < 0 ? request.Runs.Count : one.Position;
+            void Keep(RepeatReply next) => reply = reply is null || EqualRunsOf(next) > EqualRunsOf(reply) ? next : reply;
 
             IEnumerable<TestMethod> tests = TestMethod.In(Assembly.GetEntryAssembly()!)
                 .Where(test => test.Method.DeclaringType!.Name == request.Scenario[0] && test.Method.Name == request.Scenario[1]);

@@ -23,7 +23,9 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             Sweeps = Sweep.PlannerFor(scenario, options.Profile),
         };
         var identity = ScenarioIdentity.Of(scenario);
-        CampaignReport report = TestProcess.Compare(new Explorer(scenario, limits).Run(CancellationToken.None), scenario, identity);
+        CampaignReport report = new Explorer(scenario, limits).Run(CancellationToken.None);
+        report = options.RepeatsInNewProcess ? TestProcess.Compare(report, scenario, identity)
+            : report with { NotCompared = $"{nameof(options.RepeatsInNewProcess)} is false" };
         Judge(report, time ?? report.WallTime);
         string caveat = HistoryCounters.CaveatOf(report.Counters) is { } open ? $", but {open}" : string.Empty;
         string passed = (scenario as IDescribedTest)?.DescribePass(report)

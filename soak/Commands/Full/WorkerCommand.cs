@@ -25,12 +25,12 @@ internal static class WorkerCommand
         Option<string?> assembly = new ScenarioArguments(scenarios).Assembly;
         var command = new Command(Name, "Runs scenarios for `soak`.") { assembly };
         command.Hidden = true;
-        command.SetAction(parsed =>
-            Serve(parsed.GetValue(assembly) is { } path ? ScenarioAssembly.Load(path) : scenarios, terminal.Unfiltered));
+        command.SetAction(parsed => Serve(
+            parsed.GetValue(assembly) is { } path ? ScenarioChoice.OfAssembly(path) : new(scenarios, Name: null), terminal.Unfiltered));
         return command;
     }
 
-    private static void Serve(IReadOnlyList<IScenario> scenarios, TextWriter output)
+    private static void Serve(ScenarioChoice scenarios, TextWriter output)
     {
         Console.SetOut(TextWriter.Null);
 
@@ -58,7 +58,7 @@ internal static class WorkerCommand
         {
             WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
             hosted ??= request.Compose?.ToScenario(warm);
-            IScenario scenario = hosted ?? ScenarioNames.Find(scenarios, request.Turn.Scenario);
+            IScenario scenario = hosted ?? scenarios.Open(request.Turn.Scenario);
             corpora.TryAdd(scenario.Name, new GuidedCorpus(Variant.CorpusMax));
             GuidedCorpus corpus = corpora[scenario.Name];
             planners.TryAdd((scenario.Name, request.Turn.Profile), Sweep.PlannerFor(scenario, request.Turn.Profile));

@@ -25,7 +25,10 @@ public sealed class TestFunctionTests : IDisposable
 
         Assert.Matches("^Left out: the test Mine.Broken, because it throws FailException .*no server\n$", run.Error);
         Assert.Equal(
-            ["Mine.Store-True", "Mine.Store-False", "Mine.Peers", "Mine.Awaiting-2", "Mine.Awaiting-3", "Mine.Expecting"],
+            [
+                "Mine.Store-True", "Mine.Store-False", "Mine.Peers", "Mine.Awaiting-2", "Mine.Awaiting-3", "Mine.Expecting", "Mine.Scoped",
+                "Mine.Scoped+2",
+            ],
             run.Out.TrimEnd().Split('\n').Select(static line => line.Split(' ')[0]));
         Assert.Matches("^Mine.Expecting .*runs only by name", Assert.Single(run.Out.Split('\n'), static line => line.Contains("by name")));
     }
@@ -63,6 +66,21 @@ public sealed class TestFunctionTests : IDisposable
 
         Assert.Equal(SimGraph.Soak.ExitCodes.Nondeterminism, run.ExitCode);
         Assert.Contains("nondeterminism.other-process", run.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_scenario_runs_while_the_objects_and_variables_of_its_test_are_alive() =>
+        Assert.Contains("All held.", Run("repro", "1", "--scenario", "Scoped+2").Out, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_command_about_the_only_class_invokes_no_test()
+    {
+        using var other = new TemporaryFolder();
+
+        CommandRun run = CommandRun.Of([], "repro", "1", "--assembly", UserAssembly.WriteTests(other.Path, "Only"));
+
+        Assert.Contains("hash", run.Out, StringComparison.Ordinal);
+        Assert.DoesNotContain("Mine.Broken", run.Error, StringComparison.Ordinal);
     }
 
     private CommandRun Run(params string[] args) => CommandRun.Of([], [.. args, "--assembly", _assembly]);

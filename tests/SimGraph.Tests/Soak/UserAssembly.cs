@@ -12,10 +12,12 @@ internal static class UserAssembly
     public static string Write(string folder, params string[] scenarios) => Write(folder, "My.Tests", version: null, scenarios);
 
     /// <summary>Writes an assembly whose class Mine has the <see cref="UserTests"/>, and what another process needs to load it.</summary>
-    public static string WriteTests(string folder)
+    public static string WriteTests(string folder, params string[] scenarios)
     {
         var assembly = new PersistedAssemblyBuilder(new AssemblyName("My.Tests"), typeof(object).Assembly);
-        TypeBuilder type = assembly.DefineDynamicModule("My.Tests").DefineType("Mine", TypeAttributes.Public, typeof(UserTests));
+        ModuleBuilder module = assembly.DefineDynamicModule("My.Tests");
+        DefineScenarios(module, scenarios);
+        TypeBuilder type = module.DefineType("Mine", TypeAttributes.Public, typeof(UserTests));
         ILGenerator code =
             type.DefineConstructor(MethodAttributes.Public, CallingConventions.Standard, [typeof(ITestOutputHelper)]).GetILGenerator();
         code.Emit(OpCodes.Ldarg_0);
@@ -45,16 +47,19 @@ internal static class UserAssembly
             assembly.SetCustomAttribute(new CustomAttributeBuilder(attribute, [version]));
         }
 
-        ModuleBuilder module = assembly.DefineDynamicModule(name);
+        DefineScenarios(assembly.DefineDynamicModule(name), scenarios);
+        string path = Path.Combine(folder, $"{name}.dll");
+        assembly.Save(path);
+        return path;
+    }
+
+    private static void DefineScenarios(ModuleBuilder module, string[] scenarios)
+    {
         foreach (string scenario in scenarios)
         {
             TypeBuilder type = module.DefineType(scenario, TypeAttributes.Public | TypeAttributes.Sealed, typeof(UserScenario));
             type.DefineDefaultConstructor(MethodAttributes.Public);
             type.CreateType();
         }
-
-        string path = Path.Combine(folder, $"{name}.dll");
-        assembly.Save(path);
-        return path;
     }
 }

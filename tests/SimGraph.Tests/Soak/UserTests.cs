@@ -69,6 +69,16 @@ public abstract class UserTests(ITestOutputHelper output)
         Assert.Throws<SimulationFailedException>(() => SimulationTest.Run((_, _) => throw new IOException()));
 
     [Fact]
+    public void Scoped()
+    {
+        using var stream = new MemoryStream([7]);
+        for (int i = 0; i < 2; i++)
+        {
+            SimulationTest.Run(async (_, _) => Assert.InRange(i, 0, stream.Length));
+        }
+    }
+
+    [Fact]
     public void Broken()
     {
         Assert.Fail("no server");

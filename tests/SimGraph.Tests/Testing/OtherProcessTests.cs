@@ -32,6 +32,29 @@ public sealed class OtherProcessTests
     }
 
     [Fact]
+    public void Other_inputs_in_a_collection_or_a_time_make_another_scenario()
+    {
+        static ScenarioIdentity Of(object input) => ScenarioIdentity.Of(() => input, OneSeed);
+
+        object[] inputs =
+        [
+            new List<int> { 1 }, new List<int> { 2 }, new HashSet<int> { 3 }, new Dictionary<int, int> { [1] = 4 },
+            new Dictionary<int, int> { [1] = 5 }, new DateTime(6), new DateTime(7),
+        ];
+        Assert.Distinct(inputs.Select(Of));
+        Assert.Equal(Of(new HashSet<int> { 1, 2 }), Of(new HashSet<int> { 2, 1 }));
+    }
+
+    [Fact]
+    public void A_test_can_refuse_to_be_invoked_again()
+    {
+        var test = new TimedTest(
+            new FunctionScenario("test", UserTests.VisitHashedPeersAsync, new()), OneSeed with { RepeatsInNewProcess = false }, "test");
+
+        Assert.Matches("^1 seed passed. Not checked: .*RepeatsInNewProcess", test.Run(time: null));
+    }
+
+    [Fact]
     public void A_function_that_cannot_be_found_again_passes_and_says_so()
     {
         var id = Guid.NewGuid();

@@ -23,7 +23,11 @@ internal sealed class ProcessComparison(IScenario scenario, ProcessStartInfo sta
     private const long StepsOfSeedsMax = 20_000;
 
     private const string Causes = "The usual cause is an order or a number that .NET randomizes in each process: string.GetHashCode, "
-        + "HashCode, or a loop over an ImmutableHashSet, ImmutableDictionary or ConcurrentDictionary. Use a sorted collection.";
+        + "HashCode, or a loop over an ImmutableHashSet, ImmutableDictionary or ConcurrentDictionary. Use a sorted collection. "
+        + "Another cause is an input that the test takes from the real clock or from random numbers.";
+
+    /// <summary>Two processes may agree by chance, so a campaign gets one more for each such time that it has run.</summary>
+    private static readonly TimeSpan TimePerProcess = TimeSpan.FromSeconds(1.5);
 
     /// <summary>Returns the report with a further violation, with the reason why nothing was compared, or as it is.</summary>
     public CampaignReport Apply(CampaignReport report, CancellationToken cancellation)
@@ -46,6 +50,12 @@ internal sealed class ProcessComparison(IScenario scenario, ProcessStartInfo sta
 
         var request = new RepeatRequest(locator, report.Profile, runs);
         RepeatReply reply = RepeatingProcess.Ask(start, request, cancellation);
+        double wanted = Math.Min(ProcessesMax, 1 + (report.WallTime / TimePerProcess));
+        for (int next = 2; next <= wanted && reply is { Problem: "", Position: < 0 }; next++)
+        {
+            reply = RepeatingProcess.Ask(start, request, cancellation);
+        }
+
         return reply switch
         {
             { Problem: not "" } => report with { NotCompared = reply.Problem },

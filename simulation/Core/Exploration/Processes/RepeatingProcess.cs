@@ -31,7 +31,11 @@ internal static class RepeatingProcess
                 process.BeginErrorReadLine();
                 BinaryLine.Write(process.StandardInput.BaseStream, request.Write);
                 return BinaryLine.Read(process.StandardOutput, RepeatReply.Read)
-                    ?? new() { Problem = $"the process {(limit.IsCancellationRequested ? "took too long" : "ended without an answer")}" };
+                    ?? new()
+                    {
+                        Problem = cancellation.IsCancellationRequested ? "the check was interrupted"
+                            : limit.IsCancellationRequested ? "the process took too long" : "the process ended without an answer",
+                    };
             }
             finally
             {

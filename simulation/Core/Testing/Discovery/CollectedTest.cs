@@ -8,6 +8,12 @@ internal sealed record CollectedTest(TestMethod Test, string Name)
     /// <summary>A scenario, or the subject of another entry point; null if there is a <see cref="Problem"/>.</summary>
     public object? Subject { get; init; }
 
+    /// <summary>The arguments of the case.</summary>
+    public object?[] Row { get; init; } = [];
+
+    /// <summary>The number of subjects that the case has handed over before this one.</summary>
+    public int Position { get; init; }
+
     /// <summary>Why the test has no subject.</summary>
     public string? Problem { get; init; }
 

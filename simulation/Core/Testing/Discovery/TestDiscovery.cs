@@ -5,6 +5,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
 using System.Text.RegularExpressions;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Simulation.Testing.Discovery;
 
@@ -13,7 +14,7 @@ internal static partial class TestDiscovery
 {
     private const int ArgumentsLengthMax = 60;
 
-    private static readonly TimeSpan CaseTimeMax = TimeSpan.FromMinutes(1);
+    public static readonly TimeSpan CaseTimeMax = TimeSpan.FromMinutes(1);
 
     [GeneratedRegex("[^A-Za-z0-9_.]+")]
     private static partial Regex Unsafe { get; }
@@ -56,19 +57,32 @@ internal static partial class TestDiscovery
         List<object?[]> rows = [];
         return ProblemOf(() => rows = TestRows.Of(test)) is { } problem
             ? [new CollectedTest(test, test.Name) { Problem = problem }]
-            : rows.SelectMany((row, index) => Collect(new CollectedTest(test, test.Name + SuffixOf(row, index)), row));
+            : rows.SelectMany((row, index) => Collect(new CollectedTest(test, test.Name + SuffixOf(row, index)) { Row = row }));
     }
 
-    private static IEnumerable<CollectedTest> Collect(CollectedTest named, object?[] row)
+    private static IEnumerable<CollectedTest> Collect(CollectedTest named)
     {
         var subjects = new ConcurrentQueue<object>();
         string? problem = null;
         void Invoke()
         {
-            // A scenario may use the fields of its test, so they stay usable until the process ends.
             var instance = new TestInstance(named.Test);
-            AppDomain.CurrentDomain.ProcessExit += (_, _) => ProblemOf(instance.Dispose);
-            ScenarioCollector.Collect(() => instance.Run(row), subjects.Enqueue);
+            try
+            {
+                ScenarioCollector.Collect(() => instance.Run(named.Row), subjects.Enqueue);
+            }
+            finally
+            {
+                // A scenario runs in a PausedTest. Any other subject runs as it is, and may use the fields of this instance.
+                if (subjects.All(static subject => subject is IScenario))
+                {
+                    _ = ProblemOf(instance.Dispose);
+                }
+                else
+                {
+                    AppDomain.CurrentDomain.ProcessExit += (_, _) => ProblemOf(instance.Dispose);
+                }
+            }
         }
 
         var thread = new Thread(() => problem = ProblemOf(Invoke)) { IsBackground = true };
@@ -82,7 +96,7 @@ internal static partial class TestDiscovery
             : named.Test.IsSkipped ? "the test is skipped" : null;
         return subjects.IsEmpty
             ? [named with { Problem = problem ?? "it returns without running a scenario" }]
-            : subjects.Select(subject => named with { Subject = subject, Reservation = reservation });
+            : subjects.Select((subject, position) => named with { Subject = subject, Position = position, Reservation = reservation });
     }
 
     /// <summary>Names a row by its plain values, or by its position if it has other values or long ones.</summary>
