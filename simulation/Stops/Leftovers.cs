@@ -4,6 +4,8 @@
 // A cancelled wait needs a step to unwind, and correct code leaves such steps behind: the loser of a Task.WhenAny, or the timer of a
 // timeout. So timers and methods are judged when the queued continuations have run. A method that nothing awaited when the stop began,
 // such as a background loop, has no such excuse: the stop had to wait for it.
+//
+// The timeout of a Task.WhenAny is often not even cancelled. Its timer runs no code, so only a strict component must end it.
 
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
@@ -20,6 +22,9 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
     private readonly Incarnation _process = lab.Machine.Process!;
     private readonly List<SimulatedTask> _calling = [];
     private Task[]? _background;
+
+    /// <summary>Whether nothing of the component is alive.</summary>
+    public bool IsEmpty => !Methods().Any() && !Entries().Any();
 
     public static bool IsTimerOfCaller(LedgerEntry entry) => entry.Kind == LedgerKind.Timer && IsCaller(entry.CreatedBy);
 
@@ -59,7 +64,7 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
     /// <summary>Checks what the stop could have waited for now, and everything when the queued continuations have run.</summary>
     public async Task RequireNoneAfterUnwindingAsync(string when)
     {
-        if (component.CanStopWait)
+        if (component is { CanStopWait: true, IsStopIncomplete: false })
         {
             Report(when, Left(IsInBackground, static entry => entry.Kind != LedgerKind.Timer));
         }
@@ -68,25 +73,48 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
         Report(when, Left(static _ => true, static _ => true));
     }
 
+    /// <summary>Ends the timers that the checks have excused, so that the process can exit.</summary>
+    public void DisposeAbandonedTimers()
+    {
+        foreach (LedgerEntry entry in _process.Ledger.Snapshot().Where(IsAbandoned))
+        {
+            entry.Timer!.Dispose();
+        }
+    }
+
     private static bool IsCaller(string task) => task == StopLab.Main || task.StartsWith(StopLab.Starter, StringComparison.Ordinal);
 
     private static bool IsUser(string task) => task.StartsWith(StopLab.Operations, StringComparison.Ordinal);
 
-    private static bool BelongsToTest(LedgerEntry entry) => entry.Kind switch
-    {
-        LedgerKind.Task => IsCaller(entry.Name) || IsUser(entry.Name),
-        LedgerKind.Timer => IsUser(entry.CreatedBy),
-        _ => false,
-    };
-
-    // The outer frames of a stack only show what has resumed the code.
-    private static string Describe(object alive) => alive.ToString()!.Split('\n') is [string head, .. var frames]
-        ? string.Join('\n', frames.Where(IsOfUser).Distinct().Take(FramesMax).Prepend(head)) : string.Empty;
-
     private static bool IsOfUser(string frame) =>
         !frame.EndsWith(":0)", StringComparison.Ordinal) && !frame.Contains(" SimGraph.Runtime.", StringComparison.Ordinal);
 
-    private IEnumerable<LedgerEntry> Entries() => _process.Ledger.Snapshot().Where(entry => !BelongsToTest(entry) && component.Owns(entry));
+    // The outer frames of a stack only show what has resumed the code.
+    private string Describe(object alive) => alive.ToString()!.Split('\n') is [string head, .. var frames]
+        ? string.Join('\n', frames.Where(IsOfUser).Distinct().Take(FramesMax).Prepend(InUsersTerms(head))) : string.Empty;
+
+    // A user knows the methods that the test calls, but not the tasks in which it does so.
+    private string InUsersTerms(string text) => lab.IsStrict ? text : text
+        .Replace($"by {StopLab.UserScope}/Call", "by a Call", StringComparison.Ordinal)
+        .Replace($"by {StopLab.UserScope}/", "by ", StringComparison.Ordinal)
+        .Replace($"by {StopLab.Main})", "by the stop)", StringComparison.Ordinal)
+        .Replace($"by {StopLab.Main} at", "by the stop at", StringComparison.Ordinal)
+        .Replace("by the harness", "by a timer callback", StringComparison.Ordinal)
+        .Replace("Timer timer", "a timer", StringComparison.Ordinal);
+
+    private bool BelongsToTest(LedgerEntry entry) => (entry.Kind, lab.IsStrict) switch
+    {
+        (LedgerKind.Task, true) => IsCaller(entry.Name) || IsUser(entry.Name),
+        (LedgerKind.Timer, true) => IsUser(entry.CreatedBy),
+        (LedgerKind.Task, false) => entry.Name == StopLab.Main || entry.Name.StartsWith($"{StopLab.UserScope}/", StringComparison.Ordinal),
+        _ => false,
+    };
+
+    private bool IsAbandoned(LedgerEntry entry) => !lab.IsStrict && entry.Timer is { IsAbandoned: true };
+
+    private bool IsOfComponent(LedgerEntry entry) => !BelongsToTest(entry) && !IsAbandoned(entry) && component.Owns(entry);
+
+    private IEnumerable<LedgerEntry> Entries() => _process.Ledger.Snapshot().Where(IsOfComponent);
 
     // The ledger has the tasks of scopes, among them those of the test and of the component's supporting parts.
     private IEnumerable<WaitingMethod> Methods()

@@ -11,7 +11,7 @@ internal sealed class StopCallers(StopLab lab, IPlatform platform, StopComponent
 {
     public const string PendingText = "a call is still pending after the stop";
 
-    private readonly TaskScope _scope = new(platform.Tasks, StopLab.Operations);
+    private readonly TaskScope _scope = new(platform.Tasks, lab.IsStrict ? StopLab.Operations : StopLab.UserScope);
     private readonly TaskCompletionSource _released = new();
     private TaskCompletionSource? _idle;
     private int _pending;
@@ -30,7 +30,7 @@ internal sealed class StopCallers(StopLab lab, IPlatform platform, StopComponent
         for (int user = 0; user < component.Operators; user++)
         {
             int number = user;
-            _scope.Run("use", stopping => OperateAsync(number, stopping));
+            _scope.Run(lab.IsStrict ? "use" : "Call", stopping => OperateAsync(number, stopping));
         }
     }
 
@@ -73,9 +73,14 @@ internal sealed class StopCallers(StopLab lab, IPlatform platform, StopComponent
             }
 
             // A caller that the stop has refused tries once more after the stop has returned.
-            await (isRefused && IsStopping ? Released : platform.Clock.DelayAsync(lab.NextPause(), stopping));
+            await (isRefused && IsStopping ? Released : PauseAsync(stopping));
+            await lab.IdleEnd;
         }
     }
+
+    // The checks of a strict component excuse the timers of callers. Those of other components do not, so a pause must not have one.
+    private Task PauseAsync(CancellationToken stopping) =>
+        lab.IsStrict ? platform.Clock.DelayAsync(lab.NextPause(), stopping) : lab.WaitAsync(lab.NextPause());
 
     // Returns whether the call was refused.
     private async Task<bool> CallAsync(int user, bool wasStopped)

@@ -19,6 +19,15 @@ internal abstract class StopComponent
     /// <summary>The name of its stop in reports.</summary>
     public virtual string StopName => "a stop";
 
+    /// <summary>The name of the task that starts it, in reports.</summary>
+    public virtual string StartName => "start";
+
+    /// <summary>Says which of its methods has thrown because of the fault; null if none has. Then only its tasks must end.</summary>
+    public virtual string? Failure => null;
+
+    /// <summary>True if its start or its stop has thrown, so that its tasks may live until <see cref="CloseAsync"/> has returned.</summary>
+    public virtual bool IsStopIncomplete => false;
+
     /// <summary>False if its stop is synchronous, so that it can only signal the work to end.</summary>
     public virtual bool CanStopWait => true;
 
@@ -33,6 +42,9 @@ internal abstract class StopComponent
 
     /// <summary>Brings the running component into a state that a random moment seldom meets. The plan's moment counts from then.</summary>
     public virtual Task ReachStateAsync() => Task.CompletedTask;
+
+    /// <summary>Lets the time between the fault and the stop pass.</summary>
+    public virtual Task WaitForStopAsync(IPlatform platform, TimeSpan time) => StopLab.DelayAsync(platform, time);
 
     /// <summary>Work that a host does before the stop, which does not count towards the stop's bound.</summary>
     public virtual Task BeforeStopAsync() => Task.CompletedTask;

@@ -49,4 +49,7 @@ internal enum StopFault
 
     /// <summary>A further machine connects to each listener, and then neither sends nor reads.</summary>
     SilentClient,
+
+    /// <summary>The peers are down from the beginning, so that a start must release what it has opened so far.</summary>
+    AbsentPeers,
 }

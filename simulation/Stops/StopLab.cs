@@ -11,7 +11,10 @@ namespace SimGraph.Simulation.Stops;
 /// <summary>The world of one stop: the component's machine, its peers, and the injected fault.</summary>
 internal sealed class StopLab(World world, IPlatform harness, StopSubject subject, StopPlan plan)
 {
-    /// <summary>The scope of the tasks that use the component.</summary>
+    /// <summary>The scope of the tasks that start and use a component that is not strict. Its user reads this name in reports.</summary>
+    public const string UserScope = "StopTest";
+
+    /// <summary>The scope of the tasks that use a strict component.</summary>
     public const string Operations = "operations";
 
     /// <summary>The scope of the task that starts it.</summary>
@@ -23,6 +26,9 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     /// <summary>The machine of <see cref="StopFault.SilentClient"/>.</summary>
     public const string SilentClient = "silent-client";
 
+    /// <summary>The number of timed events after which <see cref="StopPlan.IdleTime"/> ends early. It keeps long plans cheap.</summary>
+    public const int IdleEventsMax = 1000;
+
     /// <summary>The shortest virtual time. It passes only when no continuation is queued.</summary>
     public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
 
@@ -32,7 +38,6 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     /// <summary>How long a call may wait beyond its bound before it counts as hanging.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    private const int CallsOfStart = 6;
     private const int PausesToFocus = 8;
     private static readonly TimeSpan SlowCall = TimeSpan.FromMilliseconds(30);
     private static readonly TimeSpan ClogTime = TimeSpan.FromHours(1);
@@ -45,6 +50,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     ];
 
     private readonly List<Machine> _peers = [];
+    private readonly TaskCompletionSource _idleEnd = new();
     private Machine? _machine;
 
     /// <summary>
@@ -71,8 +77,14 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     /// <summary>Whether the plan's fault has begun.</summary>
     public bool IsDisturbed { get; private set; }
 
+    /// <summary>Whether a call of a user's component has returned or thrown.</summary>
+    public bool HasCallEnded { get; set; }
+
     /// <summary>The time after which callers make no further call before the stop.</summary>
     public TimeSpan RestFrom { get; set; } = TimeSpan.MaxValue;
+
+    /// <summary>Completes when callers may make their second call.</summary>
+    public Task IdleEnd => plan.IdleTime > TimeSpan.Zero ? _idleEnd.Task : Task.CompletedTask;
 
     /// <summary>The time of the fault, and after it that of the stop.</summary>
     public TimeSpan Focus { get; set; }
@@ -95,13 +107,13 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     {
         _machine = world.AddMachine(name, subject.MachineOptions);
         _machine.StopObserver = IsStrict ? Paths : null;
-        if (plan.Fault == StopFault.FailedStart)
+        if (plan.Fault == StopFault.FailedStart && !world.OmitsFaults)
         {
             DiskFaultKind kind = FailuresOfStart[plan.Seed / 2 % FailuresOfStart.Length];
-            _machine.Disk.FailAt(kind, nth: 1 + (plan.Seed / 10 % CallsOfStart));
+            _machine.Disk.FailAt(kind, nth: 1 + (plan.Seed / 10 % plan.CallsOfStart));
         }
 
-        if (plan.Fault == StopFault.TakenPorts)
+        if (plan.Fault == StopFault.TakenPorts && !world.OmitsFaults)
         {
             world.Network.HostOf(_machine).IsTaken = port => Seeds.Derive((ulong)plan.Seed, (ulong)port) % 2 == 0;
         }
@@ -134,7 +146,47 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     /// <summary>Waits until all continuations that are queued have run, but practically no time has passed.</summary>
     public Task SettleAsync() => WaitAsync(Instant);
 
-    /// <summary>Waits for this many further timed events, or until none is near. Half of the plans race with the last one.</summary>
+    /// <summary>Waits without a timer of any process, so that no check can take the wait for a leftover.</summary>
+    public async Task WaitAsync(TimeSpan delay)
+    {
+        var due = new TaskCompletionSource();
+        using var alarm = new Alarm(world, delay, due.SetResult);
+        await due.Task;
+    }
+
+    /// <summary>Waits while a peer uses its disk before it listens, so that the start of the component can connect to it.</summary>
+    public async Task WaitForPeersAsync()
+    {
+        for (int events = 0; events < IdleEventsMax && _peers.Count > 0; events++)
+        {
+            await SettleAsync();
+            if (!_peers.Exists(peer => peer.Disk.IsBusy && world.Network.HostOf(peer).SnapshotListeners() is []))
+            {
+                return;
+            }
+
+            await WaitAsync(TimeSpan.FromTicks(world.Scheduler.TicksToNextEvent));
+        }
+    }
+
+    /// <summary>Lets the plan's idle time pass, from event to event, and then lets the callers continue.</summary>
+    public async Task IdleAsync()
+    {
+        TimeSpan end = Now + plan.IdleTime;
+        for (int events = 0; events < IdleEventsMax && Now < end; events++)
+        {
+            await SettleAsync();
+            long rest = (end - Now).Ticks;
+            await WaitAsync(TimeSpan.FromTicks(world.Scheduler.HasEventWithin(rest) ? world.Scheduler.TicksToNextEvent : rest));
+        }
+
+        _idleEnd.SetResult();
+    }
+
+    /// <summary>
+    /// Waits for this many further timed events, or until none is near. Half of the plans then let the continuations of the last event
+    /// run, and the others race with them.
+    /// </summary>
     public async Task WaitForEventsAsync(int events)
     {
         for (int i = 0; i < events; i++)
@@ -196,7 +248,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     {
         foreach (DiskFaultKind kind in FailuresOfStart)
         {
-            Machine.Disk.FailAt(kind, Machine.Disk.OpportunitiesOf(kind) + 1 + (plan.Seed / 2 % CallsOfStart));
+            Machine.Disk.FailAt(kind, Machine.Disk.OpportunitiesOf(kind) + 1 + (plan.Seed / 2 % plan.CallsOfStart));
 
             try
             {
@@ -212,10 +264,10 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
         }
     }
 
-    /// <summary>Injects the plan's fault.</summary>
+    /// <summary>Injects the plan's fault, unless it has begun before the start.</summary>
     public void Disturb()
     {
-        if (plan.Fault == StopFault.None || world.OmitsFaults)
+        if (plan.Fault == StopFault.None || world.OmitsFaults || IsDisturbed)
         {
             return;
         }
@@ -234,7 +286,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
             case StopFault.SilentPeers:
                 ForEachPeer(peer => peer.Pause());
                 break;
-            case StopFault.DeadPeers:
+            case StopFault.DeadPeers or StopFault.AbsentPeers:
                 ForEachPeer(peer => peer.Crash());
                 break;
             case StopFault.SlowLinks:
@@ -275,14 +327,6 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
         var stopped = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         using CancellationTokenRegistration registration = stop.Register(stopped.SetResult);
         await stopped.Task;
-    }
-
-    // An alarm is in no ledger.
-    private async Task WaitAsync(TimeSpan delay)
-    {
-        var due = new TaskCompletionSource();
-        using var alarm = new Alarm(world, delay, due.SetResult);
-        await due.Task;
     }
 
     private async Task HoldConnectionsAsync(IPlatform platform, int[] ports, CancellationToken stop)

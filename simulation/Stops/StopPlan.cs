@@ -49,6 +49,12 @@ internal sealed record StopPlan(
     /// <summary>Whether the moment counts from the call of the start, for a component that is otherwise stopped only after it.</summary>
     public bool MayInterruptStart { get; init; }
 
+    /// <summary>How long the callers pause after their first call. The moment counts from the end of that pause.</summary>
+    public TimeSpan IdleTime { get; init; }
+
+    /// <summary>The number of first disk calls among which <see cref="StopFault.FailedStart"/> chooses.</summary>
+    public int CallsOfStart { get; init; } = 6;
+
     /// <summary>Generates plans for a strict subject with these kinds of faults, and shrinks a failing plan.</summary>
     public static Arbitrary<StopPlan> Among(IReadOnlyList<StopFault> faults)
     {
@@ -89,6 +95,7 @@ internal sealed record StopPlan(
         StopPlan[] candidates =
         [
             plan with { Fault = StopFault.None },
+            plan with { IdleTime = TimeSpan.Zero },
             plan with { Stops = Math.Max(plan.Stops - 1, 1) },
             plan with { FirstWay = 0 },
             plan with { HasShortQueues = false },
@@ -125,6 +132,9 @@ internal sealed record StopPlan(
         StopFault.FailedFlush => "the next flush of a file fails",
         StopFault.FailedWrite => "the next write to a file fails",
         StopFault.FullDisk => "the disk is full",
+        StopFault.FailedStart => "one of the first calls of the disk fails",
+        StopFault.TakenPorts => "half of the ports are in use",
+        StopFault.AbsentPeers => "the peers are down",
         _ => Fault.ToString(),
     };
 

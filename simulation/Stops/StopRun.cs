@@ -53,9 +53,15 @@ internal sealed class StopRun
         }
 
         _callers.Begin();
-        var starter = new TaskScope(_platform.Tasks, StopLab.Starter);
+        var starter = new TaskScope(_platform.Tasks, _subject.IsStrict ? StopLab.Starter : StopLab.UserScope);
         Task starting = await BeginStartAsync(starter);
         await WaitAsync();
+        if (_component.IsStopIncomplete && _leftovers.IsEmpty)
+        {
+            // Nobody has to stop a component whose failed start has left no work, and such a stop may wait for work that never began.
+            await AbandonAsync();
+        }
+
         _lab.World.Count(starting.IsCompleted ? _component.State : "starting");
         _lab.Paths.Phase = StopPhase.Stopping;
         await StopAllAsync();
@@ -68,7 +74,7 @@ internal sealed class StopRun
     private async Task<Task> BeginStartAsync(TaskScope starter)
     {
         var begun = new TaskCompletionSource<Task>();
-        starter.Run("start", async _ =>
+        starter.Run(_component.StartName, async _ =>
         {
             Task starting = StartAsync();
             begun.SetResult(starting);
@@ -85,6 +91,7 @@ internal sealed class StopRun
             await _component.ReachStateAsync();
         }
 
+        await _lab.IdleAsync();
         TimeSpan moment = Plan.Moment > TimeSpan.Zero ? Plan.Moment * _subject.Pace : TimeSpan.Zero;
         TimeSpan lead = Plan.FaultLead * _subject.Pace;
         lead = lead < moment ? lead : moment;
@@ -99,7 +106,7 @@ internal sealed class StopRun
         await _lab.WaitForEventsAsync(Plan.EventsBeforeFault);
         _lab.Disturb();
         _lab.Focus = _lab.Now + lead;
-        await StopLab.DelayAsync(_platform, lead);
+        await _component.WaitForStopAsync(_platform, lead);
     }
 
     private async Task StopAllAsync()
@@ -174,7 +181,11 @@ internal sealed class StopRun
         if (!_subject.IsStrict)
         {
             _callers.IsStopped = true;
-            await _leftovers.RequireNoneAfterUnwindingAsync(when);
+            if (!_component.IsStopIncomplete)
+            {
+                await _leftovers.RequireNoneAfterUnwindingAsync(_component.Failure ?? when);
+            }
+
             return;
         }
 
@@ -235,10 +246,23 @@ internal sealed class StopRun
             await _callers.WaitForPendingAsync();
         }
 
-        await _leftovers.RequireNoneAfterUnwindingAsync($"{_component.StopName} and all pending calls have returned");
+        await _leftovers.RequireNoneAfterUnwindingAsync(_component.Failure ?? $"{_component.StopName} and all pending calls have returned");
+        if (_component.Failure is not null)
+        {
+            await AbandonAsync();
+        }
+
+        _leftovers.DisposeAbandonedTimers();
         _callers.Release();
         await _callers.EndAsync();
         await starter.StopAsync();
+    }
+
+    // Ends the run, and never returns. An orderly exit would check the timers, connections and files that a failure excuses.
+    private Task AbandonAsync()
+    {
+        _lab.Machine.Crash();
+        return new TaskCompletionSource().Task;
     }
 
     private async Task EndStrictlyAsync(TaskScope starter, Task starting)

@@ -47,7 +47,7 @@ internal abstract class StopSubject
     /// Whether the component keeps the strict promises: no wait lacks a token, nothing is left at the very moment at which a stop returns,
     /// a failed start leaves nothing, a further stop takes no time, and a start or a call after the stop is refused.
     /// </summary>
-    public virtual bool IsStrict => false;
+    public abstract bool IsStrict { get; }
 
     /// <summary>The options of its machine, and of its peers.</summary>
     public virtual MachineOptions MachineOptions { get; } = new();

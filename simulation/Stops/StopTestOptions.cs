@@ -43,7 +43,10 @@ public sealed record StopTestOptions<T>
     /// <summary>The number of plans. They are the same in every run of the test. Default 500.</summary>
     public int Plans { get; init; } = 500;
 
-    /// <summary>The longest virtual time that a plan draws between the start and the stop. Default 10 seconds.</summary>
+    /// <summary>
+    /// The longest virtual time for which a plan calls the component before the stop. Default 10 seconds. Some plans first leave it alone
+    /// for up to a day, but for at most 1000 events of timers, the network and the disk.
+    /// </summary>
     public TimeSpan RunTime { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>

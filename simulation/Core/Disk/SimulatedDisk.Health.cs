@@ -8,6 +8,9 @@ public sealed partial class SimulatedDisk
     /// <summary>Whether the disk is full or stalled, or fails every call of some kind.</summary>
     internal bool IsFaulty => IsFull || _requests.HasLasting || _stalls.UntilTicks(string.Empty) > _world.Scheduler.NowTicks;
 
+    /// <summary>Whether a call is in flight.</summary>
+    internal bool IsBusy => _inFlight.All.Count > 0;
+
     /// <summary>Whether no fault can strike a call that starts now, so that skipping the call skips no fault.</summary>
     /// <param name="error">The fault that fails this kind of call.</param>
     /// <param name="path">The path of the call.</param>

@@ -80,6 +80,7 @@ public sealed class Ledger
         entry.Next!.Previous = entry.Previous;
         entry.Previous = null;
         entry.Body = null;
+        entry.Timer = null;
         entry.Stopping = CancellationToken.None;
         entry.Next = _free;
         _free = entry;

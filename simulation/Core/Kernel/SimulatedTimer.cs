@@ -1,4 +1,6 @@
 using SimGraph.Runtime;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -23,6 +25,10 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
     }
 
     internal int OwnerIndex { get; set; }
+
+    /// <summary>Whether the timer ends a delay that nothing waits for, such as the timeout that has lost a <c>Task.WhenAny</c>.</summary>
+    internal bool IsAbandoned => _period <= TimeSpan.Zero && (_state as Task ?? (_state as DelayWait)?.Task) is { } delay
+        && (!TaskInternals.IsAwaited(delay) || TaskInternals.HasLostItsContinuations(delay));
 
     public bool Change(TimeSpan dueTime, TimeSpan period)
     {
@@ -113,6 +119,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
     {
         Invariant.Check(_entry is null, "a timer is armed once at a time");
         _entry = _process.Ledger.Add(LedgerKind.Timer, "timer");
+        _entry.Timer = this;
         _process.Register(this);
         _process.World.Scheduler.Schedule(this, _process.Machine.Clock.ToWorldTicks(due.Ticks));
     }

@@ -10,4 +10,7 @@ internal interface IDescribedTest
 
     /// <summary>Says what a campaign without violations has checked, and what not.</summary>
     string DescribePass(CampaignReport report);
+
+    /// <summary>Explains an inconclusive campaign that more time would not help; null for others.</summary>
+    string? DescribeShortcoming(CampaignReport report);
 }

@@ -72,6 +72,11 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
     private string Inconclusive(CampaignReport report, string shortcoming, TimeSpan time)
     {
+        if ((scenario as IDescribedTest)?.DescribeShortcoming(report) is { } described)
+        {
+            return described;
+        }
+
         string longer = $"\n\nTo run it for longer:\n  {RepeatCommand.With(test, (TestVariables.TimeName, "10m"))}";
         if (report is not { Schedules: { } coverage, RequiredPreemptions: { } bound })
         {

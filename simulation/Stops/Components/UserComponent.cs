@@ -1,5 +1,7 @@
-// Treats a user's object as a host would: creates and starts it, calls it only once it has started, stops it, and then disposes it. If the
-// injected fault makes it fail, a host would end the process. So does the run, and counts that it has not checked the stop.
+// Treats a user's object as a host would: creates and starts it, calls it only once it has started, stops it, and then disposes it.
+//
+// If the injected fault makes one of these steps throw, the object is still stopped and disposed. Its tasks must end then, because
+// they would go on working. Its timers, connections and files are excused: little code closes them on every path of an error.
 
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
@@ -16,43 +18,42 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     private readonly CancellationTokenSource _running = new();
     private readonly TaskCompletionSource _created = new();
     private readonly TaskCompletionSource _started = new();
+    private readonly TaskCompletionSource _stopIsDue = new();
     private T _instance = default!;
     private Task _run = Task.CompletedTask;
     private bool _isStopping;
+    private bool _hasStartFailed;
+    private bool _hasStopFailed;
+    private string? _failure;
     private LifecycleStep? _disposal;
 
     public override int Operators => subject.Options.Call is null ? 0 : lab.Plan.Callers;
 
     public override string StopName => NameOf(_lifecycle.Run ?? _lifecycle.Stop!);
 
+    public override string StartName => subject.IsProgram ? subject.Name : (_lifecycle.Start ?? _lifecycle.Run)?.Name ?? "its creation";
+
+    public override string? Failure => _failure;
+
+    public override bool IsStopIncomplete => _hasStartFailed || _hasStopFailed;
+
     public override bool CanStopWait => _lifecycle is { Run: not null } or { Stop.CanWait: true };
 
     public override async Task StartAsync(CancellationToken cancellationToken)
     {
-        try
+        // A start may retry for as long as the fault lasts.
+        using (lab.IsDisturbed ? new Alarm(lab.World, subject.Bound, GiveUp) : null)
         {
-            await GuardAsync(async () => _instance = await subject.CreateAsync(platform));
-
-            // The test may know the object by an interface that has no disposal, such as IHostedService.
-            _disposal = _lifecycle.Disposal ?? (Lifecycle.DisposalOf(typeof(T)) is null ? Lifecycle.DisposalOf(_instance.GetType()) : null);
-            _created.SetResult();
-            if (_lifecycle.Start is { } start)
-            {
-                await GuardAsync(() => start.CallAsync(_instance, cancellationToken));
-            }
-        }
-        catch (InvalidOperationException) when (_isStopping)
-        {
-            // The stop has refused the start.
+            _hasStartFailed = !await CreateAsync() || !await TryStartAsync(cancellationToken);
         }
 
-        if (_lifecycle.Run is { } run && !_isStopping)
+        if (!_hasStartFailed && !_isStopping && _lifecycle.Run is { } run)
         {
-            _run = WatchAsync(() => run.CallAsync(_instance, _running.Token));
+            _run = WatchAsync(NameOf(run), () => run.CallAsync(_instance, _running.Token));
         }
-        else if (Lifecycle.FindBackgroundWork(_instance) is { } background)
+        else if (!_hasStartFailed && Lifecycle.FindBackgroundWork(_instance) is { } background)
         {
-            _ = WatchAsync(() => background);
+            _ = WatchAsync($"{subject.Name}.ExecuteAsync", () => background);
         }
 
         _started.SetResult();
@@ -63,29 +64,51 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     public override Task ReachStateAsync() => lab.Plan.MayInterruptStart ? _created.Task : _started.Task;
 
     public override Task OperateAsync(int user) =>
-        subject.TryCallAsync(lab.World, () => subject.Options.Call!(_instance, StopLab.Uncancelled));
+        _hasStartFailed ? Task.CompletedTask : subject.TryCallAsync(lab, () => subject.Options.Call!(_instance, StopLab.Uncancelled));
+
+    // A host stops a component as soon as it fails.
+    public override async Task WaitForStopAsync(IPlatform platform, TimeSpan time)
+    {
+        if (time > TimeSpan.Zero)
+        {
+            using var alarm = new Alarm(lab.World, time, () => _stopIsDue.TrySetResult());
+            await _stopIsDue.Task;
+        }
+    }
 
     public override async Task StopAsync(int way)
     {
         _isStopping = true;
+        if (_instance is null)
+        {
+            // Its creation has failed.
+            return;
+        }
+
+        UserCounters.CountStop(lab.World);
         lab.Note("stop", _lifecycle.Stop is { } named ? $"{NameOf(named)} is called" : $"the token of {StopName} is cancelled");
         using var limit = new CancellationTokenSource();
         using var alarm = new Alarm(lab.World, subject.Options.StopLimit, () => PassLimit(limit));
         _running.Cancel();
         if (_lifecycle.Stop is { } stop)
         {
-            await GuardAsync(() => stop.CallAsync(_instance, limit.Token));
+            _hasStopFailed |= !await TryAsync(NameOf(stop), () => stop.CallAsync(_instance, limit.Token));
         }
 
         await _run;
-        lab.Note("stop", $"{StopName} returns");
+        lab.Note("stop", _hasStopFailed ? "the stop has failed" : $"{StopName} returns");
     }
 
     public override async Task CloseAsync()
     {
+        if (_disposal is not { } disposal)
+        {
+            return;
+        }
+
         try
         {
-            await GuardAsync(() => _disposal?.CallAsync(_instance, StopLab.Uncancelled) ?? Task.CompletedTask);
+            _hasStopFailed |= !await TryAsync(NameOf(disposal), () => disposal.CallAsync(_instance, StopLab.Uncancelled));
         }
         catch (ObjectDisposedException) when (subject.Options.Stop is not null)
         {
@@ -96,7 +119,7 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
     }
 
     // A stop must end the work, but may leave timers, connections and files to the disposal.
-    public override bool Owns(LedgerEntry entry) => _disposal is null || entry.Kind == LedgerKind.Task;
+    public override bool Owns(LedgerEntry entry) => entry.Kind == LedgerKind.Task || (_disposal is null && _failure is null);
 
     public override bool IsAnswer(Exception exception) => false;
 
@@ -113,7 +136,40 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
         }
     }
 
-    private async Task GuardAsync(Func<Task> step)
+    private void GiveUp()
+    {
+        lab.World.Count(UserCounters.NotStarted);
+        lab.Machine.Crash();
+    }
+
+    private async Task<bool> CreateAsync()
+    {
+        bool isCreated = await TryAsync($"the creation of {subject.Name}", async () => _instance = await subject.CreateAsync(platform));
+        if (isCreated)
+        {
+            // The test may know the object by an interface that has no disposal, such as IHostedService.
+            _disposal = Lifecycle.DisposalOf(typeof(T)) is null ? Lifecycle.DisposalOf(_instance.GetType()) : _lifecycle.Disposal;
+        }
+
+        _created.SetResult();
+        return isCreated;
+    }
+
+    private async Task<bool> TryStartAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            return _lifecycle.Start is not { } start || await TryAsync(NameOf(start), () => start.CallAsync(_instance, cancellationToken));
+        }
+        catch (InvalidOperationException) when (_isStopping)
+        {
+            // The stop has refused the start.
+            return true;
+        }
+    }
+
+    // Returns false if the fault has made the step throw.
+    private async Task<bool> TryAsync(string name, Func<Task> step)
     {
         try
         {
@@ -123,29 +179,36 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
         {
             // The usual end of cancelled work.
         }
-        catch (Exception exception) when (
-            lab.IsDisturbed && (_isStopping ? Failures.IsOfInputOrOutput(exception) : Failures.IsOfEnvironment(exception)))
+        catch (Exception exception) when (IsCausedByFault(exception))
         {
-            lab.World.Count(UserSubject<T>.Failed);
-            lab.Machine.Crash();
-
-            // A task of a crashed process never continues.
-            await new TaskCompletionSource().Task;
+            lab.World.Count(UserCounters.Failed, _failure is null ? 1 : 0);
+            lab.Note("failure", $"{name} throws {exception.GetType().Name}");
+            _failure ??= $"{name} has thrown {exception.GetType().Name} because of the fault";
+            _stopIsDue.TrySetResult();
+            return false;
         }
+
+        return true;
     }
 
+    // The stop of an object that has failed may throw anything, for example because the start has left a field null.
+    private bool IsCausedByFault(Exception exception) => lab.IsDisturbed && (
+        _isStopping ? _failure is not null || Failures.IsOfInputOrOutput(exception)
+        : _started.Task.IsCompleted ? Failures.IsOfEnvironment(exception)
+        : subject.IsOrdinaryFailure(exception));
+
     // A failure is reported when it happens, not when the stop finds it.
-    private async Task WatchAsync(Func<Task> work)
+    private async Task WatchAsync(string name, Func<Task> work)
     {
         try
         {
-            await GuardAsync(work);
+            await TryAsync(name, work);
         }
 #pragma warning disable CA1031 // Every other exception is a violation.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            lab.World.Fail(Violation.OfUnhandled(exception, lab.Machine.Name, $"{subject.Name} failed"));
+            lab.World.Fail(Violation.OfUnhandled(exception, lab.Machine.Name, $"{name} failed"));
         }
     }
 }

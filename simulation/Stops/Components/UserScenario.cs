@@ -53,21 +53,40 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Deleg
     public string DescribePass(CampaignReport report)
     {
         StopTestOptions<T> options = subject.Options;
-        long failed = report.Counters.GetValueOrDefault(UserSubject<T>.Failed);
-        long calls = report.Counters.GetValueOrDefault(UserSubject<T>.Succeeded);
+        string Count(string counter, string noun) => UserPlans.Count(report.Counters.GetValueOrDefault(counter), noun);
         string?[] gaps =
         [
-            subject.HasCalls ? null : "pending calls (set Call or Client)",
-            options.Client is null && options.Peers.Count == 0 ? "network faults (set Client or Peers)" : null,
+            subject.HasCalls ? null : "what calls start, and pending calls (set Call or Client)",
+            subject.HasNetwork ? null : "network faults (set Client or Peers)",
             options.ConcurrentStops ? null : "a second stop (set ConcurrentStops)",
             options.StopsDuringStart || subject.Lifecycle.Start is not { CanWait: true } ? null
                 : "a stop during the start (set StopsDuringStart)",
-            failed == 0 ? null : $"the stop in {UserPlans.Count(failed, "plan")} whose fault made the component fail",
+            !report.Counters.ContainsKey(UserCounters.Failed) ? null
+                : $"timers, connections and files in {Count(UserCounters.Failed, "plan")} whose fault made the component throw",
+            !report.Counters.ContainsKey(UserCounters.NotStarted) ? null
+                : $"the stop in {Count(UserCounters.NotStarted, "plan")} whose fault kept the start from returning",
+            "later stops (set RunTime)",
             "races between threads",
         ];
-        string made = subject.HasCalls ? $", with {UserPlans.Count(calls, "successful call")}" : string.Empty;
+        string made = !subject.HasCalls ? ", but nothing has used it"
+            : $", with {Count(UserCounters.Succeeded, "successful call")} and {Count(UserCounters.FailedCalls, "failed call")}";
         return $"{UserPlans.Count(report.Runs, "plan")} passed for {subject.Name} ({subject.Lifecycle}){made}. "
+            + $"The latest stop came after at least {UserPlans.Time(UserCounters.LatestStopIn(report))}. "
             + $"Not checked: {string.Join("; ", gaps.OfType<string>())}.";
+    }
+
+    public string? DescribeShortcoming(CampaignReport report)
+    {
+        if (report.Runs == 0 || !subject.HasCalls || report.Counters.GetValueOrDefault(UserCounters.Succeeded) > 0)
+        {
+            return null;
+        }
+
+        string cause = UserCounters.UsualFailureIn(report) is { } exception
+            ? $"Without a fault, and before the stop, the first call threw {exception}"
+            : "No call has ended before the stop. Call and Client must each make one request, and return.";
+        string address = subject.Options.Client is null ? string.Empty : $"\nThe component's machine is '{subject.MachineName}'.";
+        return $"In {UserPlans.Count(report.Runs, "plan")}, {UserCounters.NoCallSucceeded}.\n{cause}{address}";
     }
 
     protected override StopPlan Draw(PlanChoices choices, string profile) =>

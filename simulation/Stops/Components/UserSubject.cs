@@ -1,7 +1,6 @@
 using System.Reflection;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
 
@@ -11,12 +10,6 @@ namespace SimGraph.Simulation.Stops.Components;
 internal sealed class UserSubject<T> : StopSubject
     where T : notnull
 {
-    /// <summary>Counts the plans in which a fault has ended the component, so that its stop was not checked.</summary>
-    public const string Failed = "ended by the fault";
-
-    /// <summary>Counts the calls that have returned without an exception.</summary>
-    public const string Succeeded = "successful calls";
-
     // What a stop gets after its token has been cancelled.
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(2);
 
@@ -56,25 +49,35 @@ internal sealed class UserSubject<T> : StopSubject
 
     public override IReadOnlyList<string> States => [];
 
-    // A component whose start fails is never stopped, so the faults of a start would check nothing.
+    public override bool IsStrict => false;
+
     public override IReadOnlyList<StopFault> Faults =>
     [
-        .. Options.Client is null && Options.Peers.Count == 0 ? [] : NetworkFaults.Append(StopFault.FailedAccept),
+        .. HasNetwork ? NetworkFaults.Append(StopFault.FailedAccept) : [],
         .. DiskFaults.Where(static fault => fault != StopFault.FailedStart),
     ];
+
+    /// <summary>The faults that begin before the start.</summary>
+    public IReadOnlyList<StopFault> FaultsOfStart =>
+    [
+        StopFault.FailedStart,
+        .. HasNetwork ? [StopFault.TakenPorts] : Array.Empty<StopFault>(),
+        .. Options.Peers.Count > 0 ? [StopFault.AbsentPeers] : Array.Empty<StopFault>(),
+    ];
+
+    public bool HasNetwork => Options.Client is not null || Options.Peers.Count > 0;
 
     /// <summary>Whether the component is a function, which has no object other than its platform.</summary>
     public bool IsProgram => typeof(T) == typeof(IPlatform);
 
     public bool HasCalls => Options.Call is not null || Options.Client is not null;
 
-    public override Task PrepareAsync(StopLab lab)
+    public override async Task PrepareAsync(StopLab lab)
     {
         lab.Machine.ExpectsTaskFailure = exception => lab.IsDisturbed && Failures.IsOfInputOrOutput(exception);
-        lab.World.Count(Failed, 0);
         if (HasCalls)
         {
-            CountSuccess(lab.World, 0);
+            UserCounters.CountSuccess(lab.World, 0);
         }
 
         foreach (StopPeer peer in Options.Peers)
@@ -83,42 +86,47 @@ internal sealed class UserSubject<T> : StopSubject
             machine.ExpectsFailure = machine.ExpectsTaskFailure = Failures.IsOfEnvironment;
         }
 
+        await lab.WaitForPeersAsync();
+        if (FaultsOfStart.Contains(lab.Plan.Fault))
+        {
+            lab.Disturb();
+        }
+
         for (int client = 1; Options.Client is not null && client <= lab.Plan.Callers; client++)
         {
             lab.BootPeer(StopTestOptions<T>.ClientPrefix + client, (platform, stop) => RequestAsync(lab, platform, stop));
         }
-
-        return Task.CompletedTask;
     }
 
     public override StopComponent Create(StopLab lab, IPlatform platform) => new UserComponent<T>(this, lab, platform);
 
     /// <summary>Makes one call. It may fail as calls do when their component is stopping or cannot be reached.</summary>
-    public async Task TryCallAsync(World world, Func<Task> call)
+    public async Task TryCallAsync(StopLab lab, Func<Task> call)
     {
         try
         {
             await call();
-            CountSuccess(world, 1);
+            lab.HasCallEnded = true;
+            UserCounters.CountSuccess(lab.World, 1);
         }
-        catch (Exception exception) when (
-            Failures.IsOfEnvironment(exception) || exception is InvalidOperationException || IsOwn(exception.GetType().Assembly))
+        catch (Exception exception) when (IsOrdinaryFailure(exception))
         {
-            world.Count("failed calls");
+            lab.World.Count(UserCounters.FailedCalls);
+            if (!lab.HasCallEnded && !lab.IsDisturbed && lab.Paths.Phase == StopPhase.Running)
+            {
+                UserCounters.CountFirstFailure(lab.World, exception);
+            }
+
+            lab.HasCallEnded = true;
         }
     }
+
+    /// <summary>Whether correct code may report a failure with this exception, unlike with a failed assertion.</summary>
+    public bool IsOrdinaryFailure(Exception exception) =>
+        Failures.IsOfEnvironment(exception) || exception is InvalidOperationException || IsOwn(exception.GetType().Assembly);
 
     private static Func<object, CancellationToken, Task>? Untyped(Func<T, CancellationToken, Task>? step) =>
         step is null ? null : (instance, token) => step((T)instance, token);
-
-    private void CountSuccess(World world, int calls)
-    {
-        world.Count(Succeeded, calls);
-        world.Count(
-            Premises.Prefix + "no call has succeeded, so the stop has met no work. Each call of Call or Client must make one request and "
-                + $"return, and the component's machine is '{MachineName}'",
-            calls);
-    }
 
     private bool IsOwn(Assembly assembly) => assembly == Code || (assembly == typeof(T).Assembly && !IsProgram);
 
@@ -127,7 +135,8 @@ internal sealed class UserSubject<T> : StopSubject
         while (lab.Now <= lab.RestFrom)
         {
             await platform.Clock.DelayAsync(lab.NextPause(), stop);
-            await TryCallAsync(lab.World, () => Options.Client!(platform, stop));
+            await TryCallAsync(lab, () => Options.Client!(platform, stop));
+            await lab.IdleEnd;
         }
 
         await StopLab.UntilStoppedAsync(stop);

@@ -34,7 +34,9 @@ internal sealed class EchoServer(IPlatform platform, Mistake mistake = Mistake.N
         }
         finally
         {
-            await Task.WhenAll(mistake == Mistake.HandlersAreForgotten ? [] : handlers);
+            bool forgets = mistake == Mistake.HandlersAreForgotten
+                || (mistake == Mistake.FailedRunLeavesHandlers && !stop.IsCancellationRequested);
+            await Task.WhenAll(forgets ? [] : handlers);
         }
     }
 
@@ -200,4 +202,78 @@ internal sealed class Sweeper(IPlatform platform, Mistake mistake) : BackgroundS
     private async Task PauseAsync(CancellationToken token) => await Task.Delay(TimeSpan.FromSeconds(1), platform.Clock, token);
 
     private async Task SweepAsync() => await Task.Delay(TimeSpan.FromMilliseconds(1), platform.Clock);
+}
+
+/// <summary>Refreshes itself when it is used after half an hour. Its disposal leaves the timeout of a race running.</summary>
+internal sealed class Cache(IPlatform platform, Mistake mistake) : IAsyncDisposable
+{
+    private readonly ITimer _expiry = platform.Clock.CreateTimer(static _ => { }, null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+    private DateTimeOffset _filled = platform.Clock.GetUtcNow();
+    private Task _refresh = Task.CompletedTask;
+    private bool _isDisposed;
+
+    public async Task GetAsync()
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        _expiry.Change(TimeSpan.FromSeconds(1), Timeout.InfiniteTimeSpan);
+        if (platform.Clock.GetUtcNow() - _filled > TimeSpan.FromMinutes(30))
+        {
+            (_filled, _refresh) = (platform.Clock.GetUtcNow(), RefreshAsync());
+        }
+
+        await Task.WhenAny(Task.Delay(TimeSpan.FromMilliseconds(1), platform.Clock), Task.Delay(TimeSpan.FromSeconds(5), platform.Clock));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _isDisposed = true;
+        await (mistake == Mistake.TimerKeepsRunning ? ValueTask.CompletedTask : _expiry.DisposeAsync());
+        Task refresh = mistake == Mistake.RefreshIsForgotten ? Task.CompletedTask : _refresh;
+        await Task.WhenAny(refresh, Task.Delay(TimeSpan.FromSeconds(5), platform.Clock));
+    }
+
+    private async Task RefreshAsync() => await Task.Delay(TimeSpan.FromMilliseconds(200), platform.Clock);
+}
+
+/// <summary>Has a loop and a file. It leaves the file open if the disk fails, as most code does.</summary>
+internal sealed class Spool(Mistake mistake) : IAsyncDisposable
+{
+    private readonly TaskCompletionSource _closing = new();
+    private IFile? _file;
+    private Task? _loop;
+
+    public static async Task<Spool> OpenAsync(IPlatform platform, Mistake mistake)
+    {
+        var spool = new Spool(mistake);
+        spool._loop = mistake == Mistake.FailedOpenLeavesLoop ? spool.WaitAsync() : null;
+        spool._file = await platform.Disk.OpenAsync("spool", FileOpenMode.OpenOrCreate, CancellationToken.None);
+        await spool._file.WriteAsync(0, new byte[1], CancellationToken.None);
+        spool._loop ??= spool.WaitAsync();
+        return spool;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await (mistake == Mistake.FailedStopLeavesLoop ? _file!.FlushAsync(CancellationToken.None) : ValueTask.CompletedTask);
+        _closing.SetResult();
+        await _loop!;
+        await _file!.FlushAsync(CancellationToken.None);
+        await _file.DisposeAsync();
+    }
+
+    private async Task WaitAsync() => await _closing.Task;
+}
+
+/// <summary>Asks an <see cref="EchoServer"/> in its start, which fails if that is down. Then it cannot be stopped.</summary>
+internal sealed class Registration(IPlatform platform)
+{
+    private readonly TaskCompletionSource _registered = new();
+
+    public async Task StartAsync(CancellationToken token)
+    {
+        await EchoServer.AskAsync(platform, token);
+        _registered.SetResult();
+    }
+
+    public Task StopAsync() => _registered.Task;
 }

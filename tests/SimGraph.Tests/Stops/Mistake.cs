@@ -16,4 +16,8 @@ public enum Mistake
     StopMissesStart,
     ReconnectLacksToken,
     LoopThrows,
+    RefreshIsForgotten,
+    FailedOpenLeavesLoop,
+    FailedStopLeavesLoop,
+    FailedRunLeavesHandlers,
 }

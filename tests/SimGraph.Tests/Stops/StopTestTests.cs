@@ -1,4 +1,6 @@
 using SimGraph.Runtime;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Stops.Components;
 using SimGraph.Simulation.Testing;
 using Xunit;
 
@@ -56,6 +58,52 @@ public sealed class StopTestTests
     public void A_background_service_may_leave_cancelled_waits_to_unwind(Mistake mistake, string? found) => Expect(found, () =>
         StopTest.Run(platform => new Sweeper(platform, mistake), new() { Call = (one, token) => one.AskAsync(token), Plans = Plans }));
 
+    [Theory]
+    [InlineData(Mistake.None, null)]
+    [InlineData(Mistake.RefreshIsForgotten, "stop.outlived")]
+    [InlineData(Mistake.TimerKeepsRunning, "stop.outlived")]
+    public void What_a_late_call_starts_must_end_but_a_lost_timeout_need_not(Mistake mistake, string? found) => Expect(found, () =>
+        StopTest.Run(platform => new Cache(platform, mistake), new() { Call = (cache, _) => cache.GetAsync(), Plans = 2 * Plans }));
+
+    [Theory]
+    [InlineData(Mistake.None, null)]
+    [InlineData(Mistake.FailedOpenLeavesLoop, "stop.outlived")]
+    [InlineData(Mistake.FailedStopLeavesLoop, "stop.outlived")]
+    public void Tasks_must_end_although_the_start_or_the_stop_has_thrown(Mistake mistake, string? found) =>
+        Expect(found, () => StopTest.Run(platform => Spool.OpenAsync(platform, mistake)));
+
+    [Fact]
+    public void Tasks_must_end_although_the_run_has_thrown() => Assert.Matches(
+        @"RunAsync has thrown NetworkException because of the fault; still alive: .*AnswerAsync.* \(started by RunAsync\)",
+        Assert.Throws<SimulationFailedException>(() => StopTest.Run(
+            platform => new EchoServer(platform, Mistake.FailedRunLeavesHandlers), new() { Client = EchoServer.AskAsync })).Message);
+
+    [Fact]
+    public void A_start_may_need_a_peer_that_first_reads_its_disk() => StopTest.Run(platform => new Registration(platform), new()
+    {
+        Machine = "member",
+        Plans = Plans,
+        Peers =
+        [
+            new("server", async (platform, stop) =>
+            {
+                await using Spool spool = await Spool.OpenAsync(platform, Mistake.None);
+                await new EchoServer(platform).RunAsync(stop);
+            }),
+        ],
+    });
+
+    [Fact]
+    public void A_pass_names_the_latest_stop_and_says_that_nothing_has_used_the_component()
+    {
+        var subject = new UserSubject<Cache>(platform => Task.FromResult(new Cache(platform, Mistake.None)), new(), GetType().Assembly);
+        var scenario = new UserScenario<Cache>("pass", subject, subject.CreateAsync);
+
+        string pass = scenario.DescribePass(new Explorer(scenario, new() { Seeds = Plans }).Run(TestContext.Current.CancellationToken));
+
+        Assert.Contains("but nothing has used it. The latest stop came after at least 24 h.", pass, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_failure_names_the_line_the_shrunk_plan_and_its_replay()
     {
@@ -76,7 +124,8 @@ public sealed class StopTestTests
             platform => new Heartbeat(platform, Mistake.None), new() { Client = EchoServer.AskAsync, Plans = 10 }));
 
         Assert.Null(failure.Violation);
-        Assert.Contains("no call has succeeded", failure.Message, StringComparison.Ordinal);
+        Assert.Matches("(?s)no call has succeeded.*threw NetworkException: connect to server:7000", failure.Message);
+        Assert.DoesNotContain("SIMGRAPH_TIME", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

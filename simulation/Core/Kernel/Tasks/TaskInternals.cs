@@ -69,6 +69,10 @@ internal static class TaskInternals
         _ => true,
     };
 
+    /// <summary>Whether a task has had continuations, and all of them have been removed again.</summary>
+    public static bool HasLostItsContinuations(Task task) =>
+        ContinuationField?.GetValue(task) is List<object?> continuations && continuations.TrueForAll(static one => one is null);
+
     /// <summary>Whether a work item only completes a task that combines others, as for <c>Task.WhenAny</c> and <c>WaitAsync</c>.</summary>
     public static bool CompletesCombinator(object workItem) => workItem.GetType().Name == "CompletionActionInvoker";
 
