@@ -39,6 +39,19 @@ public sealed class ReportTests
     }
 
     [Fact]
+    public void The_read_of_a_lost_update_is_shown_however_long_ago_it_was()
+    {
+        string report = Failures.Of(static async platform =>
+        {
+            (int count, int noise) = (0, 0);
+            int Sum() => Enumerable.Range(0, 20).Sum(_ => noise++);
+            await Task.Run(() => count += Sum());
+            Assert.Fail($"{count} {noise}");
+        });
+        Assert.Matches($@"(?s){Failures.Above(3)} +reads count.*   \.\.\..*writes count", report);
+    }
+
+    [Fact]
     public void A_static_semaphore_is_refused() =>
         Assert.Contains("in a static field", Failures.Of(static _ => (_places ??= new(2)).WaitAsync()), StringComparison.Ordinal);
 

@@ -97,8 +97,14 @@ internal static class StepLog
         Step[] steps = [.. Steps];
         HashSet<string> shared = [.. steps.Where(static step => step.Kind != StepKind.Wait).GroupBy(static step => step.Subject)
             .Where(IsContended).Select(static accesses => accesses.Key)];
-        string[] lines = [.. steps.Where(step => step.Kind == StepKind.Wait || shared.Contains(step.Subject)).Select(LineOf)];
-        return [.. lines.Where((line, index) => index == 0 || line != lines[index - 1]).TakeLast(StepsShown)];
+        steps = [.. steps.Where(step => step.Kind == StepKind.Wait || shared.Contains(step.Subject))];
+        steps = [.. steps.Where((step, index) => index == 0 || step != steps[index - 1])];
+        Step[] last = [.. steps.TakeLast(StepsShown)];
+
+        // A lost update begins with a read, after which its thread may pause for long.
+        string[] reads = [.. steps.SkipLast(StepsShown).Distinct()
+            .Where(step => step.Kind == StepKind.Read && last.Contains(step with { Kind = StepKind.Write })).Select(LineOf)];
+        return [.. reads, .. reads.Length > 0 ? ["..."] : (string[])[], .. last.Select(LineOf)];
     }
 
     // The set-up of a test writes much that its tasks only read later, and that explains nothing.
