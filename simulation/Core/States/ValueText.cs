@@ -2,7 +2,8 @@
 // in a record by reference, and which may ignore a field.
 //
 // When in doubt, two values differ: that costs time, whereas merging them could hide a violation. So the order of a HashSet or a Dictionary
-// counts, because a step can observe it. Only collections whose order follows from hash codes are sorted, as those differ between processes.
+// counts, because a step can observe it. Only collections whose order follows from hash codes are sorted, as those differ between
+// processes.
 
 using System.Collections;
 using System.Collections.Concurrent;
