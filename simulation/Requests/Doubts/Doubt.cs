@@ -1,3 +1,8 @@
+// A rule returns a breach without a severity, and only a doubt lowers an error to a warning. Each rule lists its own doubts, so that it can
+// be understood from its file. A doubt reads keys, values and the order of calls, but no names: with guesses from names, one bug would have
+// two severities in two languages. So structure sometimes gives two designs the same severity. For example, a row with only a key and a
+// counter that the request reads is taken for a rate limit, even if it counts bookings.
+
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts.Experiments;
 

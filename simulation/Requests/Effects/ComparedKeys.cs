@@ -1,6 +1,8 @@
 // Redis holds data, but also caches, locks and rate limits, which may rightly differ after a fault. A single execution cannot tell them
 // apart: GET, SELECT and SET fill a cache, or add an item to a cart. So the executions without faults decide for each pattern, and that
 // holds for all trials. A key that none of them leaves changed, such as a lock, is never compared.
+// Comparing all keys with a doubt for caches would give nearly every route a warning. A time to live proves nothing either, because carts
+// expire and many caches do not.
 
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Outcomes;

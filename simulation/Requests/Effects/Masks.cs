@@ -1,3 +1,7 @@
+// Executions without faults decide which values are generated. A value gets the weakest mask under which they agree, so a time inside a
+// text hides only that time. Whole values reach the judge, because a hash could not show that a number has grown twice. A random value with
+// few possibilities can agree by chance, so a value that merely differs gives only a warning.
+
 using System.Text.RegularExpressions;
 
 namespace SimGraph.Hosting.Requests.Effects;

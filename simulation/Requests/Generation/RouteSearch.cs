@@ -1,3 +1,6 @@
+// OpenAPI is not read, because many services do not publish it, and it lacks policies. Responses of other services are not invented,
+// because findings would then depend on guesses.
+
 using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Routes;

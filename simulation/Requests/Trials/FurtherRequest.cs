@@ -1,3 +1,8 @@
+// One failed call can end a background worker for good, while each request still gets 202. So a worker is judged by its work: after a
+// request that has succeeded in spite of a fault, one more request must cause its usual writes. Asking each type of worker for its state
+// would never be complete, and would miss one that runs but always fails. Reporting each exception of a background task would blame the
+// many sound workers that catch it and try again.
+
 namespace SimGraph.Hosting.Requests.Trials;
 
 /// <summary>The request without faults that follows a trial. It shows what the trial has left in memory or in a cache.</summary>

@@ -1,3 +1,8 @@
+// A trial is a state, actors, an order and a fault, and these are independent members: a class for each combination would find only the
+// bugs for which it was written. Their whole product is not tried, because a failed call does the same near a boundary as anywhere. Each
+// executed order yields the next by dynamic partial-order reduction, since a list made in advance would miss the calls that a request makes
+// only when it overlaps with another.
+
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;

@@ -1,4 +1,6 @@
 // Script/data.js describes these types for the page's script.
+// A campaign has one page, because a CI system cannot show a folder of pages as one file, and a page for each finding could not say what
+// has passed. A library for diagrams would be larger than the whole viewer, and would parse the users' text.
 
 using System.Text.Json;
 using System.Text.Json.Serialization;

@@ -1,3 +1,6 @@
+// The unit of reuse is a run, so the search has no second path for unchanged routes. Inputs are observed, because a static call graph would
+// miss dependency injection and mediators.
+
 using System.Collections.Concurrent;
 using System.Text;
 using SimGraph.Hosting.Model.Cache;

@@ -1,3 +1,8 @@
+// A test's fixture holds the addresses of its servers and its stubs, so no other process could start an equal host. Further hosts therefore
+// run in the test's process, and a HostLife stands for the process of each. It flows with the execution context into all of its work. When
+// it has ended, its threads halt; an exception would run error handlers and finally blocks, which a crash does not.
+// Work that suppresses the flow of its context is not halted, and the static state of packages is shared.
+
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 

@@ -1,3 +1,7 @@
+// Late work is seen at the stop of an object, at the end of a test, at the exit of a service, and at a restart in a trial. Those four
+// places only collect StopEvidence, and this class decides its severity, so that one leak is not an error here and a warning there. The
+// code of a stop method says whether it waits; its name only makes it a candidate.
+
 using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Stops.Rules;
 

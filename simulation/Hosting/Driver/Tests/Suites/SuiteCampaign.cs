@@ -1,3 +1,8 @@
+// One run is one test with one seed, so a failure repeats alone. Running the whole suite for each seed would spend most of the time on
+// tests that cannot vary. The first run of each test has no disturbance; it shows whether the test can be simulated, and whether other
+// seeds could change it. Isolation hides shared state, so later runs combine tests that touch the same static fields. Fixtures are created
+// again for each run, so in the first pass the tests whose fixture has servers share a run.
+
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Tests.Suites.Series;
 using SimGraph.Hosting.Model.Coverage;

@@ -1,5 +1,7 @@
 // The client's thread waits inside its system call while a server starts or gets a user. So the client talks to the server itself, and
 // its connection has the same calls, faults and rows as one to a container.
+// A server starts inside the client's connect, because a listener that waited for the first bytes would accept connections that must be
+// refused. Users and databases are created inside the client's send, so one cached data folder serves all names, and no proxy is needed.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Rows;

@@ -1,3 +1,7 @@
+// A new host is expensive, so equivalent moments get one trial: a crash comes before the first write after each commit. A control run comes
+// first, in which a restart without pending work must leave the rows unchanged. Only a confirmation waits for a virtual hour, and it
+// executes a few seconds of it, because a poll of one second would otherwise cost 3,600 queries.
+
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;

@@ -1,3 +1,9 @@
+// Many tests call a mediator or a service without HTTP. The rewriter surrounds such calls in test assemblies, so this works with any
+// container and mediator, and sees the arguments before the service changes them. Proxies for the services would need interfaces, and would
+// change what the application resolves.
+// A copy is the same call in a new scope, with copied arguments. If it has another result or other writes, the call gets single faults in
+// the test's own scope instead. The test does not continue after such a trial, so its assertions cannot reveal an ignored failure.
+
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;

@@ -1,3 +1,7 @@
+// Many bugs need other data than a test has, such as the last item in stock. A state is a recipe, such as "after four repetitions", so a
+// recording needs no rows. It gets a screening and references of its own, and all rules apply unchanged. Real requests come before edits of
+// rows, because an edited row may be impossible in production, and so gives only a warning.
+
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;

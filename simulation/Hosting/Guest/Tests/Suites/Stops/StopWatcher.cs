@@ -1,3 +1,10 @@
+// A check after the test would miss work that ends a moment too late, and could not say which stop should have ended it. So work is judged
+// at the stop of its owner. The rewriter surrounds the methods of each class that has a stop, and a call from outside puts its object into
+// an AsyncLocal, which its tasks, threads and timers inherit. A stack for each task would be slow, and would name no instance.
+// Work belongs to the caller until the call completes, so a returned task is never a leak. Work without an execution context has no owner.
+// The simulator calls the stop itself at each wait of the undisturbed run, because delaying the work could not move a stop before an event
+// that the test awaits.
+
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Linux.Sockets;
