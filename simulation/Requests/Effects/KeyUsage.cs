@@ -4,6 +4,11 @@ using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Requests.Effects;
 
+// A request rewrites a key if it reads it and stores a new value, and a second copy changes it again. Keys without a time to live are data
+// if the request uses no other database or service, only appends to their list or stream, or rewrites or increments them. The exceptions
+// are a copy of a changed row's value, which is a cache, and a counter that grows by one with another write, which is a version. Keys that
+// expire are data if they live for seven minutes or more, and the request rewrites them and changes nothing that lives longer.
+
 /// <summary>What one request without a fault shows about the keys of a pattern that it changes.</summary>
 /// <param name="pattern">The pattern.</param>
 /// <param name="once">The request alone.</param>

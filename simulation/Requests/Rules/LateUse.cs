@@ -5,6 +5,13 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+// This rule needs an exception that reaches the user's code within a minute after the response. So it misses:
+// - an exception that stays in the task of a library, as with `_ = db.SaveChangesAsync()`, because libraries also throw and catch such
+//   exceptions on purpose;
+// - an exception other than ObjectDisposedException that occurs even without a delay, because an incomplete test setup causes those too;
+// - work that only reads stale data, such as an HttpContext that Kestrel has given to the next request;
+// - work that still ends before the response if it is 0.8 s late, because the request itself takes longer.
+
 /// <summary>
 /// A request has succeeded, and work that outlives it then meets a disposed object, such as the request's <c>DbContext</c>. No client sees
 /// that exception, whether the work logs it, swallows it or leaves it in its task.

@@ -5,6 +5,15 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
+// This rule sees only what a worker does, and the further requests are duplicates of the first. So it misses:
+// - a worker that drops duplicates, or that writes only after several items;
+// - one of several consumers that ends while the others take its work;
+// - a worker whose only calls go to a fake, or whose polls are more than a minute apart, because they get no fault;
+// - a worker of a method that the test calls on an object of its own, which cannot be called again.
+//
+// A worker counts as ended if it pauses for more than an hour, or if it refuses duplicates of a job that has failed. If a thread blocks on
+// an async method, the finding names the class of that method instead of the worker, because no stack links the two.
+
 /// <summary>
 /// The fault is over, the host continues, and further requests do not have their effect. For example, one exception faults an
 /// <c>ActionBlock</c>, or a worker takes the <c>OperationCanceledException</c> of an HTTP timeout for the shutdown, and returns.

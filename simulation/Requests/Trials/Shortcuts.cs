@@ -1,5 +1,8 @@
 namespace SimGraph.Hosting.Requests.Trials;
 
+// All shortcuts are on by default. SIMGRAPH_SHORTCUTS=None turns them off, and a list such as IdleServers,FewerHooks selects some. With
+// IdleServers, a server's own timers are up to 2 s late, and those of the application stay exact.
+
 /// <summary>The ways in which a search saves time. None may change a finding, which ApplicationTests checks.</summary>
 [Flags]
 internal enum Shortcuts

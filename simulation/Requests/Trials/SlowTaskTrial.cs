@@ -2,6 +2,9 @@ using SimGraph.Hosting.Requests.Calls;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
+// Code is held where an async method resumes, or where it first uses a field or a captured variable. This is tried only for HTTP requests,
+// because the pipeline of ASP.NET Core shows which code they await, and for a GET only if that makes a call.
+
 /// <summary>
 /// The code that a request does not await runs only after the answer, as it may on a busy machine. For example, a task from
 /// <c>Task.Run</c> then finds the <c>DbContext</c> of its request disposed. Unlike <see cref="DelayTrial"/>, it needs no call.

@@ -8,6 +8,10 @@ using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Guest.Tests.Rows;
 
+// The column `status` of the table `orders` matches the property Status, or one with [Column("status")]. Its class is that of a DbSet named
+// Orders, one with [Table("orders")], or one named Order or OrderEntity. Without such a property, an enum named OrderStatus matches.
+// OnModelCreating is not read, so a column that is renamed there keeps its numbers, and a converter to other numbers is not applied.
+
 /// <summary>
 /// Names the numbers of a column that stores an enum, so that a report says <c>Status Open → Paid</c>. It reads the metadata of the
 /// user's own assemblies, and runs none of their code. Only the output uses the names.
