@@ -10,6 +10,11 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
+// With --time, trials begin as soon as a passing test has sent a request, and get at least half of the time while any are waiting. A run
+// that the limit stops has no result, so a request with expensive trials is screened in several runs, each with twice the budget of the
+// one before. Without --time, every machine must select the same requests. So only the routes of the first test with a request begin
+// early, and only in a suite of more than 32 tests.
+
 /// <summary>
 /// The way from the requests of tests to findings:
 /// <list type="number">

@@ -8,8 +8,6 @@ using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Guest.Tests.Rows;
 
-// The column `status` of the table `orders` matches the property Status, or one with [Column("status")]. Its class is that of a DbSet named
-// Orders, one with [Table("orders")], or one named Order or OrderEntity. Without such a property, an enum named OrderStatus matches.
 // OnModelCreating is not read, so a column that is renamed there keeps its numbers, and a converter to other numbers is not applied.
 
 /// <summary>
