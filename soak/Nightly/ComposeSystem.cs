@@ -1,3 +1,7 @@
+// The scenario is named after the path of the first --compose, or after the machines of --machine, whose paths must be relative for
+// --bisect. Its only method is `run`. Its failures are grouped by check, service, exit code, exception type and the innermost method of
+// the user's code, across replicas and builds. So two bugs that only make the workload exit with the same code are one failure.
+
 using System.Text.RegularExpressions;
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Builds;

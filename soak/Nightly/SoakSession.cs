@@ -1,3 +1,6 @@
+// The method `explore` uses only fair strategies, and its failures are not shrunk. The method `guide` saves its kept runs between
+// sessions. The command of --on-new runs again for a failure only if the session was killed meanwhile.
+
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.Commits;

@@ -1,5 +1,10 @@
 // A report shows one run, and its command must repeat exactly that run. So a shrunk run is shown only after its recording has been saved.
 // Otherwise the original run is shown, and if that does not fail again, only its violation.
+//
+// A run that `explore` has scheduled is not shrunk. For hosted programs, shrinking may take up to 30 seconds more than its time, to start
+// a reusable process. Ctrl-C ends shrinking, and the smallest run so far is reported. The run is also repeated without its faults, except
+// under a debugger; if it then fails differently, or the scenario injects faults with its own code, the report claims nothing about them.
+// Stacks are slow to capture, so connects, sends, writes and flushes have them only in the last 20,000 steps.
 
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;

@@ -1,6 +1,8 @@
 // A variant repeats the failing run up to one step (see RunVariation), so the search needs no plan and serves every kind of run. A variant
 // without one fault explains most, so it comes first. Otherwise, bisection finds a late step from which the failure is avoided without
 // faults, or else by other choices.
+//
+// The search is skipped if the time for shrinking is zero, and for a single run of a HostedWorld.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;

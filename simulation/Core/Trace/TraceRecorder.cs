@@ -1,5 +1,8 @@
 // The trace consists of typed events with virtual time, machine, task and cause. The rolling hash is always on, and covers kinds, machines
 // and numbers. Text is produced only if there is a listener, because formatting costs more than the run itself.
+//
+// The hash of a run verifies that a repetition is identical. It covers the kinds, machines, times and numbers of the events, but not
+// their text, the mark `lost`, or the kinds `note`, `span`, `role` and `encrypt`.
 
 using System.Text;
 using SimGraph.Simulation.Kernel;

@@ -1,5 +1,12 @@
 // The page consists of a fixed template, a fixed script, and the run as compressed data in Base64, which cannot close its element. The
 // Content-Security-Policy admits only that script and that style sheet, and no request.
+//
+// The build embeds the modules of the folder Script without Node.js, and each page concatenates them. So each import must have a line of
+// its own and must not rename anything, and top-level names must be unique across modules. .ci/lint/javascript and .ci/checks/viewer
+// check that.
+//
+// A picture drawn in C# would need no script, but could not zoom, and would grow with each event. A zoom library such as d3-zoom would
+// need Node.js in every build, or a copy in the repository, to replace a short script.
 
 using System.Globalization;
 using System.Net;

@@ -1,3 +1,7 @@
+// A known error that does not repeat gets the check of `repro`. After "still fails" or "cannot tell", no number of clean runs makes it
+// fixed. The checks of flaky tests get half of the session, and at most an hour; if that is too short, or the failure too rare, the clean
+// runs decide. Margins and data races are reported, but not stored. A shard has its part of the seeds and the routes, but all tests.
+
 using System.Diagnostics;
 using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Tests.Suites;

@@ -1,3 +1,7 @@
+// With --faults, the routes of each assembly form eight blocks, and each block repeats the first runs of the tests. A machine lists the
+// states of only its own routes, and keeps their recordings. An unfinished block is left to other machines within 30 seconds after
+// --time.
+
 using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Results;

@@ -1,5 +1,9 @@
 // One build alone must earn the verdict "fixed": the clean runs of several builds never add up. Once earned for a commit, the verdict
 // is part of the history of later commits, so that the failure is new if it comes back.
+//
+// A run counts towards that verdict only if its profile and method have shown the failure, and if its commit descends from one that
+// failed and is the current commit or an ancestor of it. With --change, a failure that was first seen in a change stays new on every
+// attempt, and for other commits such as an amended one, until a session without --change has seen it.
 
 using SimGraph.Soak.Nightly.Commits;
 

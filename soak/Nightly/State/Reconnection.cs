@@ -1,3 +1,7 @@
+// A machine of a fleet gives up after --reconnect, or 20 seconds after the end of its --time. Its report then has all failures that it
+// knows, stored or not, and the same command continues the campaign. If the server does not respond at the start, the command fails after
+// 20 seconds, because the address may be wrong.
+
 using System.Diagnostics;
 using SimGraph.Soak.Rendering;
 
