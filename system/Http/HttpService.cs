@@ -7,6 +7,8 @@
 //
 // Writes and element lookups go to the cluster like those of any other client, so they are linearizable on every node. Graph-wide queries
 // read a snapshot of this node's state.
+//
+// Those queries are not linearizable: that would need a read index that followers can request.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Http.Access;

@@ -2,6 +2,11 @@
 // client key, and it skips CURVE altogether when a peer greets with ZMTP 1 or 2. A socket with keys therefore has no port of its own, not
 // even on loopback. It only connects to private loopback ports of this relay, which owns the real connections, checks the start of each
 // handshake, and then copies the encrypted bytes.
+//
+// Each allowed client addresses a server key of its own (docs/database/wire-format.md). So a HELLO that one of these keys decrypts comes
+// from an allowed client, public keys need not be secret, and one client can be revoked alone. A NetMQ socket has a single key, so the
+// relay encrypts HELLO and WELCOME again. It never has the session keys. The simulator does not model keys: they are tested on real
+// sockets.
 
 using System.Security.Cryptography;
 using NetMQ;

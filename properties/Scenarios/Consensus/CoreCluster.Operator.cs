@@ -1,5 +1,5 @@
 // The operator of a cluster of cores. It changes the membership, and loses disks only where the protocol promises to survive that
-// (decision 19).
+// (docs/database/consensus.md, "Lost disks").
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Simulation.Trace;

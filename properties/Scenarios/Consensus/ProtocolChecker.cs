@@ -1,4 +1,7 @@
 // Checks Raft's guarantees (dissertation, figure 3.2) and the guarantees of a Ready to its owner after every step of a cluster of cores.
+//
+// Promises are checked where a node makes them, because a broken one seldom does visible harm. Elections that the disks would merely allow
+// are checked too: every node that could win must hold all committed entries, and no two may be able to win without a common voter.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Consensus.Search;

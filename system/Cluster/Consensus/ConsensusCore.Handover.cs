@@ -1,6 +1,9 @@
 // A handover is a transfer to whichever voter can take it, by a leader that stops or cannot serve. The leader does not choose from what it
 // knows, because its best follower may have just failed. It sends heartbeats, and asks the first voter that answers and holds the entire
 // log. If that one does not campaign soon, it asks another.
+//
+// A node that stops or stalls ignores TimeoutNow, so a stall of all replicas causes no transfer. A stalled leader that finds nobody to ask
+// steps down.
 
 using SimGraph.Runtime.Probes;
 

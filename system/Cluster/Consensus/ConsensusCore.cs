@@ -1,7 +1,7 @@
 // The Raft core: messages and ticks in, a Ready out. No I/O, no tasks, no clock, no logging; a function of its inputs and of the election
 // jitter. Source: D. Ongaro, "Consensus: Bridging Theory and Practice" (2014), chapters 3 (election, replication), 5 (snapshots), 6.4
 // (reads), 9.6 (pre-vote), 4.2.3 / 6.2 (leader stickiness, a leader that loses its quorum steps down), 4 (membership), 3.10 (leadership
-// transfer) and 6.4.1 (leases). The split into Tick, Step and Ready follows etcd. docs/database/consensus.md has the safety arguments.
+// transfer) and 6.4.1 (leases). The split into Tick, Step and Ready follows etcd. docs/database/consensus.md has the overall design.
 //
 // Obligations of the owner:
 //   - One thread at a time. Take and Advance alternate; Step, Tick, TryPropose, TryRequestRead may come between them.

@@ -1,3 +1,6 @@
+// The audit line is written between the change and its response. Before the change, its outcome is unknown. After the response, a power
+// loss could take the line of a change that the client knows of.
+
 using System.Globalization;
 using System.Text;
 using SimGraph.Storage.Audit;

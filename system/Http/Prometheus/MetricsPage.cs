@@ -2,6 +2,9 @@
 //
 // Counters and histograms persist for the lifetime of the process, so they never decrease. A gauge appears only while its instrument
 // reports it: for example, the follower gauges disappear when a leader steps down.
+//
+// No library does this job: the adapter of prometheus-net restarts counters after five idle minutes, and OpenTelemetry's exporter is a
+// preview.
 
 using System.Diagnostics.Metrics;
 using System.Text;

@@ -1,3 +1,7 @@
+// Each client keeps its session and one operation at a time, because several requests in flight in one session would change the replicated
+// state. Reads use the client's own connection, because a few large responses would fill the node's queue for the shared one. If one
+// client times out or cancels, all clients move to a new connection after their requests have ended.
+
 using SimGraph.Replication.Peers;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;

@@ -1,5 +1,5 @@
 // Changes files for the event loop, each time on a separate task. Operations that the loop has started may read from the disk on the loop's
-// task in the meantime, and a task that changes files must do nothing else (docs/decisions/0022).
+// task in the meantime, and a task that changes files must do nothing else.
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Runtime.Tasks;

@@ -1,5 +1,5 @@
 // Decides when a write is acknowledged: as soon as it is durable on the leader, when it is applied, or when every member has it. Only the
-// response differs; every command takes the same path through the log and the state machine (docs/decisions/0006).
+// response differs; every command takes the same path through the log and the state machine.
 //
 // An asynchronous write is acknowledged before the state machine has looked up its session. So if this leader's state does not know the
 // session, or already knows the request, the write is answered only when it is applied. A client whose session was evicted must learn that,

@@ -1,7 +1,7 @@
 // Does all work on the state machine, in order: applies committed entries, answers their commands, and freezes states. The event loop calls
 // it in each turn. While the state machine completes synchronously, the work is done within that turn, without a task switch. When it has
 // to wait, for a disk read or for room in the tree, the work continues concurrently with the loop, because a node must send heartbeats and
-// grant votes however slow its state is (docs/decisions/0022).
+// grant votes however slow its state is. Installing a received state waits until this worker and all queries have ended.
 //
 // Queued entries are also in the log of the consensus core, which is compacted only up to the durable state, so the log's limits bound this
 // queue. Inspections are bounded by the number of callers that await them.

@@ -1,6 +1,7 @@
 // A log-structured merge tree (O'Neil et al. 1996; levels as in LevelDB) without its own log. Each batch comes with the sequence under
 // which it is durable elsewhere, and DurableSequence marks the point after which batches must be replayed following a crash
-// (docs/decisions/0005).
+// (docs/database/consensus.md). All changes of a batch have one sequence, so a snapshot never shows part of a batch. Compaction keeps
+// the versions that open snapshots see, so an abandoned snapshot is a leak. A full disk stalls writes until their time limit.
 //
 // Structure: writes go into a memtable; a full memtable is closed and flushed to a level-0 table; compaction moves tables down. TreeCore
 // holds the current state, ManifestWriter makes versions durable, and three tasks in the tree's scope do the rest: "flush", "compact", and

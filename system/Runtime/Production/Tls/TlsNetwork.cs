@@ -1,4 +1,8 @@
 // Wraps another network in mutual TLS. The layers above are unaffected, because they still see byte streams.
+//
+// Only the given authorities are trusted, not those of the system. Revocation is not looked up, because this network would then depend on
+// another one. In TLS 1.3 the dialling side finishes before its certificate is checked, so the accepting side confirms with one byte. The
+// accepting side also reads what TLS sends after a handshake, because unread bytes turn a close into a reset.
 
 using System.Net.Security;
 using Microsoft.Extensions.Logging;

@@ -1,6 +1,9 @@
 // A key space is the set of keys with the same first byte. New nodes and edges are appended to their key spaces, while counters and
 // sessions change in key spaces on both sides. A table that holds all of these overlaps every other table, so each level would rewrite the
 // appended data. In separate tables that data overlaps nothing, and moves down by a manifest edit alone.
+//
+// The price is that a flush writes up to nine tables. So level 0 is compacted in groups of overlapping tables, and its limits count
+// flushes.
 
 using SimGraph.Storage.Lsm.Versions;
 

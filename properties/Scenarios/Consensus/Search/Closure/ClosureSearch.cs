@@ -1,4 +1,4 @@
-// A thread-modular search of three real cores (docs/decisions/0062). For each history it keeps the states that each node can be in, and
+// A thread-modular search of three real cores. For each history it keeps the states that each node can be in, and
 // the messages that can be on their way, and lets these sets grow until no step adds to them. It never forms their product. A message
 // stays for ever, which stands for any loss, delay, repetition and order.
 //
@@ -11,6 +11,26 @@
 //
 // The sets contain every state of every execution within the bounds, so a search without an alarm holds for all of them. The reverse is
 // not true: an alarm may combine states that no single execution has. So WitnessSearch looks for an execution that raises it.
+//
+// The proof is an induction over the steps of an execution: each node's state and each message sent so far are in the sets of the
+// execution's history. A lost message is one that the execution does not use, and a copy is one that it uses twice. These reductions need
+// more:
+// - After each input, the history and the messages are those that would follow if the turn ended there. Messages that leave sooner only
+//   add executions. This assumes that the core neither reads nor changes the messages in its outbox.
+// - No other node moves during a turn. A node takes no input while it writes, so its whole turn can happen at the moment of its Ready.
+// - Reads are not part of the history. Their evidence is checked instead: the index is of the leader's term and at least its commit index
+//   when the read began, and a quorum has answered a later round, each node in its present term.
+// - Six messages of term 0 stand for all messages of terms that the receiver has left. The search checks that each such message does
+//   nothing, or the same as one of the six. Otherwise it starts again without this reduction.
+// - The checker forgets the votes and the leader of a term that the nodes have left, and its entries that no log holds. It checks that a
+//   term never goes back, and that a node votes only in its present term.
+// - The nodes begin to write in the order of their ids. This assumes that the core treats all ids alike.
+// - States with the same 64-bit hash count as one. This assumes that no hashes collide, and that the fields which NodeHash leaves out do
+//   not matter. A defect in such a field can escape, for example a follower that reads what it knew as a leader.
+//
+// ClosureSearchTests checks that the closure contains the states that the plain search reaches. RealTurnTests follows the turns of whole
+// simulated nodes through the table of steps; its runs have no snapshots, and one entry in each append. Changes of the membership are left
+// to RoundSpace, because they need a fourth node and more entries than these bounds have room for.
 
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
