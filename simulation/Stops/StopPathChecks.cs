@@ -4,6 +4,10 @@
 // - What must be released, such as a lock, a snapshot or a connection, is a lease. None may be left at the end of the run.
 // - Some inner stops and closings take longer than all other work of the stop. If one is not awaited, its timer outlives the outer stop.
 // - Before and after the stop too, some closings take a moment. If their task does other work meanwhile, it has not awaited them.
+//
+// The ledger cannot list leases, because it must be empty when the stop returns, and a caller may still hold a lease then. The checks also
+// reject some mistakes that would do no harm, such as a lost token at a wait that something else ends, or an empty scope that nobody
+// stops.
 
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;

@@ -1,9 +1,13 @@
+// A minimal installation omits the folders Commands/Full, Nightly and Tools, and the other folders reach those only through this
+// interface. The full installation is the default, because scripts rely on "simgraph run" and simgraph-server. Building those at their
+// first use would need the sources, the SDK and the network at that time.
+
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The parts of the command line that a minimal installation does not compile: see decision 36.</summary>
+/// <summary>The parts of the command line that a minimal installation does not compile.</summary>
 internal interface IEdition
 {
     const string SoakCommandName = "soak";

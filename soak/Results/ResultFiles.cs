@@ -1,6 +1,11 @@
 // A process can be killed at any moment, so its files never wait for a handler to make them true. From Begin on, each file has the results
 // so far, and says that the command did not finish. Only Close removes that sentence, or replaces it with the real cause. A pipe cannot
-// take a text back, so it gets only the last one. Decision 58 has the reasons.
+// take a text back, so it gets only the last one.
+//
+// An empty file would hide the cause of a failure, and the file of an earlier pass would hide the failure itself. A command publishes a
+// function from its failure to a text, so a late failure, such as that of the baseline, keeps the findings. That function runs at least
+// twice, and must not need a database or a process. A refused command line may have a wrong path too, so it replaces only files that begin
+// with the same word as their format does.
 
 namespace SimGraph.Soak.Results;
 

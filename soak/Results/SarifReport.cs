@@ -1,3 +1,7 @@
+// Accepted findings are omitted, because GitHub shows suppressed results as open alerts. GitHub refuses a file if a result has no
+// location, so a finding without a source line is located at the working folder. A fingerprint is the hash of a baseline's entry without
+// its severity, so it contains no line and no seed.
+
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -6,7 +10,7 @@ using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Soak.Results;
 
-/// <summary>SARIF 2.1.0 with a result for each finding, within <see cref="GitHubLimits"/>. Decision 56 explains what it omits.</summary>
+/// <summary>SARIF 2.1.0 with a result for each finding, within <see cref="GitHubLimits"/>.</summary>
 internal sealed class SarifReport(RepositoryPaths paths)
 {
     private const string Schema = "https://docs.oasis-open.org/sarif/sarif/v2.1.0/errata01/os/schemas/sarif-schema-2.1.0.json";

@@ -1,6 +1,9 @@
+// The consensus scenario finds planted defects that the cluster scenario misses. Coverage guidance finds fewer of them than plain seeds
+// do, so it is the separate command guide.
+
 namespace SimGraph.Soak.Scenarios;
 
-/// <summary>How <c>run</c> divides its time if no scenario is named. Decision 35 has the measurements.</summary>
+/// <summary>How <c>run</c> divides its time if no scenario is named.</summary>
 internal static class DefaultMix
 {
     public const string Main = "cluster";

@@ -1,3 +1,5 @@
+// The corpus holds seeds and not plans, because plans change with the code.
+
 using System.Globalization;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;

@@ -1,3 +1,6 @@
+// Former names are translated here, because aliases within the enum would make the printed name of a fault ambiguous. A seed derives its
+// choices from the names of draws and tasks, so those names stay when a fault is renamed (FaultList.KeyOf).
+
 using System.Text.Json;
 using System.Text.Json.Serialization;
 

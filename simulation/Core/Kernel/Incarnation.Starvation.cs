@@ -1,6 +1,14 @@
+// The scheduler runs all ready continuations before time advances, and a pause holds a whole process. Without starvation, a background
+// task would never lag behind the rest of its process, as it does on a busy thread pool. A low priority cannot delay a task beyond the
+// current instant, and a scripted delay for each background task would find only the defects that its author expects.
+//
+// A drawn fault selects from the tasks that are alive, so a new task is starved without a change of the scenario. Work that never awaits
+// cannot lag. A stop ends the starvation, so no timeout of a stop has to allow for it. A check that bounds a delay during faults must
+// treat a starved process like a paused one.
+
 namespace SimGraph.Simulation.Kernel;
 
-/// <content>Holds back some tasks of the process while the others run (docs/decisions/0033).</content>
+/// <content>Holds back some tasks of the process while the others run.</content>
 public sealed partial class Incarnation
 {
     /// <summary>Long enough for a stop to overtake the starved task, and much shorter than any timeout of a stop.</summary>

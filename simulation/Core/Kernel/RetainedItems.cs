@@ -1,3 +1,7 @@
+// The ledger sees tasks, timers, connections and files, but not an entry that stays in a dictionary. Following fields by reflection checks
+// a new collection without a change of the scenario; one that keeps items by design needs a [LongLived] attribute with its reason.
+// Counting the callbacks of tokens depends on private fields of the runtime.
+
 using System.Collections;
 
 namespace SimGraph.Simulation.Kernel;

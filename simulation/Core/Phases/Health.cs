@@ -1,3 +1,6 @@
+// Progress is required if enough healthy machines are all connected to each other and to the client. Raft with pre-votes and a leader that
+// checks its quorum promises progress under exactly that condition.
+
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Phases;

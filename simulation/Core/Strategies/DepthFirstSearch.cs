@@ -1,6 +1,15 @@
-// Stateless search over the schedules of one seed, with a rising bound on preemptions (docs/decisions/0063-bounded-schedules.md). The bound
-// 0 has one schedule. Each run of the bound k leaves a ScheduleFamily, and these families are the schedules of the bound k + 1. So no
-// schedule runs twice, and the size of a bound is known when it begins. There is no partial-order reduction.
+// Stateless search over the schedules of one seed, with a rising bound on preemptions. The bound 0 has one schedule. Each run of the bound
+// k leaves a ScheduleFamily, and these families are the schedules of the bound k + 1. So no schedule runs twice, and the size of a bound
+// is known when it begins. There is no partial-order reduction.
+//
+// A plain depth-first search varies the end of a run first, and cannot finish three tasks of a dozen steps. But most ordering bugs need
+// only one or two task switches at a bad moment. Every departure from the base order counts as a preemption, also if the running task has
+// just begun to wait: if such switches were free, the bound 0 alone would grow exponentially with the number of waits. The bound k has
+// about (decisions * alternatives)^k / k! schedules.
+//
+// The families take memory. Running the lower bounds again would need none, but would repeat schedules, and could not tell the size of the
+// next bound. One seed fixes latencies and faults, because a search of those would finish no bound. So machines on a network gain little,
+// because latencies decide their order.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;

@@ -3,6 +3,9 @@
 // operation has just ended, or else an idle one. Coyote sees the same operations in the same states, so a seed gives the same schedule.
 //
 // The build adds the calls to Coyote's runtime (simulation/CoyoteRewriter/ThreadHooks.cs).
+//
+// Thread-static fields keep their values between operations, as on a thread pool. The hooks depend on the code of Coyote 1.7.11, so the
+// build refuses another version. Coyote's options for ignoring locks or atomic operations would also save time, but races are found there.
 
 using Microsoft.Coyote.Rewriting;
 

@@ -1,5 +1,5 @@
-// See docs/decisions/0040-causes.md. These classes only observe. They also run on the threads of programs, where a hash code would
-// consume the program's numbers, so they search lists.
+// An exception is tolerated if it can be traced to a fault (docs/architecture.md#faults). These classes only observe. They also run on the
+// threads of programs, where a hash code would consume the program's numbers, so they search lists.
 
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;

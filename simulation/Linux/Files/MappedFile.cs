@@ -1,3 +1,5 @@
+// Trapping the stores would need a signal handler beside that of the runtime, so the pages are compared instead.
+
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Linux.Files;

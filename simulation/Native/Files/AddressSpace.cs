@@ -1,5 +1,9 @@
 // Kernels differ in how they align and place mappings, so the simulator names an address for each. It needs no list of them: it counts
 // downward, and reads the real mappings only if the kernel reports that an address is taken.
+//
+// Programs hash and compare pointers, so a run repeats only if its addresses do. Reserving all high addresses would fail under "ulimit
+// -v", and would leave alignment to the kernel. A list of all mappings would need a stop for each change. Programs that require particular
+// addresses, such as builds with ThreadSanitizer, are refused.
 
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native.Tracing;

@@ -1,5 +1,8 @@
 // A lease keeps two workers from doing the same work. It does not make the work count once; the key of a turn does that. Only the clock
 // of the server is used, and its restart renews each lease, because no worker could renew one meanwhile.
+//
+// Advisory locks cannot serve as leases, because a restart of the server drops them. A block that outlives its lease runs twice, and
+// counts once.
 
 using System.Data.Common;
 using SimGraph.Soak.Nightly.State;

@@ -1,4 +1,7 @@
 // Every row of results belongs to one session, and is never changed; what is known of a failure is computed from the rows.
+//
+// A turn is one transaction. After a kill, the session repeats at most the seeds of the interrupted turn, and counts none twice. Every
+// write is an insert with a key, so a worker can repeat it on a new connection without knowing whether it was committed.
 
 using System.Globalization;
 using SimGraph.Simulation.Choices;

@@ -1,5 +1,9 @@
 // A commit does not identify what is tested: a property of MSBuild, an uncommitted edit or a stale output folder give another build of it.
 // So a session is bound to the content of its code. Folders and times play no part, so that all machines with one build agree.
+//
+// Packages count by their bytes. The user's own assemblies count by their code and data, because their bytes depend on the folder of the
+// clone. Machines with different compilers therefore do not share work. In a fleet, another build gets a session of its own: refusing it
+// would also stop the build that repairs a failure.
 
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;

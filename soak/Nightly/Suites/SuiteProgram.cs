@@ -1,3 +1,6 @@
+// The tests under Coyote and FsCheck stay xunit tests, and a session passes them its seeds. It ignores xunit's verdict, because assertions
+// about the share of schedules that reach a state hold only for the fixed seed.
+
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Suites;

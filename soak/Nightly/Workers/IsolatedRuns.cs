@@ -1,3 +1,5 @@
+// When the worker dies, the turn is repeated one run at a time, to find the seed.
+
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;

@@ -1,5 +1,9 @@
 // Observes the calls of all components in a run, and keeps those of one component within a window. It executes inside the run's own calls,
 // so it polls their tasks and never awaits them.
+//
+// Coyote finds races only in the scenarios that it is given, and for a suspected component the best scenario is the failing run. Each
+// component reports its own calls, because a decorator around it would not see its position. Payloads are omitted, because no check needs
+// them. The replay checks the component's promises, not the verdict of the simulated run.
 
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Inputs;

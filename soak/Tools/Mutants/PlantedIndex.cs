@@ -1,5 +1,5 @@
-// Lists the planted defects and what is expected to find each. The index is a data file in the folder of the patches (docs/decisions/0004),
-// so the author of a patch also records how it is found.
+// Lists the planted defects and what is expected to find each. The index is a data file in the folder of the patches, so the author of a
+// patch also records how it is found.
 
 using System.Text.Json;
 

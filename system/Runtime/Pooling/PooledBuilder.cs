@@ -1,3 +1,9 @@
+// A pooled call can be awaited only once, by the task that made it, which a public method cannot demand. Each pooled method also costs
+// compilation time, so only frequent ones are pooled. The caller resumes inline, so a run has the same steps as without the pool.
+//
+// With .NET's PoolingAsyncValueTaskMethodBuilder, a method always posts its caller's continuation, which adds steps and saves no CPU time.
+// Its pool is also static state that runs would share, and Coyote's rewriting makes such methods invalid.
+
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
@@ -5,7 +11,7 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Runtime.Pooling;
 
 /// <summary>
-/// Builds an async method whose state machine comes from the <see cref="StateMachinePool"/> of the running task (docs/decisions/0037).
+/// Builds an async method whose state machine comes from the <see cref="StateMachinePool"/> of the running task.
 /// Without a pool, it is the default builder. Use it only for internal methods whose callers await them at once.
 /// </summary>
 [StructLayout(LayoutKind.Auto)]

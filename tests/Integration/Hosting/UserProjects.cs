@@ -33,7 +33,7 @@ internal sealed class UserProjects
 
     private static async Task RunBuildAsync(string target, string[] options)
     {
-        // A plain `dotnet test` skips the analyzers here too (decision 55).
+        // A plain `dotnet test` skips the analyzers here too.
         bool isPlain = Environment.GetEnvironmentVariable("CI") is null && Environment.GetEnvironmentVariable("SIMGRAPH_TESTS") is null;
         string[] analyzers = isPlain ? ["-p:RunAnalyzers=false"] : [];
         string[] arguments = ["build", target, "-c", "Release", "-m:1", "-v", "q", .. analyzers, .. options];

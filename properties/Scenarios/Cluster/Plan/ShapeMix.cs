@@ -1,3 +1,6 @@
+// More nodes, clients and load make a run more expensive, but hardly more likely to fail, so cheap shapes are frequent. The http and
+// storage scenarios have no such mix, because cheaper shapes find their slowest defects no sooner.
+
 using System.Collections.Immutable;
 
 namespace SimGraph.Properties.Cluster.Plan;
@@ -11,7 +14,7 @@ internal sealed record ShapeMix(ImmutableArray<int> Nodes, ImmutableArray<int> C
 {
     public static ShapeMix Broad { get; } = new([1, 2, 3, 3, 3, 3, 3, 3, 3, 4, 5, 5, 5, 5, 6, 7], [1, 2, 3, 4, 5], RestlessOneIn: 4);
 
-    /// <summary>Prefers the shapes that find the most defects per CPU second (decision 35), and keeps all others possible.</summary>
+    /// <summary>Prefers the shapes that find the most defects per CPU second, and keeps all others possible.</summary>
     public static ShapeMix Measured { get; } = new(
         [1, 1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 5, 5, 5, 5, 6, 7],
         [1, 1, 1, 2, 2, 2, 2, 2, 2, 3, 3, 3, 3, 4, 4, 5],

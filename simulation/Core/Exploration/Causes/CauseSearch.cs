@@ -1,7 +1,14 @@
-// Finds what a failure depends on and when it became inevitable, by running variants of it (docs/decisions/0013). To test a dependency, the
-// run is repeated without one fault or element of the plan, first with the same seed and then with others. To find the deciding choice, a
-// variant keeps the first n choices and takes the rest from another seed; bisection finds the largest n for which some variant avoids the
-// failure. The variants depend only on the case, so the result does not depend on the number of threads, unless the time runs out.
+// Finds what a failure depends on and when it became inevitable, by running variants of it. To test a dependency, the run is repeated
+// without one fault or element of the plan, first with the same seed and then with others. To find the deciding choice, a variant keeps
+// the first n choices and takes the rest from another seed; bisection finds the largest n for which some variant avoids the failure. The
+// variants depend only on the case, so the result does not depend on the number of threads, unless the time runs out.
+//
+// Random faults are removed by their draws, because a changed rate would turn other draws into other faults. If the other seeds pass with
+// an item as well as without it, they prove nothing: a fault is then needed for this seed only, and an option counts as unclear. A script
+// of the consensus scenario has no random choices, so one run without each of its steps suffices.
+//
+// The other seeds are only a sample. The search for the deciding choice keeps the plan, so if every variant fails, the plan decides.
+// Scripted faults are removed only one at a time. Schedules of explore are not varied, because their picks have no keys.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;

@@ -1,3 +1,8 @@
+// A plan is edited by reflection, so a new option of a scenario needs no code here. Small worlds come first, each with several seeds,
+// because they cost little. Choices shrink by site: each site is tried with one fixed answer. Most edits keep the failure, because choices
+// are keyed by site, machine and ordinal. Runs are limited by steps and not by a clock, so the result is the same on every machine, unless
+// the time for shrinking runs out.
+
 using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;

@@ -1,3 +1,7 @@
+// Such a trigger has no task until it fires, so the run repeats its seed step for step. Afterwards, other faults are omitted and the final
+// checks begin soon, because later restarts and elections often repair the damage. In another build, the fault hits the next occurrence of
+// its site.
+
 using System.Globalization;
 using System.Reflection;
 using SimGraph.Simulation.Exploration.Shrinking;

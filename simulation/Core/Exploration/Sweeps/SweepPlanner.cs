@@ -1,6 +1,10 @@
 // There are far more combinations of site and fault than a campaign has time for. So sweeps receive a fixed share of its steps, and the
 // rarest and cheapest combinations that have not been tried come first. The planner sees runs in a fixed order and never reads a clock,
 // so its decisions are the same with any number of threads.
+//
+// Rarity is counted here, over the campaign. A run only reports its sites, so a seed still depends on no earlier run. A probe at the start
+// of a rare procedure gives it priority. All turns of a loop have the same sites, so the system marks the steps of long operations.
+// Sweeping every window completely would take hundreds of runs for each probe, so a short campaign tries only the most promising points.
 
 using System.Runtime.InteropServices;
 using SimGraph.Simulation.Choices;

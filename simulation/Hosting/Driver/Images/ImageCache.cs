@@ -1,3 +1,6 @@
+// The digest of its configuration identifies an image. It covers the layers and, unlike the digest of a manifest, survives "docker save".
+// An archive is verified again only when its length or modification time changes.
+
 using System.Text;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;

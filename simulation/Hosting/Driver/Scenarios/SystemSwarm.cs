@@ -1,5 +1,9 @@
 // Without a fault time, the length of the workload is unknown. So faults wait for the nth event of a service, and n is spread evenly over
 // the orders of magnitude.
+//
+// A rate per message would either miss a short run or overwhelm a long one, and a fault at a random time rarely falls between a flush and
+// the next send. Measuring the workload first would double the cost of a seed, and faults change its length. Rates that decay during a run
+// could be neither shrunk one fault at a time nor scripted. The price is that most faults of a plan never occur in a short run.
 
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;

@@ -1,3 +1,5 @@
+// The trigger of a call's fault acts within the send and takes no step, which lets the trials of tests and the sweeps of systems share it.
+
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;

@@ -1,5 +1,8 @@
 // The check reads the original file of an assembly, not what the rewriters have made of it. So its result is the same whether the
 // rewritten code comes from a cache or not, and it also covers the members that are only read, even if no run comes to read them.
+//
+// Reflection would load further assemblies, and so change the run. A gap is no failure, because the other checks still hold. It travels as
+// a counter, because counters already add up over runs, processes and sessions, and reach every report.
 
 using System.Diagnostics;
 using System.Reflection;
@@ -12,7 +15,7 @@ namespace SimGraph.Hosting.Model.Hooks;
 /// <summary>Finds the <see cref="LibraryHook"/>s that cannot attach to the version of a library.</summary>
 internal static class HookGaps
 {
-    private const string Remedy = "Use a version that docs/reference/libraries.md lists, or report this one.";
+    private const string Remedy = "Use a version that docs/reference/limits.md lists, or report this one.";
 
     private static readonly Type[] Tables =
     [

@@ -1,3 +1,5 @@
+// Scenarios run on one thread, so they cannot reveal a missing lock. Locks therefore have a sample of their own.
+
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
 

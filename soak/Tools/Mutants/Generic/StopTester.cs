@@ -1,3 +1,5 @@
+// A plan runs with all mutations turned on, and only a failing plan is repeated with fewer.
+
 using SimGraph.Properties;
 using SimGraph.Soak.Processes;
 

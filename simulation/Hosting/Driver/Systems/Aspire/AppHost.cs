@@ -1,3 +1,14 @@
+// An AppHost is a program, so only running it shows its resources. The manifest that it can publish lacks waits, health checks and
+// replicas, and describes the deployment: a database that is a container in development may be a cloud service there. The startup hook
+// gives each endpoint its simulated address, so connection strings come from the integrations' own code. It uses reflection, because a
+// reference to Aspire would fix one version, and add its packages to each build of SimGraph.
+//
+// The model becomes a Compose document, so overrides, images and recordings need no second implementation. A problem of a resource is
+// reported after the files are merged, so an override can omit or repair it.
+//
+// What an AppHost does after Build does not happen. Raising Aspire's start events would cover more, but their handlers install packages,
+// create certificates and provision cloud resources.
+
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
@@ -11,7 +22,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Systems.Aspire;
 
-/// <summary>Finds and builds an Aspire AppHost, and runs it until it has built its application model: see decision 44.</summary>
+/// <summary>Finds and builds an Aspire AppHost, and runs it until it has built its application model.</summary>
 internal static partial class AppHost
 {
     /// <summary>The override file beside an AppHost.</summary>

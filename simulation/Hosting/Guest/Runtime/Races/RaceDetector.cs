@@ -1,5 +1,11 @@
 // As in FastTrack (Flanagan and Freund, 2009), a location keeps the slot and time of its last write and of its concurrent reads. An access
 // races with those that its vector clock does not cover. The detector only observes: it makes no choice and takes no step.
+//
+// Each thread and each work item has its own clock, so neither the reuse of a pool thread nor the simulator's hand-over orders anything. A
+// stored reference publishes its object, as in the memory model of .NET, so double-checked locking is one race, on the reference.
+// Accidental synchronization, such as a shared counter, hides a race in that run.
+//
+// Memory is bounded by the CheckLimits. These bounds can hide a race, but cannot invent one.
 
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Patching;

@@ -1,5 +1,7 @@
 // When the real collector runs depends on everything that the operating system process has allocated. So a hosted process sees only the
 // collections that it requests: until then, the targets of its weak references are kept alive, and none of its finalizers is due.
+//
+// Real collections at fixed steps would be slow, and would still differ: optimized code releases its local variables earlier.
 
 using System.Runtime.CompilerServices;
 using System.Runtime.ConstrainedExecution;

@@ -1,10 +1,15 @@
 // A method that is compiled with runtime-async has no state machine. The runtime suspends it, and merges it with the methods that it
 // awaits directly into one task. It then returns no task when it first waits, and has none of its own that could outlive a stop.
 //
-// This class restores the shape that the other checks rely on (docs/decisions/0059). The runtime still suspends the code:
+// This class restores the shape that the other checks rely on. The runtime still suspends the code:
 //
 //     async Task StopAsync(token) { code }     becomes     Task StopAsync(token) => <StopAsync>d__0.MoveNext(this, token);
 //                                                          class <StopAsync>d__0 { static async Task MoveNext(@this, token) { code } }
+//
+// The framework and packages are not split; their merged methods are read from the runtime's continuations. The separation relies on how
+// the JIT compiler matches an await, so .ci/platforms/side-by-side compares the findings of both kinds of build. Generating real state
+// machines is a compiler's job, and would test other code than the user ships. Hooks inside the async method would never see its own task,
+// and leaving the tasks merged would need a second form of each check.
 
 using System.Runtime.CompilerServices;
 using Mono.Cecil;

@@ -1,5 +1,7 @@
 // SQLite runs unchanged, including its own code for files, locks and shared memory. Each set of assemblies gets a private copy of the
 // library, whose calls of the C library lead to the simulator. So a process that is killed inside SQLite affects no other process.
+//
+// A replaced VFS was rejected, because it would bypass SQLite's own code for locks and shared memory.
 
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Libc;

@@ -4,7 +4,7 @@ using static System.FormattableString;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
-// This is the search of dfs (docs/decisions/0063-bounded-schedules.md) for the threads of a test. A schedule is the quiet run with a list
+// This is the search of dfs (see DepthFirstSearch) for the threads of a test. A schedule is the quiet run with a list
 // of preemptions. Each run lists the points at which another thread may be ready, and the next bound adds one preemption at each point
 // after the last. So no schedule is missed, and none runs twice.
 //

@@ -1,3 +1,11 @@
+// An exception has the cause of the work that created it, or of the exception that it wraps or replaces. A client library also passes a
+// cause to its other callers: an open circuit breaker refuses a call without using the network, and its exception is tolerated because a
+// fault has failed the earlier calls. A timeout that is not tied to one call depends on all that its process waits for.
+//
+// The inside of another server is opaque. So any error that its client reports has a cause while that server has lost a peer, and for ten
+// seconds after its restart or an error of its disk. A mark ends two minutes after its last effect, and after passing through eight
+// programs.
+
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Linux.Faults;
