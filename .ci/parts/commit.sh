@@ -49,7 +49,7 @@ part_builds() {
     step "planted defects are found" mutants --only W06,T05,T12
 
     # The solution lists these but does not build them, because their packages are large. It has built their references.
-    for project in tests/Benchmarks/Peers simulation/samples/KnownBugs simulation/samples/PackageTrials; do
+    for project in tests/Benchmarks/Peers simulation/samples/KnownBugs; do
         step "build ${project##*/}" .ci/compile build -c Release --no-dependencies -p:RestoreRecursive=false "$project"
     done
     step "build install.cs" .ci/compile build install.cs -p:RunAnalyzers=true

@@ -1,1 +1,0 @@
-CREATE TABLE done (id text NOT NULL);
