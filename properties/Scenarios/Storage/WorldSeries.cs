@@ -1,6 +1,8 @@
 // A run of a storage scenario is a series of small worlds: a recording, then a recovery for each survivor of each crash point. Their steps,
 // faults and probes are summed, their hashes are folded into one, and the first violation ends the series. Each world's seed is derived
 // from the run's seed and the world's number, so the entire run remains a function of the choices that its plan was drawn from.
+// Only that plan is recorded and shrunk, and `--until` counts steps across all worlds. The trace shows the first world, the last one in
+// which the workload ran, and the one that ended the run.
 
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;

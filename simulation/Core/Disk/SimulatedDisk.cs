@@ -1,7 +1,9 @@
 // The disk of one machine. It outlives the machine's processes: a crash keeps all written data, while power loss keeps the flushed data and
 // whatever else the run's choices select. Every call takes virtual time and takes effect when it completes. Every fault is counted by kind
 // and traced; it is either a choice of the run or requested by the scenario (FailNext and the other members below).
-// docs/reference/disk-model.md describes the model and its limits.
+// docs/reference/fault-model.md describes the model and its limits.
+// It follows Pillai et al., OSDI 2014 (file systems after crashes); Rebello et al., ATC 2020 (failed flushes); Alagappan et al., FAST 2018
+// (recovery in consensus); and Bairavasundaram et al., FAST 2008 (damaged data).
 
 using System.Diagnostics;
 using System.IO.Hashing;

@@ -1,5 +1,5 @@
 // The ready continuations, as a four-ary heap over random priorities. Drawing a priority once, when a continuation becomes ready, is the
-// basic form of partial-order sampling (BasicPOS: Yuan, Yang and Gu, CAV 2018; docs/reference/strategies.md compares it with others).
+// basic form of partial-order sampling (BasicPOS: Yuan, Yang and Gu, CAV 2018; docs/reference/testing.md compares it with others).
 // Priorities are keyed by task and ordinal, so they survive code changes.
 
 namespace SimGraph.Simulation.Kernel;

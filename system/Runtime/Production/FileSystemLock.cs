@@ -2,6 +2,7 @@
 // locks), and DOTNET_SYSTEM_IO_DISABLEFILELOCKING disables the call. So flock is called again on the same descriptor: a lock already held
 // is unaffected, and otherwise the lock is taken or the error is reported. The lock belongs to the open descriptor, so the kernel releases
 // it when the process ends, and another descriptor in the same process cannot acquire it. On Windows the share mode is the lock.
+// On NFS, the lock excludes other hosts only if the server and the mount support locks.
 
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;

@@ -122,7 +122,7 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? worl
         }),
     ];
 
-    /// <summary>The lines of the history file (docs/reference/histories.md).</summary>
+    /// <summary>The lines of the history file (docs/formats.md).</summary>
     public IEnumerable<string> Lines()
     {
         yield return GraphFormat.Header;

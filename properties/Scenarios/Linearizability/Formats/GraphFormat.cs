@@ -1,6 +1,6 @@
 namespace SimGraph.Properties.Linearizability.Formats;
 
-/// <summary>Keywords of the line format of graph histories, version 1 (docs/reference/histories.md).</summary>
+/// <summary>Keywords of the line format of graph histories, version 1 (docs/formats.md).</summary>
 internal static class GraphFormat
 {
     public const string Header = "simgraph-history 1";

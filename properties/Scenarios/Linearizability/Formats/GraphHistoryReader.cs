@@ -6,7 +6,7 @@ using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Properties.Linearizability.Formats;
 
-/// <summary>Reads histories of a graph (docs/reference/histories.md).</summary>
+/// <summary>Reads histories of a graph (docs/formats.md).</summary>
 internal static class GraphHistoryReader
 {
     private const string MissingHeader = $"a graph history begins with '{GraphFormat.Header}'";

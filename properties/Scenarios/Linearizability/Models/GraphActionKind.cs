@@ -1,6 +1,6 @@
 namespace SimGraph.Properties.Linearizability.Models;
 
-/// <summary>The graph operations in a history. The names match the line format (docs/reference/histories.md).</summary>
+/// <summary>The graph operations in a history. The names match the line format (docs/formats.md).</summary>
 internal enum GraphActionKind
 {
     /// <summary>Sets a number property.</summary>

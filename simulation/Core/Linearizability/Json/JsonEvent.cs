@@ -4,7 +4,7 @@ using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Simulation.Linearizability.Json;
 
-/// <summary>One line of a history in JSON (docs/reference/histories.md).</summary>
+/// <summary>One line of a history in JSON (docs/formats.md).</summary>
 /// <param name="Process">The value of <c>process</c>.</param>
 /// <param name="Origin">The machine and the boot that the simulator has added, as they follow the process in a report; or empty.</param>
 /// <param name="Type">The value of <c>type</c>.</param>
