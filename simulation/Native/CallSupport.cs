@@ -4,11 +4,11 @@ using static SimGraph.Hosting.Native.SupportLevel;
 namespace SimGraph.Hosting.Native;
 
 /// <summary>
-/// A row of the table of all system calls, which the dispatcher, the seccomp filter and docs/reference/system-calls.md follow.
+/// A row of the table of all system calls, which the dispatcher and the seccomp filter follow. docs/reference/limits.md links to it.
 /// </summary>
 /// <param name="Level">How the calls are answered.</param>
 /// <param name="Names">The calls, separated by spaces.</param>
-/// <param name="Note">For the reference, in Markdown.</param>
+/// <param name="Note">What a reader of the table must know about the calls.</param>
 /// <param name="Error">The errno of calls that always fail.</param>
 internal sealed record CallSupport(SupportLevel Level, string Names, string Note, int Error = 0)
 {

@@ -1,3 +1,6 @@
+// O_DIRECT requires multiples of 512 bytes, and makes nothing durable. Hints such as posix_fadvise have no effect, and fallocate neither
+// reserves space nor punches holes.
+
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Files;

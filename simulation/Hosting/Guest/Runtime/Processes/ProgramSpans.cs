@@ -1,4 +1,7 @@
 // Only fields are read: a property or ToString could run code of the program, or create an id, and so change the run.
+//
+// An activity without a listener has only its name. A program that brings a newer System.Diagnostics.DiagnosticSource than the framework
+// has no spans.
 
 using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Threads;

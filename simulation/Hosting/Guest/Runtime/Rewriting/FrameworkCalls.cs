@@ -1,3 +1,9 @@
+// An array, a span or a memory that the program passes counts as read in the given range. For a destination, and where a call may stop
+// early, as ReadInt32(span) does, only the first element counts. The elements that the call has changed count as written, and the first
+// 1,024 are compared. If the call blocks or is asynchronous, only the first counts as written. The framework's locks and atomic
+// operations order the program's accesses, except for those that all threads share and that would therefore hide races: the console,
+// Regex, Uri, encoders, expression trees, the thread pool and the caches of the runtime.
+
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Guest.Runtime.Effects;
