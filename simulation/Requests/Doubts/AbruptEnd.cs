@@ -3,8 +3,8 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A team may accept what the end of a process cuts off. For example, a handler undoes its first write in a catch block. A crash skips that
-/// block, and leaves the row. That is an error only if it makes every later retry fail.
+/// A team may accept that the end of a process cuts work off. For example, a crash skips the catch block that would undo a write. It is an
+/// error only if every later retry then fails.
 /// </summary>
 internal sealed class AbruptEnd : Doubt
 {

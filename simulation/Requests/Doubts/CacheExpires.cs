@@ -4,10 +4,10 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A cache may be stale for a while on purpose. For example, a price list is kept for ten minutes, and no write invalidates it. The trial
-/// itself reads again for a month, so an entry that outlasts those reads is an error. So is one that slides: it expires when it is idle,
-/// but not within a day of steady reads.
+/// A cache may be stale for a while on purpose. For example, a price list is kept for ten minutes after a change. An entry that is still
+/// stale after a virtual month is an error.
 /// </summary>
+/// <remarks>So is one that slides: it expires when it is idle, but not within a day of steady reads.</remarks>
 internal sealed class CacheExpires : Doubt
 {
     public override string Name => "cache-expires";

@@ -5,8 +5,9 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// A handler without a result has caught an exception, and may report it through another object. For example, it adds the error to a list
-/// of notifications, which the controller turns into a status. That helps only if a retry of the caller then completes the work.
+/// of notifications, which the controller turns into a status.
 /// </summary>
+/// <remarks>That helps only if a retry of the caller then completes the work.</remarks>
 internal sealed class CaughtFailure : Doubt
 {
     public override string Name => "caught-failure";

@@ -6,8 +6,9 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// An error handler may cancel what the request has already done, as a saga does. For example, it sends a refund for a charge, or marks a
-/// new order as cancelled. SimGraph sees both changes, but not that they cancel each other.
+/// new order as cancelled.
 /// </summary>
+/// <remarks>SimGraph sees both changes, but not that they cancel each other.</remarks>
 internal sealed class Compensation : Doubt
 {
     public override string Name => "compensation";
@@ -24,13 +25,14 @@ internal sealed class Compensation : Doubt
             return "the additional call compensates for the others";
         }
 
-        // A mark returns no money, and restores no row.
+        // Marking a row as failed or cancelled cannot undo a change of an amount, such as a balance, or the deletion of a row.
         if (fault.Regular.Has(static part => part is { Growth: not null } or { IsDeletion: true }))
         {
             return null;
         }
 
-        // Nor does it take back a call. But if each attempt has its own row and its own key, someone can find out what became of it.
+        // Such a mark does not undo a call to another service either. But if each attempt has its own row and its own idempotency key, a
+        // later reconciliation can find the call of the failed attempt.
         if (LookupCall.ChangesSentAgainByRetry(evidence) is { IsEmpty: false } sentAgain)
         {
             Effect ofFailedAttempt = evidence.Committed.Where(part => sentAgain.At(part).Any());

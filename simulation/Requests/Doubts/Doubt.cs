@@ -1,8 +1,3 @@
-// A rule returns a breach without a severity, and only a doubt lowers an error to a warning. Each rule lists its own doubts, so that it can
-// be understood from its file. A doubt reads keys, values and the order of calls, but no names: with guesses from names, one bug would have
-// two severities in two languages. So structure sometimes gives two designs the same severity. For example, a row with only a key and a
-// counter that the request reads is taken for a rate limit, even if it counts bookings.
-
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Doubts.Experiments;
 
@@ -17,7 +12,16 @@ namespace SimGraph.Hosting.Requests.Doubts;
 // - It applies only where its condition fits the evidence, because a team may act on that sentence.
 // - If SimGraph can try the condition, it does. See Experiment.
 //
-// A rule lists the doubts that can apply to its breaches. That is the only registration.
+// A rule lists the doubts that can apply to its breaches. That is the only registration, and it lets each rule be understood from its own
+// file.
+//
+// With guesses from names, one bug would have different severities in an English and a German schema. The price of reading only structure
+// is that some different designs get the same severity:
+// - A row with only a key and a counter that the request reads is taken for a rate limit, even if it counts bookings.
+// - A whole number beside words, which the request uses nowhere else, is taken for an ID. So a table of such fees is taken for a log.
+// - A POST without numbers that precedes the first write and gets a yes or a no is taken for a lookup, even if it sends a mail.
+// - A version that two successful requests raise only once is a lost update, just as a count of likes would be.
+// - Work that only another process or a nightly job completes is an error if the client's retries are refused for an hour meanwhile.
 /// <summary>A named reason to lower an error to a warning.</summary>
 internal abstract class Doubt
 {

@@ -3,8 +3,8 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// SimGraph has changed or copied a row in order to reach a state. The application may keep that from ever happening, for example by a
-/// limit on the size of a folder.
+/// SimGraph has changed or copied a row in order to reach a state that the test lacks, such as a low balance. The application may prevent
+/// that state in production.
 /// </summary>
 internal sealed class EditedRows : Doubt
 {

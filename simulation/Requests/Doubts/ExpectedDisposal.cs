@@ -4,8 +4,8 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// Code may expect that an object is gone, and lose nothing. For example, a watchdog cancels a <c>CancellationTokenSource</c> that its
-/// request has already disposed, or a worker replaces a connection that a failure has closed.
+/// Code may expect that an object is disposed. For example, a watchdog cancels a <c>CancellationTokenSource</c> that its request has
+/// already disposed. The warning is minor if a catch clause or its filter names the exception.
 /// </summary>
 internal sealed class ExpectedDisposal : Doubt
 {

@@ -6,8 +6,8 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// The additional rows may only record that an attempt has failed. Examples are a row "rejected" for the loser of two overlapping bids, and
-/// a payment that stays "pending" while the retry of the client creates one that is paid.
+/// Additional rows may only record that an attempt has failed. For example, a payment stays "pending", while the retry of the client
+/// creates one that is paid.
 /// </summary>
 internal sealed class FailureRecord : Doubt
 {

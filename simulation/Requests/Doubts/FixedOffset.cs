@@ -3,7 +3,7 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// The local time never jumps on a machine that runs in UTC, as most containers do.
+/// The application may run in a time zone without daylight saving time, as most containers do. Its local time then never jumps.
 /// </summary>
 internal sealed class FixedOffset : Doubt
 {

@@ -5,9 +5,10 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A request may tidy up on the side. For example, a sign-in also runs <c>DELETE FROM sessions WHERE expires &lt; now()</c>. If that fails,
-/// the next sign-in deletes the same rows. Likewise, the next <c>LTRIM</c> shortens a list that has grown too long.
+/// A request may also delete old data. For example, a sign-in also runs <c>DELETE FROM sessions WHERE expires &lt; now()</c>. If that
+/// fails, the next sign-in deletes the same rows.
 /// </summary>
+/// <remarks>Likewise, the next <c>LTRIM</c> shortens a list that has grown too long.</remarks>
 internal sealed class LaterCleanup : DoubtAboutChanges
 {
     public override string Name => "later-cleanup";

@@ -6,10 +6,7 @@ using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
-/// <summary>
-/// A worker may do later what is missing now. For example, the relay of an outbox sends a message in its next round, or a reconciliation
-/// completes a payment that was left "pending".
-/// </summary>
+/// <summary>A worker may do later what is missing now. For example, the relay of an outbox sends a message in its next round.</summary>
 internal sealed class LaterCompletion : Doubt
 {
     public override string Name => "later-completion";

@@ -8,9 +8,12 @@ using SimGraph.Hosting.Requests.Rows;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A table may be just a log. For example, each sign-in inserts a row into a table of attempts, and a retry inserts a second one. A log
-/// accompanies the real effect, only grows, has no amounts, and is not used: the handler does not read it, and no row refers to it.
+/// A table may be just a log. For example, each sign-in inserts a row into a table of attempts, and a retry inserts a second one. The table
+/// must only grow, have no amounts, and not be read by the handler.
 /// </summary>
+/// <remarks>
+/// A log accompanies the real effect, only grows, has no amounts, and is not used: the handler does not read it, and no row refers to it.
+/// </remarks>
 internal sealed class LogTable : DoubtAboutChanges
 {
     public override string Name => "log-table";

@@ -6,10 +6,12 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A POST may just ask a question, and is then safe to lose or repeat. Examples are a search, a geocoder, a GraphQL query, and the request
-/// for an OAuth token. A real change is answered with a receipt, which the caller keeps. A lookup always gets the same list, measurement or
-/// decision.
+/// A POST may only read data, and is then safe to lose or repeat. Examples are a search, a geocoder, a GraphQL query, and the request for
+/// an OAuth token.
 /// </summary>
+/// <remarks>
+/// A real change is answered with a receipt, which the caller keeps. A lookup always gets the same list, measurement or decision.
+/// </remarks>
 internal sealed partial class LookupCall : DoubtAboutChanges
 {
     public override string Name => "lookup-call";

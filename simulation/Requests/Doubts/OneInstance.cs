@@ -3,8 +3,8 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// An application may be meant to run only once. For example, a semaphore in memory guards its counter. A rolling deployment then breaks
-/// that assumption, because the old and the new instance overlap.
+/// An application may be meant to run as a single instance. For example, a semaphore in memory guards its counter. A rolling deployment
+/// then breaks that assumption, because the old and the new instance overlap.
 /// </summary>
 internal sealed class OneInstance : Doubt
 {

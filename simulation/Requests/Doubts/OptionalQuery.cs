@@ -5,8 +5,9 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// The changes of a GET may be optional, because HTTP lets clients repeat it or answer it from a cache. An example is a counter of
-/// downloads. That does not hold if a second GET is refused, as it is for a link that is valid once.
+/// downloads.
 /// </summary>
+/// <remarks>That does not hold if a second GET is refused, as it is for a link that is valid once.</remarks>
 internal sealed class OptionalQuery : Doubt
 {
     public override string Name => "optional-query";

@@ -5,9 +5,11 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A time may only be informative. For example, a sign-in succeeds although it could not store the time of the last sign-in. That does not
-/// hold if a statement of the request asks whether the column is null, as it does for the time at which a token was revoked.
+/// A time may only be informative. For example, a sign-in succeeds although it could not store the time of the last sign-in.
 /// </summary>
+/// <remarks>
+/// That does not hold if a statement of the request asks whether the column is null, as it does for the time at which a token was revoked.
+/// </remarks>
 internal sealed class OptionalTimestamp : DoubtAboutChanges
 {
     public override string Name => "optional-timestamp";

@@ -3,7 +3,7 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// The sender of the second request may always wait for the first. Two independent senders, such as two webhooks, do not.
+/// A client may always wait for its first request before it sends the second. Two independent senders, such as two webhooks, do not.
 /// </summary>
 internal sealed class OrderedClients : Doubt
 {

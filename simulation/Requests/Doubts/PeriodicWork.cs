@@ -3,9 +3,10 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// Only a worker makes the changes that differ, and the fault has not hit it. For example, it writes a total after each batch, so the
-/// number of its rows depends on how the requests fall into its rounds.
+/// A periodic worker may combine or repeat its changes. For example, it writes one total after each batch, so two requests lead to one row
+/// or to two.
 /// </summary>
+/// <remarks>The doubt applies if only a worker makes the changes that differ, and the fault has not hit it.</remarks>
 internal sealed class PeriodicWork : Doubt
 {
     public override string Name => "periodic-work";

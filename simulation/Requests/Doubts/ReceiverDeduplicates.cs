@@ -3,10 +3,13 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// The receiver of a duplicate call may recognize it. An outbox can only deliver at least once, because its worker may fail between the
-/// call and the mark "sent". And a second PUT to the same address usually replaces what the first has stored,
-/// as does a POST that updates a search index.
+/// The receiver of a duplicate call may recognize it. For example, an outbox sends a message again after a failure, or a repeated PUT
+/// updates a search index again.
 /// </summary>
+/// <remarks>
+/// An outbox can only deliver at least once, because its worker may fail between the call and the mark "sent". A second PUT to the same
+/// address usually replaces what the first has stored, as does a POST that updates a search index.
+/// </remarks>
 internal sealed class ReceiverDeduplicates : Doubt
 {
     public override string Name => "receiver-deduplicates";

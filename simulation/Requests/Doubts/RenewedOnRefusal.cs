@@ -3,7 +3,7 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// An application may keep its token until the server refuses it. A stub that accepts every token does not show that.
+/// An application may keep its token until the server refuses it with status 401. A stub that accepts every token does not show that.
 /// </summary>
 internal sealed class RenewedOnRefusal : Doubt
 {

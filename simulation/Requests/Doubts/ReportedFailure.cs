@@ -5,9 +5,10 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// An answer with a successful status may report a failure in its body. Examples are <c>{"imported": 2}</c> for three items, and status 207
-/// with one result for each item. The client then knows what is missing.
+/// A response with a successful status may report a failure in its body. Examples are <c>{"imported": 2}</c> for three items, and status
+/// 207 with one result for each item.
 /// </summary>
+/// <remarks>The client then knows what is missing.</remarks>
 internal sealed class ReportedFailure : Doubt
 {
     public override string Name => "reported-failure";

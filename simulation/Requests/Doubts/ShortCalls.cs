@@ -5,7 +5,8 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// Every lock that expires can expire too early. A team may know that the calls under it are much faster than their timeouts.
+/// A lock has expired during a slow call, but that call may never take so long in production. The warning is minor unless the call goes to
+/// another service.
 /// </summary>
 internal sealed class ShortCalls : Doubt
 {

@@ -2,9 +2,8 @@ using SimGraph.Hosting.Requests.Comparison;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
-/// <summary>
-/// A team may use PUT or DELETE like POST, and control all of its clients. An idempotency key, in contrast, is sent for repetitions.
-/// </summary>
+/// <summary>A PUT or DELETE is not idempotent, but the team may know that no client or proxy repeats it.</summary>
+/// <remarks>The doubt does not apply to a request with an idempotency key, because that key is sent for repetitions.</remarks>
 internal sealed class SingleAttempt : Doubt
 {
     public override string Name => "single-attempt";

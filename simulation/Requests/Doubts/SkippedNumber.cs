@@ -4,10 +4,8 @@ using SimGraph.Hosting.Requests.Effects;
 
 namespace SimGraph.Hosting.Requests.Doubts;
 
-/// <summary>
-/// A counter may only give numbers to new rows, as a sequence does. For example, a request takes 42 from a collection of counters and
-/// fails, so its retry inserts the ticket 43.
-/// </summary>
+/// <summary>Numbers from a counter may have gaps. For example, a request takes 42 and fails, so its retry inserts the ticket 43.</summary>
+/// <remarks>The counter must only give numbers to new rows, as a sequence does.</remarks>
 internal sealed class SkippedNumber : Doubt
 {
     public override string Name => "skipped-number";

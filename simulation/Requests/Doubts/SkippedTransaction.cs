@@ -3,8 +3,8 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// In production, a transaction or a lock may surround the code, which the test leaves out. For example, the test calls a handler directly,
-/// while a middleware begins the transaction, or it replaces a distributed lock with a mock.
+/// In production, a transaction or a lock that the test leaves out may surround the code. For example, the test calls a handler directly,
+/// without the middleware that begins the transaction. Or it replaces a distributed lock with a mock.
 /// </summary>
 internal sealed class SkippedTransaction : Doubt
 {

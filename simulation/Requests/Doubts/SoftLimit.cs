@@ -4,7 +4,7 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A rate limit protects a server, and need not be exact. It is recognized by its status 429.
+/// Concurrent requests have exceeded a rate limit, which need not be exact. SimGraph recognizes a rate limit by its status 429.
 /// </summary>
 internal sealed class SoftLimit : Doubt
 {

@@ -4,8 +4,8 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// The application may have stored the failure as its outcome. For example, a job that cannot be started gets the state "failed" and a
-/// reason instead of the state "running". Nothing is lost then, because an operator or the client sees that state.
+/// The application may store a failure as its outcome, for someone to act on. For example, a job that cannot be started gets the state
+/// "failed". The warning is minor unless an amount stays changed, or a worker has given up.
 /// </summary>
 internal sealed class StoredFailure : Doubt
 {

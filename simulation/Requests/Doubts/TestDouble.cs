@@ -5,8 +5,8 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// The test may have replaced the part that prevents the failure in production. Examples are a message bus that keeps its queues in memory
-/// during tests, a frozen clock under which no lease expires, and a connection to SQLite that the test keeps open.
+/// The test may have replaced the part that prevents the failure in production. Examples are a message bus in memory, a frozen clock under
+/// which no lease expires, and a SQLite connection that the test keeps open.
 /// </summary>
 internal sealed class TestDouble : Doubt
 {

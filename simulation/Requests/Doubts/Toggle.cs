@@ -4,9 +4,10 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A second request undoes the first, as with a button for "follow". Two overlapping copies then switch it once, and not on and off again.
-/// A user who double-clicks expects exactly that. All of its changes must agree: one row in "likes" with a count of two is an error.
+/// A second request may undo the first, as with a button for "follow". Two concurrent clicks then switch it only once, which is what a user
+/// who double-clicks expects.
 /// </summary>
+/// <remarks>All of its changes must agree: one row in "likes" with a count of two is an error.</remarks>
 internal sealed class Toggle : DoubtAboutChanges
 {
     public override string Name => "toggle";

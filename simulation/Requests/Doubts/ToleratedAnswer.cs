@@ -3,8 +3,8 @@ using SimGraph.Hosting.Requests.Comparison;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A client gets a wrong answer, and only the team knows whether its clients mind. For example, the loser of two simultaneous sign-ups gets
-/// status 500 instead of 409, while the data is right.
+/// Clients may accept a wrong response if the data is right. For example, the loser of two simultaneous sign-ups gets status 500 instead of
+/// 409.
 /// </summary>
 internal sealed class ToleratedAnswer : Doubt
 {

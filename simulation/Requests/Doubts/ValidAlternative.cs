@@ -4,8 +4,9 @@ namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
 /// Everything has been written, but with other values, which may be just as right. For example, a retry has chosen another warehouse, or a
-/// job that was resumed ends as "done after retry". An amount that differs is never such a value.
+/// resumed job ends as "done after retry".
 /// </summary>
+/// <remarks>An amount that differs is never such a value.</remarks>
 internal sealed class ValidAlternative : Doubt
 {
     public override string Name => "valid-alternative";

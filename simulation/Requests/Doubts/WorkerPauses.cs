@@ -4,8 +4,8 @@ using SimGraph.Hosting.Requests.Doubts.Experiments;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A worker may back off after a failure, or open a circuit breaker. Further requests try that for an hour, so the doubt remains only if
-/// they cannot: the test has frozen its clock, or its token has expired.
+/// A worker may only be backing off after a failure. SimGraph normally checks that with further requests, but it cannot if the test has
+/// frozen its clock, or if its access token expires within the hour.
 /// </summary>
 internal sealed class WorkerPauses : Doubt
 {

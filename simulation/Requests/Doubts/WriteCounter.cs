@@ -6,7 +6,7 @@ using SimGraph.Hosting.Requests.Rows;
 namespace SimGraph.Hosting.Requests.Doubts;
 
 /// <summary>
-/// A value may only count writes or attempts, so that it is right to differ after a retry. Examples are the version of a row, a concurrency
+/// A value may only count writes or attempts, and is then rightly higher after a retry. Examples are the version of a row, a concurrency
 /// token, the attempts of a job, and the counter of a rate limit.
 /// </summary>
 internal sealed class WriteCounter : DoubtAboutChanges

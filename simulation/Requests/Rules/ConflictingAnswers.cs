@@ -6,8 +6,8 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// Two overlapping copies leave the right data, but their answers contradict it. For example, both increment a counter and then read it, so
-/// both return invoice number 9, where a sequence returns 8 and 9.
+/// Two concurrent duplicates of a request leave the right data, but their responses contradict it. For example, two requests increment a
+/// counter and then read it, so both return invoice number 9 instead of 8 and 9. A violation is a warning.
 /// </summary>
 internal sealed class ConflictingAnswers : RequestRule
 {

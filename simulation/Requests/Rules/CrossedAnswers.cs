@@ -7,7 +7,8 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// The answer to one user has data that only the other user gets in sequence. For example, a singleton keeps the current tenant in a field.
+/// The response to one user has data that only the other user gets in sequence. For example, a singleton keeps the current tenant in a
+/// field, which a second request overwrites.
 /// </summary>
 internal sealed class CrossedAnswers : RequestRule
 {

@@ -5,8 +5,8 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A value has changed twice as much as it should. For example, the answer to <c>UPDATE accounts SET balance = balance - 30</c> is lost,
-/// and the application repeats it. Or two overlapping requests both credit a coupon that a sequence credits once.
+/// A value has changed twice as much as it should. For example, the response to <c>UPDATE accounts SET balance = balance - 30</c> is lost,
+/// and the application repeats it. Or two overlapping requests both credit a coupon that is valid only once.
 /// </summary>
 internal sealed class DoubleUpdate : RequestRule
 {

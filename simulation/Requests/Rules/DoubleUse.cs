@@ -9,10 +9,11 @@ using SimGraph.Hosting.Requests.Rows;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// Two overlapping copies both succeed, although a sequence refuses the second, and each gains something that the rows do not show. For
-/// example, both present one refresh token, and each gets a new session. Or both reset a password with a code that is valid once.
-/// If they gain nothing of that kind, <see cref="UnhandledConflict"/> warns.
+/// Two concurrent duplicates of a request both succeed, although a sequence refuses the second, and each gains something that the rows do
+/// not show. For example, two requests present one refresh token, and each gets a new session. Or both reset a password with a code that is
+/// valid once.
 /// </summary>
+/// <remarks>If they gain nothing of that kind, <see cref="UnhandledConflict"/> warns.</remarks>
 internal sealed class DoubleUse : RequestRule
 {
     public override string Name => "double-use";

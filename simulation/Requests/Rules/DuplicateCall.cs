@@ -6,10 +6,12 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// Another server has received a change twice. The second call may come from an overlapping copy, from the application's own retry, or
-/// from a client that repeats its request. The guest has already merged the calls that the server can recognize as copies: see
-/// <see cref="RequestOutcome.Effects"/>.
+/// Another server has received a change twice. The second call may come from a concurrent duplicate, from the application's own retry, or
+/// from a client that repeats its request. For example, the response of a payment provider is lost, and the retry charges the card again.
 /// </summary>
+/// <remarks>
+/// The guest has already merged the calls that the server can recognize as copies: see <see cref="RequestOutcome.Effects"/>.
+/// </remarks>
 internal sealed class DuplicateCall : RequestRule
 {
     public override string Name => "duplicate-call";

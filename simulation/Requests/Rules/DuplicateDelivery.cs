@@ -6,9 +6,10 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A consumer has received one message twice, and has changed rows both times. For example, its acknowledgement is lost, so it bills the
-/// order again. Brokers deliver at least once, so the repair is always in the consumer.
+/// A consumer has received one message twice, and has changed rows both times. For example, an acknowledgement is lost, so the consumer
+/// bills the order again.
 /// </summary>
+/// <remarks>Brokers deliver at least once, so the repair is always in the consumer.</remarks>
 internal sealed class DuplicateDelivery : RequestRule
 {
     public override string Name => "duplicate-delivery";

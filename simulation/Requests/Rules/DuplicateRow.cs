@@ -5,7 +5,7 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A table has more new rows than it should. For example, the answer to an INSERT is lost, and the application repeats it. Or two
+/// A table has more new rows than it should. For example, the response to an <c>INSERT</c> is lost, and the application repeats it. Or two
 /// overlapping sign-ups both find that the address is free.
 /// </summary>
 internal sealed class DuplicateRow : RequestRule

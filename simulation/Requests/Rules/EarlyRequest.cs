@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// Two requests of a test swap places. Both are accepted, but the one that is now first leaves no trace. For example, the webhook "paid"
-/// arrives before "placed", and finds no order to mark.
+/// arrives before "placed", finds no order to mark, and still gets status 200. A violation is a warning.
 /// </summary>
 internal sealed class EarlyRequest : RequestRule
 {

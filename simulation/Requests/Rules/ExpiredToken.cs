@@ -6,7 +6,8 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// The application sends an access token after its <c>expires_in</c>. A stub still accepts it, but the real server would not.
+/// The application sends an access token after its <c>expires_in</c>. For example, a singleton keeps an OAuth token after it has expired.
+/// The stub of the test still accepts it, but the real server would not.
 /// </summary>
 internal sealed class ExpiredToken : RequestRule
 {

@@ -8,8 +8,9 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A read has failed, and the application takes that for an answer such as "not found". For example, a worker cancels a payout that has
-/// been paid, because its lookup timed out. For a default in the usual rows of a request, see <see cref="FallbackValue"/>.
+/// been paid, because its lookup timed out. A deletion is an error, and a stored value is a warning.
 /// </summary>
+/// <remarks>For a default in the usual rows of a request, see <see cref="FallbackValue"/>.</remarks>
 internal sealed class FailedRead : RequestRule
 {
     public override string Name => "failed-read";

@@ -5,8 +5,8 @@ using SimGraph.Hosting.Requests.Effects;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A read has failed, and the request succeeds with a default in place of its result. It either stores that default, such as "not valid"
-/// for an address that could not be checked, or it answers with it, such as an empty list.
+/// A read has failed, and the request succeeds with a default in place of its result, which it stores or returns. For example, a query
+/// fails, and its <c>catch</c> block returns an empty list with status 200. A violation is a warning.
 /// </summary>
 internal sealed class FallbackValue : RequestRule
 {

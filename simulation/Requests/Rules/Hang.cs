@@ -4,7 +4,8 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A request has no answer long after every usual timeout. For example, it awaits a task that a worker completes only after a success.
+/// A request has no response long after every usual timeout. For example, a request awaits a task that a worker completes only after a
+/// success.
 /// </summary>
 internal sealed class Hang : RequestRule
 {

@@ -4,7 +4,8 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// The whole application has ended. By default, .NET stops the host when an exception leaves <c>BackgroundService.ExecuteAsync</c>.
+/// The whole application has ended. For example, a database error escapes from <c>BackgroundService.ExecuteAsync</c>, so .NET stops the
+/// host.
 /// </summary>
 internal sealed class HostStops : RequestRule
 {

@@ -7,7 +7,8 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A request has ignored a failed call, and its rows are as usual, but the test's own assertions then fail. That finds damage in places
-/// that SimGraph does not compare. For example, an entry stays in the cache, and the test reads the old price.
+/// that SimGraph does not compare. For example, a price changes, but its removal from the cache fails silently, so the test reads the old
+/// price.
 /// </summary>
 internal sealed class IgnoredFailure : RequestRule
 {

@@ -7,7 +7,8 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A request gets the cache entry of another, although its own query would differ. For example, the key has the ID of a row, but not its
-/// tenant.
+/// tenant, so one tenant gets the row of another. It is only a warning if SimGraph has changed a parameter of the request, because a key
+/// may round that parameter on purpose.
 /// </summary>
 internal sealed class IncompleteCacheKey : RequestRule
 {

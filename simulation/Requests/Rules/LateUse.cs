@@ -14,7 +14,10 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A request has succeeded, and work that outlives it then meets a disposed object, such as the request's <c>DbContext</c>. No client sees
-/// that exception, whether the work logs it, swallows it or leaves it in its task.
+/// that exception, whether the work logs it, swallows it or leaves it in its task. For example, a handler starts <c>Task.Run(() =>
+/// db.SaveChangesAsync())</c> and returns 200, and the task finds its <c>DbContext</c> disposed. An <c>ObjectDisposedException</c> counts
+/// even if it is swallowed. A <c>NullReferenceException</c>, or a library's <c>InvalidOperationException</c>, counts only if a mere delay
+/// has caused it.
 /// </summary>
 internal sealed class LateUse : RequestRule
 {

@@ -4,10 +4,12 @@ using SimGraph.Hosting.Requests.Doubts;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A call has failed, the request still reports success, and a part of its effect is missing. For example, a handler logs a failed DELETE,
-/// and answers 204. If the host was replaced instead, the same loss breaks <see cref="LostWork"/>, <see cref="StuckWork"/> or
-/// <see cref="VolatileWork"/>.
+/// A call has failed, the request still reports success, and a part of its effect is missing. For example, a handler logs a failed
+/// <c>DELETE</c>, and returns 204.
 /// </summary>
+/// <remarks>
+/// If the host was replaced instead, the same loss breaks <see cref="LostWork"/>, <see cref="StuckWork"/> or <see cref="VolatileWork"/>.
+/// </remarks>
 internal sealed class LostWrite : RequestRule
 {
     public override string Name => "lost-write";

@@ -6,8 +6,8 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// Two requests are accepted, and a worker never does the job of one. For example, it remembers the highest ID that it has seen, and a row
-/// with a lower one commits later. Or it marks all rows as done, also one that arrived after its query.
+/// Two requests are accepted, and a worker never does the job of one. For example, a worker remembers the highest ID that it has seen, and
+/// a row with a lower one commits later. Or it marks all rows as done, including one that arrived after its query.
 /// </summary>
 internal sealed class MissedJob : RequestRule
 {

@@ -6,8 +6,9 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A request has failed, and has left some of its changes. For example, a transfer debits one account, and the connection breaks before it
-/// credits the other. What the client's retry then does decides how bad that is.
+/// credits the other.
 /// </summary>
+/// <remarks>What the client's retry then does decides how bad that is.</remarks>
 internal sealed class PartialWrite : RequestRule
 {
     public override string Name => "partial-write";

@@ -5,7 +5,7 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A trial with a second host breaks any other rule, and that host has taken part. For example, a semaphore guards a counter, but each
-/// replica has its own semaphore.
+/// replica has its own semaphore. A violation is a warning, because an application may be meant to run as one instance.
 /// </summary>
 internal sealed class SingleInstance : RequestRule
 {

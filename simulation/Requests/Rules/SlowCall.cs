@@ -6,7 +6,8 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A call was only slow, and a library then reports that one of its objects is in use or disposed. For example, a handler does not await
-/// <c>SaveChangesAsync</c>, so its next query on the same <c>DbContext</c> throws. A timeout of the application's own breaks no rule.
+/// <c>SaveChangesAsync</c>, so its next query on the same <c>DbContext</c> throws. If the application's own timeout ends the call, that is
+/// no violation.
 /// </summary>
 internal sealed class SlowCall : RequestRule
 {

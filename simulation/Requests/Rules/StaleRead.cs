@@ -5,8 +5,9 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// After a write has ended, a query still answers with the old data from its cache. For example, the query loads a price, an update changes
-/// it and clears the cache, and only then the query stores the old price.
+/// After a write has ended, a query still returns the old data from its cache. For example, a query loads a price, an update changes it and
+/// clears the cache, and only then does the query store the old price. It is a warning, unless the entry never expires, or steady reads
+/// keep it alive for a day by extending it by more than a minute each time.
 /// </summary>
 internal sealed class StaleRead : RequestRule
 {

@@ -6,8 +6,8 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A worker has crashed in the middle of a job that a table or a broker stores, and its successor never completes that job. For example,
-/// the job stays "running", and the new worker takes only pending ones.
+/// A worker has crashed in the middle of a job that a table or a broker stores, and its successor never completes that job. For example, a
+/// worker marks a job as "running" and crashes, and its successor takes only pending jobs.
 /// </summary>
 internal sealed class StuckWork : RequestRule
 {

@@ -8,7 +8,8 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// A request fails only because time has passed, or ends differently across a change of the clocks. For example, a singleton keeps a
-/// session that has expired, or a worker compares local times and skips the hour that occurs twice.
+/// session that has expired, or a worker compares local times and skips the hour that occurs twice. It is an error if the request keeps
+/// getting a server error, but succeeds on a new host. A refusal such as 410 is no finding.
 /// </summary>
 internal sealed class TimeDependence : RequestRule
 {

@@ -4,7 +4,11 @@ using SimGraph.Hosting.Requests.Stops.Judging;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
-/// <summary>Lets <see cref="StopJudge"/> judge the graceful stop of a restart, and takes its rank and its words.</summary>
+/// <summary>
+/// The graceful stop of a restart breaks a rule for stops. For example, a worker waits without its stopping token, so each deployment waits
+/// for the shutdown timeout. The rules for stops decide the severity and the title of the finding.
+/// </summary>
+/// <remarks><see cref="StopJudge"/> applies those rules.</remarks>
 internal sealed class UncleanStop : RequestRule
 {
     public override string Name => "unclean-stop";

@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// Two overlapping requests get statuses that no sequence gives. For example, a unique index refuses the second of two sign-ups, which gets
-/// 500 instead of 409. Or both are told that they have won, although only one change is stored.
+/// 500 instead of 409. Or both are told that they have won, although only one change is stored. A violation is a warning.
 /// </summary>
 internal sealed class UnhandledConflict : RequestRule
 {

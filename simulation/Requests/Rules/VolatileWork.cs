@@ -4,9 +4,10 @@ using SimGraph.Hosting.Requests.Doubts;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A request was answered with success, the host has crashed, and work that existed only in its memory is gone. For example, a queue is
-/// drained at a graceful stop, but lost at SIGKILL. Many teams accept that, so the doubt <see cref="AbruptEnd"/> always applies.
+/// A request was answered with success, the host has crashed, and work that existed only in its memory is gone. For example, a queue in
+/// memory is drained at a graceful stop, but lost at SIGKILL. A violation is a warning, because many teams accept that loss.
 /// </summary>
+/// <remarks>Many teams accept that, so the doubt <see cref="AbruptEnd"/> always applies.</remarks>
 internal sealed class VolatileWork : RequestRule
 {
     public override string Name => "volatile-work";

@@ -16,7 +16,8 @@ namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
 /// The fault is over, the host continues, and further requests do not have their effect. For example, one exception faults an
-/// <c>ActionBlock</c>, or a worker takes the <c>OperationCanceledException</c> of an HTTP timeout for the shutdown, and returns.
+/// <c>ActionBlock</c>, or a worker takes the <c>OperationCanceledException</c> of an HTTP timeout for the shutdown, and returns. A worker
+/// may back off: SimGraph sends further requests for a virtual hour, and one that has its usual effect is enough.
 /// </summary>
 internal sealed class WorkerEnds : RequestRule
 {

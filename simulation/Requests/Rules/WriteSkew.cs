@@ -6,8 +6,8 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// Two overlapping requests have an effect that no sequence has, and that no more specific rule describes. For example, one checks that an
-/// order is open and adds an item, while the other closes the order and stores its total.
+/// Two overlapping requests have an effect that no sequence has, and that no more specific rule describes. For example, one request checks
+/// that an order is open and adds an item, while another closes the order and stores its total.
 /// </summary>
 internal sealed class WriteSkew : RequestRule
 {

@@ -5,8 +5,8 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Requests.Rules;
 
 /// <summary>
-/// A server has failed, and the client gets a status such as 400 or 404. It will then not try again. For example,
-/// <c>catch (Exception)</c> turns a broken database connection into "bad request".
+/// A server has failed, and the client gets a status such as 400 or 404. It will then not try again. For example, <c>catch (Exception)</c>
+/// turns a broken database connection into status 400. A violation is a minor warning.
 /// </summary>
 internal sealed class WrongStatus : RequestRule
 {

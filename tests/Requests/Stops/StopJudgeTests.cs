@@ -80,7 +80,7 @@ public sealed class StopJudgeTests
     [Fact]
     public void Each_rule_and_doubt_has_an_example_and_a_row_in_the_manual()
     {
-        string page = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "stop-rules.md"));
+        string page = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "rules.md"));
 
         Assert.Empty(Names.Except(Examples.SelectMany(static one => one.Verdict.Split(['?', ' ']))));
         Assert.All(Names, name => Assert.Contains($"\n| `{name}` |", page, StringComparison.Ordinal));

@@ -10,32 +10,16 @@ namespace SimGraph.Tests.Documentation;
 /// <summary>Checks that links resolve, that C# blocks quote compiled code, and that <c>simgraph</c> parses each command line.</summary>
 public sealed class DocumentationTests
 {
-    private static readonly string[] Readmes =
-    [
-        "README.md",
-        "CONTRIBUTING.md",
-        "properties/README.md",
-        "simulation/Checks/README.md",
-        "simulation/Core/README.md",
-        "simulation/Hosting/README.md",
-        "simulation/samples/LockService/README.md",
-        "system/Runtime/README.md",
-    ];
+    /// <summary>Folders that builds, tests and tools write.</summary>
+    private static readonly string[] OutputFolders =
+        [".git", ".vs", "bin", "obj", "artifacts", "BenchmarkDotNet.Artifacts", "node_modules", "TestResults"];
 
-    public static TheoryData<string> Pages => [.. Readmes, .. Docs];
+    public static TheoryData<string> Pages => [.. PagesIn(string.Empty)];
 
-    public static TheoryData<string> PagesWithSources => ["README.md", .. Docs];
+    /// <summary>The changelog may name commands and options that no longer exist.</summary>
+    public static TheoryData<string> PagesWithCommands => [.. PagesIn(string.Empty).Where(static page => page != "CHANGELOG.md")];
 
-    private static IEnumerable<string> Docs
-    {
-        get
-        {
-            string root = RepositoryFiles.Find("docs");
-            return Directory.GetFiles(root, "*.md", SearchOption.AllDirectories)
-                .Select(file => $"docs/{Path.GetRelativePath(root, file).Replace('\\', '/')}")
-                .Order(StringComparer.Ordinal);
-        }
-    }
+    public static TheoryData<string> PagesWithSources => ["README.md", .. PagesIn("docs/")];
 
     [Theory]
     [MemberData(nameof(Pages))]
@@ -66,7 +50,7 @@ public sealed class DocumentationTests
         });
 
     [Theory]
-    [MemberData(nameof(Pages))]
+    [MemberData(nameof(PagesWithCommands))]
     public void Documented_command_lines_parse(string name)
     {
         SimGraphApp app = CreateApp();
@@ -77,7 +61,9 @@ public sealed class DocumentationTests
                 ParseResult parsed = app.Build().Parse(arguments);
 
                 // A single word is a command mentioned in a sentence, so its required arguments are absent.
-                bool isUnderstood = arguments is [var command] ? parsed.CommandResult.Command.Name == command : parsed.Errors.Count == 0;
+                bool isUnderstood = arguments is [var command] && !command.StartsWith('-')
+                    ? parsed.CommandResult.Command.Name == command
+                    : parsed.Errors.Count == 0;
                 Assert.True(isUnderstood, $"{line}: {string.Join(' ', parsed.Errors)}");
             }
         });
@@ -104,10 +90,21 @@ public sealed class DocumentationTests
             kind => Assert.Contains($"| {(int)kind} | {kind}:", page, StringComparison.OrdinalIgnoreCase));
     }
 
-    private static SimGraphApp CreateApp()
+    internal static SimGraphApp CreateApp()
     {
         var terminal = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
         return new SimGraphApp(ScenarioCatalog.All, new FullEdition(ScenarioCatalog.ClusterBench), terminal);
+    }
+
+    /// <summary>Returns the Markdown files at any depth. The folder is empty for the repository's root, or ends with a slash.</summary>
+    private static IEnumerable<string> PagesIn(string folder)
+    {
+        var directory = new DirectoryInfo(RepositoryFiles.Find(folder));
+        return directory.GetDirectories()
+            .Where(static child => child.LinkTarget is null && !OutputFolders.Contains(child.Name, StringComparer.Ordinal))
+            .SelectMany(child => PagesIn($"{folder}{child.Name}/"))
+            .Concat(directory.GetFiles("*.md").Select(file => $"{folder}{file.Name}"))
+            .Order(StringComparer.Ordinal);
     }
 
     private static bool Exists(MarkdownPage page, string link)

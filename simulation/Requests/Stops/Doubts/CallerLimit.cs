@@ -2,7 +2,9 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A graceful stop may wait for its peers as long as its caller permits, and the test has set no limit.</summary>
+/// <summary>
+/// The stop waits for a network peer, and takes a token or a timeout that the test has not set. Real callers may always set it.
+/// </summary>
 internal sealed class CallerLimit : StopDoubt
 {
     public override string Name => "caller-limit";

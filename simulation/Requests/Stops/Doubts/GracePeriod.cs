@@ -2,7 +2,9 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A stop may give its work some time to finish, and then end it by force, as a server does with open connections.</summary>
+/// <summary>
+/// The work ends within 50 ms after the stop has given up. The stop may be meant to wait, and then to end the work by force.
+/// </summary>
 internal sealed class GracePeriod : StopDoubt
 {
     public override string Name => "grace-period";

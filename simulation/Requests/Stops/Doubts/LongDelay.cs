@@ -2,7 +2,7 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>Work in <c>Task.Delay(1 hour)</c> outlasts the time that it is given, but may end after that delay.</summary>
+/// <summary>The work waits for a delay of more than five minutes, and may end after it.</summary>
 internal sealed class LongDelay : StopDoubt
 {
     public override string Name => "long-delay";

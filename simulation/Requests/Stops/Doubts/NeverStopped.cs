@@ -2,7 +2,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A test need not stop what it has started. That matters only if the work can disturb other tests.</summary>
+/// <summary>
+/// A test need not stop what it has started. That matters only if the work can disturb other tests. The warning is minor unless the work
+/// holds something shared.
+/// </summary>
 internal sealed class NeverStopped : StopDoubt
 {
     public override string Name => "never-stopped";

@@ -2,7 +2,9 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A stop returns a task that does not wait, and its class has another that does. Callers may confuse the two.</summary>
+/// <summary>
+/// The stop returns a task without waiting for the work, but its class offers another way to wait. Callers may use that way.
+/// </summary>
 internal sealed class OnlySignals : StopDoubt
 {
     public override string Name => "only-signals";

@@ -2,7 +2,11 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A stop that sleeps in a loop does not show whether its condition or its deadline has ended that loop.</summary>
+/// <summary>
+/// The stop has slept at least three times and for 0.5 s, and has left work running. It may poll for something other than the end of that
+/// work.
+/// </summary>
+/// <remarks>A stop that sleeps in a loop does not show whether its condition or its deadline has ended that loop.</remarks>
 internal sealed class Polling : StopDoubt
 {
     public override string Name => "polling";

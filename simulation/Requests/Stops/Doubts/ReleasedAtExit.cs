@@ -2,7 +2,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>The exit of a process releases what none of the user's code needs any more, such as an idle socket.</summary>
+/// <summary>
+/// The exit of a process releases what no code of the application uses any more, such as an idle socket. The warning is minor, except with
+/// <c>--leaks</c>.
+/// </summary>
 internal sealed class ReleasedAtExit : StopDoubt
 {
     public override string Name => "released-at-exit";

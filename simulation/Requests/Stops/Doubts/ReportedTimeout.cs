@@ -2,7 +2,7 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A stop reports its timeout, and the test accepts that, as with <c>Assert.False(pool.Stop(limit))</c>.</summary>
+/// <summary>The stop reports its timeout, and the test may provoke that on purpose, as in <c>Assert.False(pool.Stop(limit))</c>.</summary>
 internal sealed class ReportedTimeout : StopDoubt
 {
     public override string Name => "reported-timeout";

@@ -2,7 +2,7 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A method such as <c>Stop(job)</c> ends one of several equal jobs, and its code does not always show that.</summary>
+/// <summary>The stop has ended only some tasks of one method. Its argument may select which ones, as in <c>Stop(job)</c>.</summary>
 internal sealed class SelectedPart : StopDoubt
 {
     public override string Name => "selected-part";

@@ -2,7 +2,7 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>Many objects are not thread-safe, and a second stop during the first one needs a second caller.</summary>
+/// <summary>Two stops overlap, but the object may be meant for one caller at a time.</summary>
 internal sealed class SingleCaller : StopDoubt
 {
     public override string Name => "single-caller";

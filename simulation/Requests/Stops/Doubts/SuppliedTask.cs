@@ -2,7 +2,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>To test the time limit of a stop, a test gives the work a task that never ends, as in <c>() => never.Task</c>.</summary>
+/// <summary>
+/// The stop has given up on work that awaits a <c>TaskCompletionSource</c>. The test may keep that task from ending on purpose, to check
+/// the timeout.
+/// </summary>
 internal sealed class SuppliedTask : StopDoubt
 {
     public override string Name => "supplied-task";

@@ -2,7 +2,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>A stop that returns no task could only wait by blocking its thread, which many designs avoid on purpose.</summary>
+/// <summary>
+/// A stop that returns no task could only wait by blocking its thread, which many designs avoid on purpose. Its callers may not rely on the
+/// end of the work.
+/// </summary>
 internal sealed class SynchronousStop : StopDoubt
 {
     public override string Name => "synchronous-stop";

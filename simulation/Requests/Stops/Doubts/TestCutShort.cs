@@ -3,9 +3,9 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
 /// <summary>
-/// After an early stop, work may wait for a signal that the rest of the test would have given. A delay or a read from a socket does not
-/// depend on the test.
+/// SimGraph has called the stop earlier than the test does. The work may wait for a signal that the rest of the test would have given.
 /// </summary>
+/// <remarks>A delay or a read from a socket does not depend on the test.</remarks>
 internal sealed class TestCutShort : StopDoubt
 {
     public override string Name => "test-cut-short";

@@ -2,7 +2,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>The work of <c>Main</c> or of a static class may act after a host has stopped. A trial cannot recognize it.</summary>
+/// <summary>
+/// Under <c>--faults</c>, the work may belong to <c>Main</c> or to a static class, or the host was not disposed. The process may be allowed
+/// to exit in the middle of that work.
+/// </summary>
 internal sealed class UncertainOwner : StopDoubt
 {
     public override string Name => "abrupt-end";

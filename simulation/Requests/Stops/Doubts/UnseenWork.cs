@@ -2,7 +2,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Doubts;
 
-/// <summary>The stop waits, but none of the work that the simulator follows is left. It may wait for the work of a package.</summary>
+/// <summary>
+/// The stop waits, but none of the work that SimGraph follows is left. It may wait for a package or a fake that gets no response in this
+/// test.
+/// </summary>
 internal sealed class UnseenWork : StopDoubt
 {
     public override string Name => "unseen-work";

@@ -3,7 +3,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Rules;
 
-/// <summary>For example, a disposal forgets a timer, or a test never stops its loop.</summary>
+/// <summary>
+/// Work is left at the end of a test or of <c>Main</c>. If its owner was stopped, it first gets five virtual minutes after the test. For
+/// example, a disposal forgets a timer, or a test never stops its loop.
+/// </summary>
 internal sealed class EndlessWork : StopRule
 {
     public override string Name => "endless-work";

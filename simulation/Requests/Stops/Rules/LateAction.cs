@@ -3,7 +3,9 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Rules;
 
-/// <summary>For example, a stop cancels a loop but does not await it, and the loop writes one more batch.</summary>
+/// <summary>
+/// Work acts after its stop has returned. For example, a stop cancels a loop but does not await it, and the loop writes one more batch.
+/// </summary>
 internal sealed class LateAction : StopRule
 {
     public override string Name => "late-action";
@@ -20,7 +22,7 @@ internal sealed class LateAction : StopRule
             return null;
         }
 
-        // A method that only signals, beside another that waits, is not the stop. Shutdown() beside a task Completion is an example.
+        // A method may only signal the end if its class has another way to wait, as with Shutdown() and a task Completion.
         if (stop is { OnlySignals: true, IsAsynchronous: false })
         {
             return null;

@@ -3,7 +3,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Rules;
 
-/// <summary>For example, a test leaves a listener on a port that the next test needs.</summary>
+/// <summary>
+/// A socket, a file, a mapped view or a watcher is open at the end of a test or of <c>Main</c>. For example, a test leaves a listener on a
+/// port that the next test needs.
+/// </summary>
 internal sealed class OpenResource : StopRule
 {
     public override string Name => "open-resource";

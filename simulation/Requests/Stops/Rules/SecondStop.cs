@@ -3,7 +3,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Rules;
 
-/// <summary>For example, two calls of <c>DisposeAsync</c> both find a stream, and the second one finds it gone after an await.</summary>
+/// <summary>
+/// One of two overlapping calls fails or hangs. For example, two calls of <c>DisposeAsync</c> both find a stream, and the second one finds
+/// it gone after an await.
+/// </summary>
 internal sealed class SecondStop : StopRule
 {
     public override string Name => "second-stop";

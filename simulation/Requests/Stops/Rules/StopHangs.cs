@@ -3,7 +3,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Rules;
 
-/// <summary>For example, a disposal awaits a loop that reconnects without its token.</summary>
+/// <summary>
+/// The stop has not ended after five virtual minutes, or when its test is ended as a hang. For example, it awaits a loop that reconnects
+/// without its token.
+/// </summary>
 internal sealed class StopHangs : StopRule
 {
     public override string Name => "stop-hangs";

@@ -3,7 +3,10 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 
 namespace SimGraph.Hosting.Requests.Stops.Rules;
 
-/// <summary>For example, a stop joins a thread for five seconds, but has not woken it.</summary>
+/// <summary>
+/// The stop ends only because its own wait (of at least 0.5 s) or its caller's token (of at least 4.5 s) times out. For example, it joins a
+/// thread that it has not woken. A timeout is correct if a network peer has stopped responding.
+/// </summary>
 internal sealed class StopTimesOut : StopRule
 {
     public override string Name => "stop-times-out";

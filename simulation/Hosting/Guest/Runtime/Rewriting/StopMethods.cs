@@ -1,3 +1,8 @@
+// An argument selects a part of the work if the stop uses it as the key of a collection, compares it with something other than a constant,
+// or stops it. A key is not recognized if the stop transforms it first, or if it is an enum or a handle. The doubt selected-part then
+// applies, but only if the object has several tasks of one method. Any property of type Task, even one such as Ready, counts as a way to
+// wait for the work. A method that waits for an event does not.
+
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Patching;

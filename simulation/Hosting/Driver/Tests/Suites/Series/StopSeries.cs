@@ -1,3 +1,6 @@
+// Limits: a loop is stopped only in its first two rounds. If another object calls the stop of an object, only that outer object is stopped
+// early. Only a stop that returns a task is tried before a callback.
+
 using SimGraph.Hosting.Model.Suites;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites.Series;

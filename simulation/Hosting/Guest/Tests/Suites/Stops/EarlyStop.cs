@@ -1,3 +1,7 @@
+// The simulator makes the call itself, with copies of the arguments. It cannot run the test's own call early, because the rest of the test
+// builds the arguments of that call. Once the stop is due, new tasks and threads wait for it briefly. So the stop also meets queued work,
+// without a further kind of run.
+
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;

@@ -1,3 +1,6 @@
+// An early stop gets copies of the test's arguments, and tokens that are never cancelled. A delegate, a disposable object, a span or an
+// `in` parameter cannot be copied. Such a stop is not called early, and the summary says so.
+
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;

@@ -1,3 +1,6 @@
+// Only TCP connections that the object's own code uses lose their peer. A generic host as a whole does not lose its peers, but its hosted
+// services do.
+
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Suites;

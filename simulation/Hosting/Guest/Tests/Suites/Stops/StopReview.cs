@@ -1,5 +1,9 @@
 // Work that is alive when its stop returns is not yet a defect: a cancelled loop needs a moment to unwind. So this class first lets virtual
 // time pass. Then it turns each stop into evidence, which StopJudge ranks.
+//
+// Work gets five virtual minutes to end, but only ten virtual seconds if it keeps the simulator busy. A service exits right after its host
+// has stopped, so a timer that a test would report under the rule late-action is reported under endless-work there. If the stop of a
+// service times out and a doubt applies, nothing is reported.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Suites;

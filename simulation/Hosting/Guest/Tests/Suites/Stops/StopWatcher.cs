@@ -4,6 +4,11 @@
 // Work belongs to the caller until the call completes, so a returned task is never a leak. Work without an execution context has no owner.
 // The simulator calls the stop itself at each wait of the undisturbed run, because delaying the work could not move a stop before an event
 // that the test awaits.
+//
+// Limits: a test notices the separate execution context of those methods if it compares the results of ExecutionContext.Capture(). If the
+// object's own work calls the stop, and the stop waits for that work for ever, the test fails without a cause. If that wait times out,
+// nothing is reported. If the stop of one object calls that of another, the inner stop may return without waiting for its work only if the
+// outer one may.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;

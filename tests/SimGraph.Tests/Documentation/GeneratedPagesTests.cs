@@ -1,0 +1,78 @@
+using System.CommandLine;
+using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Stops.Rules;
+using Xunit;
+
+namespace SimGraph.Tests.Documentation;
+
+/// <summary>Generates the reference of commands, rules and doubts from the code. See <see cref="GeneratedRegion"/>.</summary>
+public sealed class GeneratedPagesTests
+{
+    private const string ExampleStart = "For example, ";
+
+    [Fact]
+    public void The_table_of_commands_matches_their_help()
+    {
+        IEnumerable<string> rows = DocumentationTests.CreateApp().Build().Subcommands.Where(static command => !command.Hidden)
+            .Select(static command => $"| `{command.Name}` | {PurposeOf(command)} |");
+
+        GeneratedRegion.Check("command-line.md", "commands", ["| command | what it does |", "|---|---|", .. rows]);
+    }
+
+    [Fact]
+    public void Each_rule_for_requests_has_its_claim_an_example_and_a_repair() => GeneratedRegion.Check(
+        "rules.md", "request rules", RequestRules.All.OrderBy(static rule => rule.Name, StringComparer.Ordinal).SelectMany(SectionOf));
+
+    [Fact]
+    public void Each_doubt_about_requests_has_its_summary()
+    {
+        IEnumerable<string> rows = RequestRules.Doubts.Select(static doubt => $"| `{doubt.Name}` | {ClassSummary.Of(doubt, "Doubts")} |");
+
+        GeneratedRegion.Check("rules.md", "request doubts", ["| doubt | why the design may be correct |", "|---|---|", .. rows]);
+    }
+
+    [Fact]
+    public void Each_rule_for_stops_has_its_claim_and_its_summary()
+    {
+        IEnumerable<string> rows =
+            StopRules.All.Select(static rule => $"| `{rule.Name}` | {rule.Claim} | {ClassSummary.Of(rule, "Stops/Rules")} |");
+
+        GeneratedRegion.Check("rules.md", "stop rules", ["| rule | what must hold | how it is broken |", "|---|---|---|", .. rows]);
+    }
+
+    [Fact]
+    public void Each_doubt_about_stops_has_its_summary()
+    {
+        IEnumerable<string> rows = StopRules.All.SelectMany(static rule => rule.Doubts)
+            .DistinctBy(static doubt => doubt.Name)
+            .OrderBy(static doubt => doubt.Name, StringComparer.Ordinal)
+            .Select(static doubt => $"| `{doubt.Name}` | {ClassSummary.Of(doubt, "Stops/Doubts")} |");
+
+        GeneratedRegion.Check("rules.md", "stop doubts", ["| doubt | why the design may be correct |", "|---|---|", .. rows]);
+    }
+
+    /// <summary>Returns the first sentence of the help, in which the path of a page becomes a link.</summary>
+    private static string PurposeOf(Command command)
+    {
+        string sentence = $"{command.Description}".ReplaceLineEndings(" ").Split(". ")[0].TrimEnd('.');
+        return $"{GeneratedRegion.WithLinks(sentence)}.";
+    }
+
+    /// <summary>The heading is the anchor to which SARIF files link. The class's summary is published from its example on.</summary>
+    private static IEnumerable<string> SectionOf(RequestRule rule)
+    {
+        string[] parts = ClassSummary.Of(rule, "Rules").Split(ExampleStart, 2);
+        Assert.True(parts.Length == 2, $"The summary of {rule.GetType().Name} needs a sentence that begins with '{ExampleStart}'.");
+
+        return
+        [
+            $"### {rule.Name}",
+            string.Empty,
+            rule.Claim,
+            string.Empty,
+            .. GeneratedRegion.ListItem($"**Example:** {char.ToUpperInvariant(parts[1][0])}{parts[1][1..]}"),
+            .. GeneratedRegion.ListItem($"**Repair:** {rule.Repair}"),
+            string.Empty,
+        ];
+    }
+}
