@@ -11,7 +11,7 @@ internal static class ExploreCommand
     public const string Name = "explore";
 
     private const string Description =
-        "Lets a strategy choose the order of tasks, and reports which strategy found which violation (docs/reference/strategies.md). "
+        "Lets a strategy choose the order of tasks, and reports which strategy found which violation (docs/reference/testing.md). "
             + "Seeds decide faults and delays. Exit codes are those of `run`.";
 
     public static Example[] Examples { get; } =

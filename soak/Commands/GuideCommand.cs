@@ -14,7 +14,7 @@ internal static class GuideCommand
         """
         Explores like `run`, keeps runs in which events follow each other in a new way, and runs variants of them, with other
         seeds or other faults.
-        Estimates at the end what remains unseen (docs/reference/strategies.md). Exit codes are those of `run`.
+        Estimates at the end what remains unseen (docs/reference/testing.md). Exit codes are those of `run`.
         """;
 
     public static Example[] Examples { get; } =

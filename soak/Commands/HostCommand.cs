@@ -28,7 +28,7 @@ internal static class HostCommand
     [
         new("simgraph host compose.yaml --seeds 1000", "a thousand runs of the services of a Compose file"),
         new("simgraph host compose.yaml simgraph.yaml", "the same system, with x-simgraph in an override file"),
-        new("simgraph host Shop.AppHost", "an Aspire application, with x-simgraph in its simgraph.yaml (docs/guide/aspire.md)"),
+        new("simgraph host Shop.AppHost", "an Aspire application, with x-simgraph in its simgraph.yaml (docs/guide/compose.md)"),
         new(Shop + "--seeds 1000", "a thousand runs of a web shop and its client"),
         new(Shop + "--seed 42", "run seed 42 and see what the programs print"),
         new(Shop + "--seed 42 --picture 42.html", "what happened on each machine, as a picture"),

@@ -16,7 +16,7 @@ internal static class ReproCommand
 
     private const string Description =
         """
-        Reproduces one seed, or a recorded run, and prints its events (legend: docs/reference/event-log.md) and its report. For tests,
+        Reproduces one seed, or a recorded run, and prints its events (legend: docs/reference/reports.md) and its report. For tests,
         it prints the events only with --events.
         For a recording of `test` or `host`, it builds the projects, searches again if the code has changed, and ends with "Fixed"
         (exit code 0), "Still fails" (the code of the failure, usually 2) or "Cannot tell" (7).

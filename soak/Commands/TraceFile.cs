@@ -13,7 +13,7 @@ internal static class TraceFile
 
     public static Option<string?> CreateOption() => new(OptionName)
     {
-        Description = "Write one run in the Chrome trace format, which Perfetto opens (docs/reference/viewer.md).",
+        Description = "Write one run in the Chrome trace format, which Perfetto opens (docs/reference/reports.md).",
         HelpName = "FILE.json",
     };
 

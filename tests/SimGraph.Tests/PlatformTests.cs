@@ -18,7 +18,7 @@ namespace SimGraph.Tests;
 public sealed class PlatformTests
 {
     private const string Sentence =
-        "Hosting needs Linux on x64 or arm64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
+        "Hosting needs Linux on x64 or arm64, so run this in WSL 2 or in the development container (docs/reference/limits.md).";
 
     private static readonly HostingPlatform Windows = new(IsLinux: false, Architecture.X64);
 

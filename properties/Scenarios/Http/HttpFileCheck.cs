@@ -13,7 +13,7 @@ internal sealed class HttpFileCheck
 {
     private const string GraphMlEnd = "</graph></graphml>";
 
-    /// <summary>Values in the form that responses use (docs/database/json-values.md).</summary>
+    /// <summary>Values in the form that responses use (docs/database/http.md).</summary>
     private static readonly ImmutableArray<string> Values =
     [
         """{"text":"=1+1"}""", """{"text":"'-x"}""", """{"text":" a,\"b\";<c>&"}""", """{"text":""}""", """{"int64":-9007199254740993}""",

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Writes a value in one of the forms of docs/database/json-values.md, and reads it back.</summary>
+/// <summary>Writes a value in one of the forms of docs/database/http.md, and reads it back.</summary>
 internal sealed class HttpValueCheck(World world, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
     private const string Strings = "Prefer: large-integers=strings";

@@ -1,4 +1,4 @@
-// Each event is one line with fixed columns. docs/reference/event-log.md is the legend: add every new kind there too.
+// Each event is one line with fixed columns. docs/reference/reports.md is the legend: add every new kind there too.
 
 using System.Globalization;
 using System.Text;

@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Trace;
 
-/// <summary>The kinds of trace events. The legend is in docs/reference/event-log.md; values are part of the trace hash.</summary>
+/// <summary>The kinds of trace events. The legend is in docs/reference/reports.md; values are part of the trace hash.</summary>
 public enum TraceKind
 {
     /// <summary>Free text: a log line of the system, a note of the scenario. Not part of the hash.</summary>

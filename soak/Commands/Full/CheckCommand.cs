@@ -12,7 +12,7 @@ internal static class CheckCommand
 
     private const string Description =
         """
-        Reports whether histories are linearizable (formats: docs/reference/histories.md). Exit codes: 0 all are, 2 one is not, 3 one is
+        Reports whether histories are linearizable (docs/reference/histories.md). Exit codes: 0 all are, 2 one is not, 3 one is
         unclear within the limits and none is known not to be,
         1 a file cannot be read.
         """;

@@ -16,7 +16,7 @@ internal static class StatesCommand
     private const string Description =
         """
         With --assembly, visits every state of your protocols: messages are lost, duplicated and in any order, timers fire, and nodes
-        crash (docs/reference/strategies.md). Options replace a protocol's own bounds. A violation is saved as a script for --replay.
+        crash (docs/reference/testing.md). Options replace a protocol's own bounds. A violation is saved as a script for --replay.
         Otherwise it visits every state of a small cluster of the database's consensus cores (docs/database/consensus.md).
         With --changes, it visits every order of whole rounds instead: elections, changes of the membership, and replication.
         With --terms and --entries, it covers any number of losses, copies, timeouts and crashes of three nodes within those bounds.

@@ -18,7 +18,7 @@ internal enum CellKind
     /// <summary>Times with a zone, as in RFC 3339.</summary>
     Time,
 
-    /// <summary>Values as in docs/database/json-values.md.</summary>
+    /// <summary>Values as in docs/database/http.md.</summary>
     Json,
 
     /// <summary>Strings separated by <c>;</c>.</summary>

@@ -1,4 +1,4 @@
-// Micro benchmarks of small hot paths (docs/internals/benchmarks.md). Classes that hold benchmarks are public and not sealed, because
+// Micro benchmarks of small hot paths. Classes that hold benchmarks are public and not sealed, because
 // BenchmarkDotNet derives classes from them.
 
 using BenchmarkDotNet.Configs;

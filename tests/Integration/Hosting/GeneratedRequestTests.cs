@@ -15,7 +15,10 @@ public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public async Task The_guide_leads_from_a_project_without_tests_to_a_repair()
     {
-        var guide = new GuidedSample(_tool, "simulation/samples/Bakery", "docs", "guide", "without-tests.md");
+        var guide = new GuidedSample(_tool, "simulation/samples/Bakery", "docs", "guide", "integration-tests.md")
+        {
+            FirstLine = "## A service without tests",
+        };
         guide.Copy();
 
         guide.AssertShows("findings", await _tool.RunAsync(2, [.. guide.FirstCommand("test"), "--jobs", "1"]));

@@ -6,7 +6,12 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>A copy of a sample, and the page whose commands, edits and outputs a test follows on it.</summary>
 internal sealed class GuidedSample(HostedTool tool, string sample, params string[] page)
 {
-    public string[] Lines { get; } = File.ReadAllLines(RepositoryFiles.Find(page));
+    private readonly string[] _page = File.ReadAllLines(RepositoryFiles.Find(page));
+
+    /// <summary>The heading at which the sample begins, if the page has another sample before it.</summary>
+    public string? FirstLine { get; init; }
+
+    public string[] Lines => [.. _page.SkipWhile(line => FirstLine is not null && line != FirstLine)];
 
     public string PathOf(string file) => Path.Join(tool.Folder, sample, file);
 

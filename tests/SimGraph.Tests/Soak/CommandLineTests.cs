@@ -230,7 +230,7 @@ public sealed class CommandLineTests
     [Theory]
     [InlineData("--help", "Exit codes")]
     [InlineData("run --help", "--keep-going")]
-    [InlineData("repro --help", "docs/reference/event-log.md")]
+    [InlineData("repro --help", "docs/reference/reports.md")]
     [InlineData("bench kernel --help", "Release")]
     [InlineData("bench storage --help", "--rounds")]
     [InlineData("bench failover --help", "--crashes")]
@@ -323,7 +323,7 @@ public sealed class CommandLineTests
     [Fact]
     public void Every_kind_of_event_is_in_the_legend()
     {
-        string legend = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "event-log.md"));
+        string legend = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "reports.md"));
         foreach (TraceKind kind in Enum.GetValues<TraceKind>())
         {
             Assert.Contains($"| `{EventLine.NameOf(kind)}` | `{kind}` |", legend, StringComparison.Ordinal);

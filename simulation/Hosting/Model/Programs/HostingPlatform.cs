@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Model.Programs;
 internal sealed record HostingPlatform(bool IsLinux, Architecture Processor)
 {
     public const string Refusal =
-        "Hosting needs Linux on x64 or arm64, so run this in WSL 2 or in the development container (docs/reference/platforms.md).";
+        "Hosting needs Linux on x64 or arm64, so run this in WSL 2 or in the development container (docs/reference/limits.md).";
 
     public static HostingPlatform Current { get; } = new(OperatingSystem.IsLinux(), RuntimeInformation.ProcessArchitecture);
 
