@@ -1,6 +1,6 @@
 // The consensus scenario finds planted defects that the cluster scenario misses. Coverage guidance finds fewer of them than plain seeds
-// do, so it is the separate command guide.
-// The exit code and --summary of a mix are those of cluster, unless consensus, which runs first, has a violation.
+// do, so it is not part of the mix, but the separate command `guide`. The exit code and --summary of a mix are those of cluster, unless
+// consensus, which runs first, has a violation.
 
 namespace SimGraph.Soak.Scenarios;
 

@@ -1,11 +1,11 @@
-// Healing everything would hide a cluster that needs every node, a new write, or a pause of the writes. So the recovery of most runs
-// begins with only a bare quorum healthy or connected, with no writes, or with writes that never pause. A node with a cut log does not
-// count towards a bare quorum. Raft promises nothing in two cases, which are excused: a leader that is only slow, or recovers between
-// faults, may stay in office, and a member that is cut off from a working leader may lag.
+// Healing all faults at once would hide a cluster that recovers only with all its nodes, only after a new write, or only when the writes
+// pause. So the recovery of most runs begins with only a bare quorum healthy or connected, with no writes, or with writes that never
+// pause. A node with a cut log does not count towards a bare quorum. Raft promises nothing in two cases, which are excused: a leader that
+// is only slow, or recovers between faults, may stay in office, and a member that is cut off from a working leader may lag.
 //
-// Some runs have only faults at events, because a later election or restart could repair the damage before a check sees it. Some have a
-// maneuver: a sequence of faults that steers the cluster into a known hard case of Raft. A table whose deletion has failed may stay until
-// the next start, and connections of discovery have no age limit.
+// Some runs have no faults except those that events trigger, because a later election or restart could repair the damage before a check
+// sees it. Some have a maneuver: a sequence of faults that steers the cluster into a known hard case of Raft. A table whose deletion has
+// failed may stay until the next start, and connections of discovery have no age limit.
 
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Tracing;

@@ -1,6 +1,7 @@
-// RequiresStopTokens is off by default, because some programs read in order to stop. Of the disk's calls it checks only reads, because
-// writes after a stop finish accepted work. A network call counts even if closing the connection would end it: the task that closes it may
-// be stopped first, or hang. Waits for mailboxes and signals are not checked, because closing them ends the wait.
+// RequiresStopTokens is off by default, because some programs must read from the disk or the network while they stop. Of the disk's calls
+// it checks only reads, because writes after a stop finish accepted work. A network call counts even if closing the connection would end
+// it: the task that closes it may be stopped first, or hang. Waits for mailboxes and signals are not checked, because closing them ends
+// the wait.
 
 using SimGraph.Simulation.Disk;
 

@@ -1,9 +1,9 @@
 // Most faults are shorter than a safe timeout for progress, so a plain timeout never expires while they change. When a goal stalls although
 // the system is healthy enough, this check therefore holds the faults until the goal makes progress.
 //
-// A short stall only raises the suspicion, and the long timeout decides, so the short time affects only cost and coverage. A hold starves
-// the scope of the fault tasks, so none of them needs code for it. A combination of faults that ends before the short time is checked only
-// at the end of the run.
+// A short time without progress only begins such a hold, and only the long timeout fails the run. So the short time affects only cost and
+// coverage. A hold starves the scope of the fault tasks, so none of them needs code for it. A combination of faults that ends before the
+// short time is checked only at the end of the run.
 //
 // TigerBeetle's simulator instead heals a core of machines, and makes all other faults permanent. That checks one combination in each run,
 // and only after a healing that often removes the cause.

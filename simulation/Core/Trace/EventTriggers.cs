@@ -1,7 +1,7 @@
 // Random faults hit frequent calls, and a list of events covers only the named ones, so a trigger can also aim at rare sites. It fires
-// only at a site's first few powers of two, so frequent sites do not use up the faults. A hash selects the sites, not their order, so a
-// trigger keeps its site when shrinking removes other faults. Rarity is counted within a run, because a seed must not depend on earlier
-// runs.
+// only at the 1st, 2nd, 4th, 8th, 16th and 32nd occurrence of a site, so frequent sites do not use up the faults. A hash selects the
+// sites, not their order, so a trigger keeps its site when shrinking removes other faults. Rarity is counted within a run, because a seed
+// must not depend on earlier runs.
 //
 // Two calls of one task to files of the same kind are one site, unless their previous calls differ. Stack traces would tell more sites
 // apart, but they do not show the callers of a resumed async method.

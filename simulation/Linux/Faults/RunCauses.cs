@@ -1,5 +1,6 @@
 // An exception is tolerated if it can be traced to a fault (docs/architecture.md#faults). These classes only observe. They also run on the
-// threads of programs, where a hash code would consume the program's numbers, so they search lists.
+// threads of programs, where asking for a hash code would change the hash codes that the program gets later. So they search lists instead
+// of dictionaries.
 
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;

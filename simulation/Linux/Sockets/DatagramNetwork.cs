@@ -1,3 +1,6 @@
+// UDP has no fault rates of its own, but uses those of TCP. A fault that would stall or break a connection loses the datagram, and one
+// that would split a write into segments delays or duplicates it.
+
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;

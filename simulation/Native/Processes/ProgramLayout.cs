@@ -1,5 +1,7 @@
 // A default container cannot switch off random addresses. But no instruction of a new program has run yet, so only two registers and
 // the first stack hold addresses, and the simulator can still move everything.
+//
+// The heap is moved with prctl(PR_SET_MM_MAP). That call needs no capability, but it needs a kernel with CONFIG_CHECKPOINT_RESTORE.
 
 using SimGraph.Hosting.Native.Files;
 using SimGraph.Hosting.Native.Tracing;

@@ -3,6 +3,8 @@
 // holds for all trials. A key that none of them leaves changed, such as a lock, is never compared.
 // Comparing all keys with a doubt for caches would give nearly every route a warning. A time to live proves nothing either, because carts
 // expire and many caches do not.
+//
+// Data that looks like a cache is not compared, such as a cart that is deleted when its order is stored in SQL.
 
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Outcomes;

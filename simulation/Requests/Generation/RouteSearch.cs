@@ -1,6 +1,3 @@
-// OpenAPI is not read, because many services do not publish it, and it lacks policies. Responses of other services are not invented,
-// because findings would then depend on guesses.
-
 using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Routes;
@@ -13,6 +10,13 @@ namespace SimGraph.Hosting.Requests.Generation;
 // The routes take turns in rounds, because each success can supply a login, a key or a precondition for the others. When no route makes
 // progress, logins are invented, and then the successful requests are varied in search of other statements. There are no random choices,
 // and all limits count requests, so the result is the same on every machine.
+//
+// OpenAPI is not read, because many services do not publish it, and it lacks policies. Responses of other services are not invented,
+// because findings would then depend on guesses.
+//
+// The search is itself a run of the simulator, so it cannot reach a real server, and it sees the statements and rows of each request. A
+// generated request refers to earlier responses instead of containing their keys and tokens, so its file can be replayed and has no
+// secrets.
 /// <summary>Finds sequences of requests that reach the routes of an application.</summary>
 internal sealed class RouteSearch
 {

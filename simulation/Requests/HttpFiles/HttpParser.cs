@@ -11,6 +11,8 @@ namespace SimGraph.Hosting.Requests.HttpFiles;
 //
 //   { … }                    the body
 //   > {% … %}                response handlers
+//
+// No library does this job, because the parser must continue after an error, and run without I/O inside a simulated process.
 /// <summary>Reads an <see cref="HttpFile"/>. It never fails: whatever it does not understand becomes a problem of that file.</summary>
 internal sealed partial class HttpParser
 {

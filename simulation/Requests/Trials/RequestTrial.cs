@@ -1,8 +1,3 @@
-// A trial is a state, actors, an order and a fault, and these are independent members: a class for each combination would find only the
-// bugs for which it was written. Their whole product is not tried, because a failed call does the same near a boundary as anywhere. Each
-// executed order yields the next by dynamic partial-order reduction, since a list made in advance would miss the calls that a request makes
-// only when it overlaps with another.
-
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -19,6 +14,14 @@ namespace SimGraph.Hosting.Requests.Trials;
 //
 // A FurtherRequest may follow any such trial, and is then judged in its place. For example, a stale cache entry is an overlap with a
 // partner that writes, after which the request reads again.
+//
+// A class for each combination of the parts would find only the bugs for which it was written. Not all combinations are tried, because a
+// failed call has the same effect in a special state, such as the last item in stock, as in any other. Each executed order yields the next
+// by dynamic partial-order reduction, since a list made in advance would miss the calls that a request makes only when it overlaps with
+// another.
+//
+// A call is not held beyond its caller's timeout, because that is a different fault. The duration of a lease is not read from its row,
+// because many applications store only its beginning.
 /// <summary>One execution of a request.</summary>
 [JsonConverter(typeof(RequestTrialJson))]
 internal sealed record RequestTrial

@@ -7,8 +7,9 @@
 // an item as well as without it, they prove nothing: a fault is then needed for this seed only, and an option counts as unclear. A script
 // of the consensus scenario has no random choices, so one run without each of its steps suffices.
 //
-// The other seeds are only a sample. The search for the deciding choice keeps the plan, so if every variant fails, the plan decides.
-// Scripted faults are removed only one at a time. Schedules of explore are not varied, because their picks have no keys.
+// The other seeds are only a sample. The search for the deciding choice keeps the plan, so if every variant fails, the plan alone makes
+// the failure inevitable. Scripted faults are removed only one at a time. Schedules of explore are not varied, because their picks have no
+// keys.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;

@@ -1,3 +1,5 @@
+// Layers that are compressed with zstd are refused, because .NET 10 has no decoder for them.
+
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Text.Json;

@@ -1,6 +1,3 @@
-// The unit of reuse is a run, so the search has no second path for unchanged routes. Inputs are observed, because a static call graph would
-// miss dependency injection and mediators.
-
 using System.Collections.Concurrent;
 using System.Text;
 using SimGraph.Hosting.Model.Cache;
@@ -16,6 +13,9 @@ namespace SimGraph.Hosting.Driver.Results;
 //
 // An entry is named by what is known before its run, and lists the methods and files that the run has used. The result has whole rows and
 // headers, which may be secret. So it is encrypted with a hash of all inputs, and a changed input shows as a key that does not fit.
+//
+// Inputs are observed, because a static call graph would miss dependency injection and mediators. Environment variables count even if the
+// code does not use them, because the configuration of a host reads all of them.
 /// <summary>Keeps the results of the runs that try requests, for later commands. Thread-safe.</summary>
 /// <param name="folder">The folder of the entries. A missing or damaged entry only costs its run.</param>
 /// <param name="inputs">The inputs as they are now.</param>

@@ -1,5 +1,8 @@
 // A connection does not show whether its test expects a server or a refusal, nor does a login show whether it expects its database.
 // The test's quiet runs decide, so a campaign and a replay agree without an option.
+//
+// A port stays closed for a test that fails with a server there and passes without it. The server is tried first, because trying the
+// refusal first would double the first runs of every suite that needs one. So a test that passes either way gets the server.
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Driver.Failures;

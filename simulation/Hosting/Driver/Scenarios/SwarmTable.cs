@@ -1,6 +1,7 @@
-// With the table of --machine, ordinary care must be enough to pass. Its aimed faults are short, and spare connections within a machine.
-// Disks return no errors, because a correct program may exit on one. A surviving write keeps its first sector, so a program may append
-// short lines without checksums. Real file systems can leave zeros in place of such an append, and only the other profiles show that.
+// With the table of --machine, a program that is written with ordinary care must pass. Its aimed faults are short, and spare connections
+// within a machine. Disks return no errors, because a correct program may exit on one. A surviving write keeps its first sector, so a
+// program may append short lines without checksums. Real file systems can leave zeros in place of such an append, and only the other
+// profiles show that.
 //
 // Services have fewer faults of more kinds, so that a failure shrinks quickly. Their outages may last minutes, because they have a healing
 // phase and restart policies.

@@ -1,3 +1,6 @@
+// The InMemory provider enforces no unique index, so the model of EF Core says where a real database would have refused an overlap. An
+// index that only a migration creates is not in the model, and is therefore unknown here.
+
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;

@@ -1,7 +1,3 @@
-// Late work is seen at the stop of an object, at the end of a test, at the exit of a service, and at a restart in a trial. Those four
-// places only collect StopEvidence, and this class decides its severity, so that one leak is not an error here and a warning there. The
-// code of a stop method says whether it waits; its name only makes it a candidate.
-
 using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Stops.Rules;
 
@@ -11,8 +7,8 @@ namespace SimGraph.Hosting.Requests.Stops.Judging;
 // service, and at the restart in a trial. Each place only collects StopEvidence. This class alone decides what is a finding, how it ranks
 // and what it is called, so that one leak reads the same everywhere.
 //
-// It works like the judge of requests. Each rule states a claim, and returns a breach of it. A breach is an error, unless one of the rule's
-// doubts applies.
+// It works like the judge of requests. Each rule states a claim, and returns a breach of it. A breach is an error, unless one of the
+// rule's doubts applies. The name of a method only makes it a candidate for a stop; its code says whether it waits.
 /// <summary>Applies the rules for stops.</summary>
 internal static class StopJudge
 {

@@ -1,5 +1,5 @@
-// A fault waits for the nth call that contains a text, which still names the same call after other faults have added retries. So distant
-// calls can share a run. Calls of HTTPS and HTTP/2 have only their number, and get a run each.
+// A fault waits for the nth call that contains a certain text. That still identifies the same call after other faults have added retries,
+// so the faults of calls that are far apart can share a run. Calls of HTTPS and HTTP/2 have only their number, and get a run each.
 
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;

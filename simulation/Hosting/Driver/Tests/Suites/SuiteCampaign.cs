@@ -1,8 +1,3 @@
-// One run is one test with one seed, so a failure repeats alone. Running the whole suite for each seed would spend most of the time on
-// tests that cannot vary. The first run of each test has no disturbance; it shows whether the test can be simulated, and whether other
-// seeds could change it. Isolation hides shared state, so later runs combine tests that touch the same static fields. Fixtures are created
-// again for each run, so in the first pass the tests whose fixture has servers share a run.
-
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Tests.Suites.Series;
 using SimGraph.Hosting.Model.Coverage;
@@ -21,6 +16,11 @@ namespace SimGraph.Hosting.Driver.Tests.Suites;
 //   4. FindingReview shrinks, repeats and records the findings.
 //
 // It prints nothing and starts no process itself, so its tests replace ITestAssembly with a script.
+//
+// One run is one test with one seed, so a failure repeats alone. Running the whole suite for each seed would spend most of the time on
+// tests that cannot vary. The first run of each test has no disturbance; it shows whether the test can be simulated, and whether other
+// seeds could change it. Isolation hides shared state, so later runs combine tests that touch the same static fields. Fixtures are created
+// again for each run, so in the first pass the tests whose fixture has servers share a run.
 /// <summary>Explores the tests of one assembly: runs their series as a campaign, and turns the failures into findings.</summary>
 /// <param name="assembly">Executes the runs.</param>
 /// <param name="options">What to explore.</param>

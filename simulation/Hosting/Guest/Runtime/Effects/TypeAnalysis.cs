@@ -5,7 +5,8 @@
 // Calls on the object itself and static calls are followed at once. A call on an inner object is left to the race detector, which knows the
 // type and the identity of that object: Collection<T>.Add is "Add/1 on the field items".
 // A list of unsafe types would miss subclasses and wrappers. Instrumenting the framework's own accesses would cost its precompiled code,
-// and would report the races that it intends.
+// and would report the races that it intends. If the analysis cannot decide, a class counts as thread-safe, because two calls at once
+// would otherwise be reported as an error.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;

@@ -1,3 +1,6 @@
+// A trial does not record which object owns each task, because that would slow every trial. So the work of a stopped host may go on
+// reading until its first action, and the work of Main and of static classes gets a doubt.
+
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;

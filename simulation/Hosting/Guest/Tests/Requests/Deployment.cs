@@ -1,6 +1,7 @@
 // A new host is expensive, so equivalent moments get one trial: a crash comes before the first write after each commit. A control run comes
-// first, in which a restart without pending work must leave the rows unchanged. Only a confirmation waits for a virtual hour, and it
-// executes a few seconds of it, because a poll of one second would otherwise cost 3,600 queries.
+// first, in which a restart without pending work must leave the rows unchanged. Only the run that confirms a finding waits for a virtual
+// hour. The machines are paused for all but a few seconds of that hour, because a worker that polls each second would otherwise cost 3,600
+// queries.
 
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;

@@ -1,9 +1,3 @@
-// A run that starts servers, a schema and a host costs as much as dozens of requests. So one run holds the test's request, tries each fault
-// on a copy, and restores the rows in between. Caches and locks are not restored, so each suspect is confirmed in a run of its own. A
-// request is held at each of its calls, because two copies that merely start together show fewer races.
-// The wait for background work is measured: the idle host is watched for a minute, and later waits last as long as its polls need. Work
-// with a longer period is not awaited.
-
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Requests.Calls;
@@ -14,6 +8,12 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Guest.Tests.Requests;
 
+// A run that starts servers, a schema and a host costs as much as dozens of requests. So one run holds the test's request, tries each fault
+// on a copy, and restores the rows in between. Caches and locks are not restored, so each suspect is confirmed in a run of its own. A
+// request is held at each of its calls, because two copies that merely start together show fewer races.
+// The wait for background work is measured: the idle host is watched for a minute, and later waits last as long as its polls need. Work
+// with a longer period is not awaited.
+//
 // The queue of trials begins with those that are cheap and leave the process as it was. Probes of other states follow, then the trials
 // with new hosts, and last those that let time pass, which cannot be undone. A result may add further trials, such as the next order.
 /// <summary>Executes the references and all trials of a request in one run, and restores the rows after each.</summary>

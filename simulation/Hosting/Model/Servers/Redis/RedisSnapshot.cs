@@ -1,3 +1,6 @@
+// Changes are found by comparing copies, because keyspace notifications would change the server's settings. So the cost of a trial grows
+// with the number of keys.
+
 using System.Globalization;
 
 namespace SimGraph.Hosting.Model.Servers.Redis;

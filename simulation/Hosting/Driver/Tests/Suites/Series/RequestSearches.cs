@@ -208,7 +208,8 @@ internal sealed class RequestSearches
                select new RequestSearch(target, _targets.PartnersOf(target), settings),
         ];
 
-        // The leader stands for the workers of all routes, which the start of a host does not show.
+        // The first search observes the background workers on behalf of all routes (RouteSchedule). A search of the start of a host does
+        // not see those workers, so it must not be the first one that begins early.
         added = isEarly && IsEmpty && added is [{ Target.Request.IsStart: true }, ..] ? [] : added;
         _ofAllShards.AddRange(added);
         if (!isEarly || _options.Deadline is not null)
