@@ -75,7 +75,7 @@ public sealed class ReportTests
         Assert.Throws<SimulationFailedException>(static () => CoyoteTest.Run(static _ => throw new IOException("TestEnds: a liveness bug")))
             .Violation?.Class);
 
-    [Fact]
+    [Fact, Trait("tier", "slow")]
     public async Task A_trace_replays_in_a_new_process_although_a_static_cache_is_empty()
     {
         string report = Failures.Of(static async platform =>
