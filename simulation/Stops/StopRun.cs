@@ -58,7 +58,7 @@ internal sealed class StopRun
         await WaitAsync();
         if (_component.IsStopIncomplete && _leftovers.IsEmpty)
         {
-            // Nobody has to stop a component whose failed start has left no work, and such a stop may wait for work that never began.
+            // A component needs no stop if its failed start has left no work, and such a stop may wait for work that never began.
             await AbandonAsync();
         }
 

@@ -1,7 +1,7 @@
 // Treats a user's object as a host would: creates and starts it, calls it only once it has started, stops it, and then disposes it.
 //
 // If the injected fault makes one of these steps throw, the object is still stopped and disposed. Its tasks must end then, because
-// they would go on working. Its timers, connections and files are excused: little code closes them on every path of an error.
+// they would keep working. Its timers, connections and files are excused: little code closes them on every path of an error.
 
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;

@@ -1,4 +1,4 @@
-// .NET seeds the hashes of strings anew in each process, so code that depends on their order repeats within a process, and nowhere else.
+// .NET gives each process its own seed for string hashes, so code that depends on their order repeats within a process, and nowhere else.
 // After a campaign, a new process therefore repeats its failing runs and its first seeds. A difference from that process proves little,
 // because the test may depend on state that only its own process has. Only two new processes that differ from each other are a violation.
 

@@ -6,7 +6,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Simulation.Testing.Discovery;
 
-/// <summary>A test that waits in the call that passes its scenario. It goes on when it is disposed, or the process ends.</summary>
+/// <summary>A test that waits in the call that passes its scenario. It continues when it is disposed, or the process ends.</summary>
 internal sealed class PausedTest : IDisposable
 {
     private static readonly TimeSpan CleanupTimeMax = TimeSpan.FromSeconds(10);
