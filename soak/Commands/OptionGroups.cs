@@ -28,7 +28,7 @@ internal static class OptionGroups
         ("Reports", "--markdown --sarif --junit --trx --html --summary --logger --results-directory --artifacts --verbose"),
         ("Seeds and limits", "--seeds --from --cpu-time --until-flat --jobs --keep-going --shrink-time --run-limit --memory-limit"),
         ("Reproducing one run", "--seed --parallel --until --break --events --no-events --stacks --output --picture --trace"),
-        ("Build", "--configuration --framework --property --no-build --no-restore --settings"),
+        ("Build", "--configuration --framework --property --no-build --no-restore --settings --precompile"),
         ("Search method", "--method --strategy --depth --delays --preemptions --decisions --fresh --warm --no-warm"),
         ("Sessions", "--state --on-new --bisect --planted --build"),
         ("Several machines", "--shard --merge --postgres --campaign --lease --reconnect"),

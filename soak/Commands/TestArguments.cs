@@ -71,6 +71,11 @@ internal sealed class TestArguments
         Description = "With --faults: try every route again, even if nothing that it uses has changed since an earlier command.",
     };
 
+    private readonly Option<bool> _precompile = new("--precompile")
+    {
+        Description = "First compile the private runtime to native code. This takes minutes once, and saves each later command seconds.",
+    };
+
     private readonly Option<string?> _httpEnvironment = new("--http-env")
     {
         Description = "The environment of http-client.env.json for .http files. Default: one named dev… or local…, or else the first.",
@@ -120,7 +125,7 @@ internal sealed class TestArguments
     private readonly RegionArguments _region = new();
 
     private IEnumerable<Option> SetupOptions =>
-        [_region.TimeZone, _region.Culture, .. _build.Options, _settings, _httpEnvironment, _projects];
+        [_region.TimeZone, _region.Culture, .. _build.Options, _settings, _httpEnvironment, _projects, _precompile];
 
     public void AddTo(Command command)
     {
@@ -157,6 +162,7 @@ internal sealed class TestArguments
         Generates = parsed.GetValue(_generate),
         ResultsFolder = parsed.GetValue(_faults) ? Path.Join(CacheFiles.FolderOfUser(), "results") : null,
         ReusesResults = !parsed.GetValue(_noCache),
+        Precompiles = parsed.GetValue(_precompile),
         HttpEnvironment = parsed.GetValue(_httpEnvironment),
     };
 

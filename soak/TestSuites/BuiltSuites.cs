@@ -1,9 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Driver.Tests.Applications;
 using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
@@ -41,11 +39,15 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
                 $"Your code: {(own is [] ? "none" : TestText.Line(string.Join(", ", own)))}. Other assemblies count as packages.");
 
             // All runtimes are created before the search begins. An assembly that needs a later one finds it in the cache.
-            bool precompile = new PrecompilePolicy(CacheFiles.FolderOfUser()).CountCommand();
             PrivateRuntime[] runtimes = [.. built.Select(static suite => RuntimeProperties.MajorOf(suite.Assembly))
                 .Where(static major => major <= TargetFrameworks.MajorMax).DefaultIfEmpty().Distinct().Order()
                 .Select(major =>
-                    PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted, precompile: precompile, major: major))];
+                    PrivateRuntime.Ensure(terminal.Error.WriteLine, terminal.Interrupted, precompile: setup.Precompiles, major: major))];
+            if (setup.Precompiles)
+            {
+                Array.ForEach(runtimes, one => one.PrecompileFrequent(terminal.Error.WriteLine, terminal.Interrupted));
+            }
+
             return new BuiltSuites(built, runtimes[0], setup)
             {
                 Skipped = projects.Skipped,

@@ -31,6 +31,9 @@ internal sealed record SuiteSetup
     /// <summary>Whether a trial is left out if that folder has its result, and nothing that it has used has changed.</summary>
     public bool ReusesResults { get; init; }
 
+    /// <summary>Whether the private runtime is precompiled first, so that later commands start faster.</summary>
+    public bool Precompiles { get; init; }
+
     /// <summary>The time zone and the culture that the user has chosen.</summary>
     public RunCalendar Region { get; init; } = new();
 

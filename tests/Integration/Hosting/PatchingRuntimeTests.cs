@@ -20,6 +20,14 @@ public sealed class PatchingRuntimeTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void A_caller_that_would_not_wait_for_precompiled_code_gets_it_if_it_exists()
+    {
+        string created = fixture.Runtime.Dotnet;
+        var found = PrivateRuntime.Ensure(Assert.Fail, TestContext.Current.CancellationToken, PatchingFixture.Cache, precompile: false);
+        Assert.Equal(created, found.Dotnet);
+    }
+
+    [Fact]
     public void The_hook_has_a_field_for_each_handler()
     {
         using ModuleDefinition core = ReadModule("System.Private.CoreLib");

@@ -39,7 +39,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     public string Cache => Path.GetDirectoryName(Path.GetDirectoryName(runtime.Dotnet))!;
 
     /// <summary>Names the frameworks on which the runs execute, and how they differ from those of the programs.</summary>
-    public string Identity => string.Join('\n', [runtime.Dotnet, .. Differences.Select(static one => one.Text)]);
+    public string Identity => string.Join('\n', [runtime.Identity, .. Differences.Select(static one => one.Text)]);
 
     /// <summary>How the libraries of the programs differ from their own.</summary>
     public IReadOnlyList<ServerDifference> Differences { get; } =
@@ -62,9 +62,9 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     {
         try
         {
-            if (runtime.Compiler is { } compiler && Interlocked.Exchange(ref _hasPrecompiled, 1) == 0)
+            if (Interlocked.Exchange(ref _hasPrecompiled, 1) == 0)
             {
-                new PrecompiledAssemblies(Path.GetDirectoryName(runtime.Dotnet)!).CompileFrequent(compiler, Console.Error.WriteLine, abort);
+                runtime.PrecompileFrequent(Console.Error.WriteLine, abort);
             }
         }
         catch (OperationCanceledException) when (abort.IsCancellationRequested)

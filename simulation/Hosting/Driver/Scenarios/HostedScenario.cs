@@ -3,7 +3,6 @@ using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Results;
 using SimGraph.Hosting.Driver.Systems.Sweeps;
-using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Description;
@@ -98,7 +97,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     bool IPlannedScenario.IsPlanRecorded => true;
 
-    private bool Precompiles => plans[0].Test is null || new PrecompilePolicy(CacheFiles.FolderOfUser()).Pays;
+    // Tests run in a few warm processes, so precompiling takes minutes and saves each command only seconds. Their user has to ask for it.
+    private bool Precompiles => plans[0].Test is null;
 
     BuildIdentity IScenario.Build => _presets.Identify(MachineCheck.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None))), plans);
 
@@ -138,12 +138,6 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         foreach (HostedPlan plan in plans)
         {
             _presets.Prepare(Programs.Resolve(plan, cancellation), launcher, cancellation);
-        }
-
-        // The first run would do this, but the time limit of tests could stop it there every time.
-        if (plans[0].Test is not null && Warm is not null)
-        {
-            launcher.Precompile(cancellation);
         }
     }
 
@@ -199,7 +193,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
         bool isVariant = wanted is { SendsEvents: false, StopAtStep: < long.MaxValue };
         WarmPool? pool = isOfCampaign || isVariant || warm is { IsChecked: false } ? warm : null;
-        if (pool is not null || plan.System.Rules.HasContainers)
+        if (Precompiles && (pool is not null || plan.System.Rules.HasContainers))
         {
             launcher.Precompile(request.Abort);
         }
