@@ -5,6 +5,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
@@ -57,9 +58,10 @@ internal sealed class GeneratedSuite
     {
         HasGenerated = true,
         Refusing = Unreached,
+        PoorReach = ReachOf(isSelected).Shortcoming is { } reason ? [SafeText.Of(reason)] : [],
         RequestNotes =
         [
-            Heading, .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. DescribeReplaced(),
+            Heading, .. DescribeWriters(), .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. DescribeReplaced(),
             .. _search.Problems, .. report.RequestNotes,
         ],
         Findings =
@@ -70,6 +72,17 @@ internal sealed class GeneratedSuite
         ],
         Search = report.Search is { } totals ? totals with { Coverage = [.. totals.Coverage.Select(WithoutRefused)] } : null,
     };
+
+    // A route that the tests have covered counts as reached, because the verdict rests on their trials too.
+    private WriterReach ReachOf(Predicate<Route> isSelected)
+    {
+        GeneratedRequests found = _search.Generated!;
+        return new WriterReach(found with { Reached = [.. found.Routes.Except(Unreached)] }, found.Routes.Where(isSelected.Invoke));
+    }
+
+    private string[] DescribeWriters() => new WriterReach(_search.Generated!, _routes) is { Total: > 0 } writers
+        ? [$"Routes that write{(writers.OmitsPackages ? ", outside packages" : null)}: {writers.Reached} of {writers.Total} reached."]
+        : [];
 
     // The file that shows a status 500 has sent the route a request, but has not reached it.
     private RouteCoverage WithoutRefused(RouteCoverage route) =>
@@ -85,7 +98,7 @@ internal sealed class GeneratedSuite
     {
         foreach (Route route in routes.Take(RoutesShown))
         {
-            GeneratedFile? best = Array.Find(_files, file => file.Route == route && file.Refusal is not null);
+            GeneratedFile? best = _search.Generated!.BestAttemptAt(route);
             yield return best is null
                 ? $"not reached: {route}. No request for it has been answered."
                 : $"not reached: {route}. The best request {best.Refusal}.    {_paths.GetValueOrDefault(best.Name)}";

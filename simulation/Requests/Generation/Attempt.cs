@@ -43,6 +43,20 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
     public string Signature =>
         $"{exchange.Status} {Statements.Length} {exchange.Error?.Frames.ElementAtOrDefault(0)?.Place} {Values.Replace(Refusal, "_")}";
 
+    /// <summary>Why it has not reached its route, in words that are the same for other routes with that obstacle.</summary>
+    public string Cause => exchange switch
+    {
+        { Lack: { } lack } => lack,
+        { AsksForLogin: true } => "no login was found that the route accepts",
+        { Status: Statuses.Forbidden } => "the user lacks a right",
+        { Status: Statuses.NotFound } => "the request names nothing that exists (status 404)",
+        { Status: RequestOutcome.Hung } => "the request gets no response",
+        { Error.Types: [.., var type], Status: >= RequestOutcome.Threw } => $"the application throws {type}",
+        _ when IsAccepted => "the request changes no row or server",
+        _ when Blamed is not [] => "the application refuses the generated values",
+        _ => $"the request gets status {exchange.Status}",
+    };
+
     [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT|SET)\b|\().*",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline)]
     private static partial Regex Details { get; }

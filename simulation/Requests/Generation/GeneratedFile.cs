@@ -20,6 +20,10 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
     [JsonIgnore]
     public int RefusalStatus { get; init; }
 
+    /// <summary>See <see cref="Attempt.Cause"/>.</summary>
+    [JsonIgnore]
+    public string? Cause { get; init; }
+
     /// <summary>Whether it runs as a test. A request that has merely changed nothing does.</summary>
     internal bool IsTest => Refusal is null || Statuses.IsSuccess(RefusalStatus);
 
@@ -44,7 +48,7 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
         // A successful answer may have the rows of a real database.
         string shown = best.IsAccepted ? "changed no row or server" : refusal;
         GeneratedFile file = Of(best.Step, string.Empty, $"is not reached: the best request {shown}");
-        return file with { Refusal = refusal, RefusalStatus = best.Exchange.Status };
+        return file with { Refusal = refusal, RefusalStatus = best.Exchange.Status, Cause = best.Cause };
     }
 
     private static GeneratedFile Of(RequestStep step, string suffix, string outcome) => new(

@@ -10,6 +10,12 @@ internal sealed record GeneratedRequests
     /// <summary>The routes that a generated file or one of the user reaches.</summary>
     public IReadOnlyList<Route> Reached { get; init; } = [];
 
+    /// <summary>The routes whose handlers lie wholly in a package, such as the pages of Identity.</summary>
+    public IReadOnlyList<Route> InPackages { get; init; } = [];
+
+    /// <summary>Whether a time limit has ended the search.</summary>
+    public bool IsCutShort { get; init; }
+
     /// <summary>Whether a file of the user reaches a route. The one from the template of a project usually does not.</summary>
     public bool HasWorkingFile { get; init; }
 
@@ -17,4 +23,7 @@ internal sealed record GeneratedRequests
 
     /// <summary>The route or the file whose request has ended the run; null if none has.</summary>
     public string? Current { get; init; }
+
+    /// <summary>Returns the file of a route that is not reached; null if no request for it has got a response.</summary>
+    public GeneratedFile? BestAttemptAt(Route route) => Files.FirstOrDefault(file => file.Route == route && file.Refusal is not null);
 }

@@ -25,7 +25,7 @@ internal sealed class SearchedRoute(RouteShape shape, int number, string name)
 
     public IEnumerable<RouteInput> Inputs => shape.Inputs.SelectMany(static input => input.WithDescendants());
 
-    public bool Writes => shape.Method is not ("GET" or "HEAD" or "OPTIONS");
+    public bool Writes => MayWrite(Route);
 
     /// <summary>The requests that have reached it. Each executes a statement that the earlier ones do not.</summary>
     public List<Attempt> Successes { get; } = [];
@@ -35,4 +35,6 @@ internal sealed class SearchedRoute(RouteShape shape, int number, string name)
 
     /// <summary>The first request that has got status 500.</summary>
     public Attempt? Crash { get; set; }
+
+    public static bool MayWrite(Route route) => route.HttpMethod is not ("GET" or "HEAD" or "OPTIONS");
 }

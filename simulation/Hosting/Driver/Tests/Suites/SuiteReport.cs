@@ -54,6 +54,9 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     public bool HasGenerated { get; init; }
 
+    /// <summary>For each application whose generated requests have reached too few routes for a verdict: the reason.</summary>
+    public IReadOnlyList<string> PoorReach { get; init; } = [];
+
     /// <summary>The routes that the <see cref="RequestNotes"/> call not reached.</summary>
     public IReadOnlyList<Route> Refusing { get; init; } = [];
 
@@ -91,6 +94,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         Skipped = [.. Skipped, .. next.Skipped],
         RequestNotes = [.. RequestNotes, .. next.RequestNotes],
         HasGenerated = HasGenerated || next.HasGenerated,
+        PoorReach = [.. PoorReach, .. next.PoorReach],
         Refusing = [.. Refusing, .. next.Refusing],
         Unfinished = [.. Unfinished, .. next.Unfinished],
     };
@@ -110,7 +114,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
                     : "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
             .. Search is null || IsShard ? [] : new[] { PremiseOf(Search) },
-            .. Omissions().Select(static reason => Premises.Of(isMet: false, reason)),
+            .. Omissions().Concat(PoorReach).Select(static reason => Premises.Of(isMet: false, reason)),
             .. RunGaps.PremisesOf(Counters),
             .. MustBeComplete && RunGaps.AreForbidden(Counters) ? new[] { RunGaps.Forbidden } : [],
         ];

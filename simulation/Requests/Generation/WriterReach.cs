@@ -1,0 +1,45 @@
+using SimGraph.Hosting.Requests.Routes;
+
+namespace SimGraph.Hosting.Requests.Generation;
+
+// Queries are easy to reach, and nearly all errors are in routes that write. A run that has reached every page of an application, but
+// none of its forms, has therefore shown nothing.
+/// <summary>Counts how many of some routes that write a search has reached, and says whether that is too few for a verdict.</summary>
+internal sealed class WriterReach
+{
+    private readonly GeneratedRequests _search;
+    private readonly Route[] _unreached;
+
+    /// <param name="search">The result of the search.</param>
+    /// <param name="routes">The routes of interest. Those of packages count only if the application's own have none that writes.</param>
+    public WriterReach(GeneratedRequests search, IEnumerable<Route> routes)
+    {
+        Route[] writers = [.. routes.Where(SearchedRoute.MayWrite)];
+        Route[] counted = writers.Except(search.InPackages).ToArray() is [_, ..] own ? own : writers;
+        (_search, _unreached) = (search, [.. counted.Except(search.Reached)]);
+        (Total, OmitsPackages) = (counted.Length, counted.Length < writers.Length);
+    }
+
+    public int Total { get; }
+
+    public int Reached => Total - _unreached.Length;
+
+    public bool OmitsPackages { get; }
+
+    /// <summary>Why a run without errors is inconclusive; null if at least half of the routes are reached.</summary>
+    public string? Shortcoming => 2 * Reached >= Total
+        ? null
+        : $"generated requests have reached only {Reached} of the routes that write, out of {Total}. {DescribeCause()}";
+
+    private string DescribeCause()
+    {
+        if (_search.IsCutShort)
+        {
+            return "The time limit has ended the search for requests. Allow more with --time or --cpu-time";
+        }
+
+        IGrouping<string, Route> commonest = _unreached
+            .GroupBy(route => _search.BestAttemptAt(route)?.Cause ?? "no request gets a response").MaxBy(static same => same.Count())!;
+        return $"The commonest cause, in {commonest.Count()} of them, such as {commonest.First()}: {commonest.Key}";
+    }
+}
