@@ -76,6 +76,10 @@ internal static class RequestGaps
         $"a new host of the test's factory {problem}",
         "Let the fixture create what hosts must share, such as tables and signing keys, outside the start of the host.");
 
+    public static CoverageGap MissingInputs(IEnumerable<string> names) => NotTried(
+        $"Its handler never received a value for {string.Join(", ", names)}.",
+        "Add that to its generated .http file, and move the file into the folder of the project.");
+
     public static CoverageGap StaticState(string field) =>
         NoNewHost($"a new host would share the static field {field}", "Keep that state in a singleton service.");
 

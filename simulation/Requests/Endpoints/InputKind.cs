@@ -20,4 +20,7 @@ internal enum InputKind
 
     /// <summary>Its only child describes the items.</summary>
     List,
+
+    /// <summary>A JSON Patch that replaces the members which its children describe.</summary>
+    Patch,
 }

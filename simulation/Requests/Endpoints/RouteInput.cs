@@ -3,7 +3,33 @@ namespace SimGraph.Hosting.Requests.Endpoints;
 /// <summary>A parameter of a route, or a member of its body. Two inputs are equal only if they are the same object.</summary>
 internal sealed class RouteInput
 {
+    /// <summary>Stands for the first item of a collection in a <see cref="Member"/>.</summary>
+    public const string FirstItem = "[0]";
+
     public required string Name { get; init; }
+
+    /// <summary>Its key in the request. In a form or a query, that includes the objects around it, as in <c>Lines[0].Count</c>.</summary>
+    public string Field { get => field ?? Name; set; }
+
+    /// <summary>Where the handler receives it, such as <c>order.Lines.[0].Count</c>; null if no argument has it.</summary>
+    public string? Member { get; init; }
+
+    /// <summary>Its name in the application's code.</summary>
+    public string DeclaredName => Member?.Split('.')[^1] ?? Name;
+
+    /// <summary>The <see cref="DeclaredName"/> of the sibling whose value it must repeat, as with <c>[Compare]</c>.</summary>
+    public string? Confirms { get; set; }
+
+    /// <summary>For a member of a derived type: the value that its first sibling, the discriminator, has for that type.</summary>
+    public string? Subtype { get; set; }
+
+    /// <summary>Whether no metadata has it, and the handler has looked it up by its name. Its type is then unknown.</summary>
+    public bool IsDiscovered { get; init; }
+
+    /// <summary>Whether it identifies the object around it, as <c>MovieId</c> does in a <c>Movie</c>.</summary>
+    public bool IsKeyOfParent { get; init; }
+
+    public bool IsContainer => Kind is InputKind.Object or InputKind.List or InputKind.Patch;
 
     public InputPlace Place { get; init; }
 

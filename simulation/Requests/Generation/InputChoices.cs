@@ -13,9 +13,10 @@ internal sealed class InputChoices(StepCatalog catalog)
     public InputValue[] For(RequestStep step, RouteInput input, Attempt? refused)
     {
         RouteShape shape = step.Route!.Shape;
-        if (input.Kind is InputKind.Object or InputKind.List)
+        if (input.IsContainer)
         {
-            return shape.Inputs.Contains(input) ? [InputValue.Filled] : ForContainer(input);
+            bool isWholeModel = shape.Inputs.Contains(input) && (input.Place == InputPlace.Body || input.Kind == InputKind.Object);
+            return isWholeModel ? [InputValue.Filled] : ForContainer(input);
         }
 
         (InputValue[] found, bool isGood) = new ValueRanking(step.Route, input, refused?.Tables ?? []).BestOf(catalog.Values);
@@ -31,18 +32,21 @@ internal sealed class InputChoices(StepCatalog catalog)
             return all;
         }
 
-        // An entity that serves as a request has a member for the key that the database assigns.
-        bool isOwnKey = isKey && InputNames.SubjectOf(input.Name) is [] && shape.Method == "POST" && !shape.Template.EndsWith('}');
         bool isUnresolvedReference = refers && !isGood;
-        bool isLeftOut = input.IsUnusual || isOwnKey || (input.IsOptional && isUnresolvedReference);
+        bool isLeftOut = input.IsUnusual || InputNames.IsOwnKey(input, shape) || (input.IsOptional && isUnresolvedReference);
         int beforeOmission = input.IsOptional ? 1 : 4;
         return [.. all.Take(isLeftOut ? 0 : beforeOmission).Append(InputValue.Omitted).Union(all)];
     }
 
     private static InputValue[] ForContainer(RouteInput input)
     {
-        InputValue[] empty = input.Kind == InputKind.List ? [new("[]"), InputValue.Omitted] : [InputValue.Omitted];
-        return input.IsUnusual ? [.. empty, InputValue.Filled] : [InputValue.Filled, .. empty];
+        InputValue[] empty = input switch
+        {
+            { Place: not InputPlace.Body } => [InputValue.Omitted],
+            { Kind: InputKind.List } => [InputValue.EmptyList, InputValue.Omitted],
+            _ => [InputValue.Omitted, InputValue.EmptyObject],
+        };
+        return input.IsUnusual ? [.. empty.Except([InputValue.EmptyObject]), InputValue.Filled] : [InputValue.Filled, .. empty];
     }
 
     // A request may need the other user's row, or a second one of its own user.

@@ -29,6 +29,17 @@ internal static partial class InputNames
 
     public static bool IsKey(RouteInput input) => input.Kind == InputKind.Guid || (IsId(input.Name) && input.Children is []);
 
+    /// <summary>Whether a route changes an existing row. A form can only POST, so its path tells, as in <c>/Movies/Edit</c>.</summary>
+    public static bool IsUpdate(RouteShape shape) =>
+        shape.Method is "PUT" or "PATCH" || (shape.Method == "POST" && Has(shape.Pattern, @"\b(edit|update|delete|remove)\b"));
+
+    /// <summary>An entity that serves as a request has a member for the key that the database assigns.</summary>
+    public static bool IsOwnKey(RouteInput input, RouteShape shape)
+    {
+        bool creates = shape.Method == "POST" && !shape.Template.EndsWith('}') && !IsUpdate(shape);
+        return creates && IsKey(input) && (SubjectOf(input.Name) is [] || input.IsKeyOfParent) && !shape.Inputs.Contains(input);
+    }
+
     /// <summary>Returns "product" for <c>productId</c>, and nothing for <c>id</c>.</summary>
     public static string SubjectOf(string name) => string.Concat(WordsOf(name).Split(' ').Where(static word => !IsId(word)));
 

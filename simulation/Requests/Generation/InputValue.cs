@@ -18,6 +18,10 @@ internal sealed record InputValue(string Text, RequestStep? Source = null)
     /// <summary>An object or a list that has the values of its children.</summary>
     public static InputValue Filled { get; } = new("«children»");
 
+    public static InputValue EmptyObject { get; } = new("{}");
+
+    public static InputValue EmptyList { get; } = new("[]");
+
     public static InputValue OfText(string text) =>
         new($"\"{text.Replace(@"\", @"\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"");
 }

@@ -25,8 +25,10 @@ internal static partial class InventedValues
         ("new pass", ["Other@Passw0rd!"]),
         ("pass(word|wd|phrase)?( |$)|pwd", ["Some@Passw0rd!", "Other@Passw0rd!", "SomePassw0rd"]),
         ("user ?name|login|identifier", [$"{User}user", OwnMail, $"{User}{Letters}"]),
+        ("return (url|to|path)", ["/"]),
         ("url|uri|link|image|website|avatar|photo|picture", [$"https://example.com/{Letters}.png"]),
         ("phone|mobile", [$"+1202555{Digits}", $"091234{Digits}", $"0101234{Digits}", $"987654{Digits}"]),
+        ("idempotency|(request|correlation) id", [NewGuid]),
         ("currency", ["USD", "EUR"]),
         ("country", ["US", "Germany"]),
         ("language|locale|culture", ["en", "en-US"]),
@@ -78,7 +80,8 @@ internal static partial class InventedValues
             InputKind.DateTime => Texts(DaysFor(input, isEnd).Select(days => $"{Day(days)}T{time}Z").Append($"{Day(7)}T{time}")),
             InputKind.File => Texts("a.png image/png", "a.pdf application/pdf", "a.csv text/csv"),
             InputKind.Text => TextsFor(step, input, examples, refusal, numbers),
-            _ => [new("{}"), .. Texts($"{User}{Letters}"), new("1"), .. Texts(Day(7), $"{Day(7)}T{time}Z")],
+            _ when input.Place != InputPlace.Body => Texts("1", $"{User}{Letters}", NewGuid, Day(7)),
+            _ => [InputValue.EmptyObject, .. Texts($"{User}{Letters}"), new("1"), .. Texts(Day(7), $"{Day(7)}T{time}Z")],
         };
     }
 
@@ -91,13 +94,13 @@ internal static partial class InventedValues
 
     // A row begins in its first state, so an update to that state would change nothing.
     private static List<string> ExamplesOf(RequestStep step, RouteInput input) =>
-        step.Route!.Shape.Method is "PUT" or "PATCH" && InputNames.Has(input.Name, "status|state")
+        InputNames.IsUpdate(step.Route!.Shape) && InputNames.Has(input.Name, "status|state")
             ? [.. input.Examples.Skip(1), .. input.Examples.Take(1)]
             : input.Examples;
 
     private static IEnumerable<InputValue> NumbersFor(RequestStep step, RouteInput input, double[] suggested)
     {
-        bool isUpdate = step.Route!.Shape.Method is "PUT" or "PATCH";
+        bool isUpdate = InputNames.IsUpdate(step.Route!.Shape);
         double first = NumbersByName.Where(row => InputNames.Has(input.Name, row.Name)).Select(static row => row.First).FirstOrDefault(10);
         IEnumerable<double> all = InputNames.IsKey(input) ? [1, 2, 0] : [first + (isUpdate ? 1 : 0), 1, .. suggested, 100, 0, 10_000, -1];
         return all.Select(number => Math.Min(Math.Max(number, input.Min ?? number), input.Max ?? double.MaxValue))
@@ -120,6 +123,9 @@ internal static partial class InventedValues
         [
             .. examples,
             .. Texts(namesOther ? named.Reverse() : named.Skip(repeatsNewPassword ? 1 : 0)),
+
+            // A number is a valid text too.
+            .. Texts(input.IsDiscovered ? [InputNames.IsKey(input) ? "1" : "2", "true"] : []),
             .. Texts(OfLength(Math.Min(Math.Max(input.Min ?? 0, StartLength), input.Max ?? LengthMax), $"{User}{Letters}")),
             .. Texts(input.Pattern is null ? [] : [PatternSample.Of(input.Pattern)]),
             .. Texts(suggested.Take(6)),

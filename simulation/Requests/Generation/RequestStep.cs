@@ -81,8 +81,13 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
         return Route is null ? [] : Given([Route.Login, Route.Grant, .. Route.Shape.Inputs]);
 
         IEnumerable<RouteInput> Given(IEnumerable<RouteInput> inputs) => inputs.Where(input => this[input] != InputValue.Omitted)
-            .SelectMany(input => Given(this[input] == InputValue.Filled ? input.Children : []).Prepend(input));
+            .SelectMany(input => Given(ChildrenOf(input)).Prepend(input));
     }
+
+    /// <summary>Lists the children of a filled input, without those of the derived types that it has not chosen.</summary>
+    public IEnumerable<RouteInput> ChildrenOf(RouteInput input) => this[input] == InputValue.Filled
+        ? input.Children.Where(child => child.Subtype is null || child.Subtype == this[input.Children[0]].Text)
+        : [];
 
     /// <summary>Returns all steps that it needs, and then itself. The files of the user come first.</summary>
     public RequestStep[] Sequence()

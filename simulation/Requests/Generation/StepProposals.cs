@@ -34,7 +34,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             // A transfer needs two accounts, but the key in the body of a PUT must be the one in its path.
             InputValue[] values = _choices.For(step, input, refused: null);
             bool IsTaken(InputValue value) => value.Source is not null
-                && route.Inputs.Any(other => step[other] == value && other.Place == input.Place && other.Name != input.Name);
+                && route.Inputs.Any(other => step[other] == value && other.Place == input.Place && !IsSameKey(other, input));
             step = step.With(input, values.FirstOrDefault(value => !IsTaken(value), values[0]));
         }
 
@@ -73,6 +73,11 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             select step.With(input, value);
         return [step.After(step), .. afterOthers.Take(3), .. withOthers.Take(5)];
     }
+
+    private static bool IsSameKey(RouteInput one, RouteInput other) =>
+        one.Name.Equals(other.Name, StringComparison.OrdinalIgnoreCase) || (IdentifiesModel(one) && IdentifiesModel(other));
+
+    private static bool IdentifiesModel(RouteInput input) => input.IsKeyOfParent || InputNames.WordsOf(input.Name) == "id";
 
     private static IEnumerable<(RequestStep, int)> Priced(int cost, IEnumerable<RequestStep> changes) =>
         changes.Select((step, index) => (step, cost * (index + 1)));
@@ -146,9 +151,11 @@ internal sealed partial class StepProposals(StepCatalog catalog)
     {
         RequestStep step = refused.Step;
         RouteInput[] inputs = [.. step.Route!.Inputs];
-        RequestStep minimal = step.With(inputs.Where(static input => input.IsOptional), InputValue.Omitted);
+        RequestStep minimal = step.With(inputs.Where(input => input.IsOptional && !IsWholeModel(input)), InputValue.Omitted);
         RequestStep local = inputs.Where(static input => input.Kind == InputKind.DateTime).Aggregate(step, WithoutZone);
         return Priced(Possible, [minimal, local]).Concat(inputs.SelectMany(input => Priced(CostOf(input), ChangesOf(input))));
+
+        bool IsWholeModel(RouteInput input) => input.Kind == InputKind.Object && step.Route.Shape.Inputs.Contains(input);
 
         int CostOf(RouteInput input) => input switch
         {

@@ -1,17 +1,18 @@
 using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
 
 namespace SimGraph.Hosting.Requests.Routes;
 
 // Requests with the same route are searched, reported and accepted together. A test can reach its application in three ways:
 //
-//   POST /orders/{id}/pay    HttpMethod and Pattern
+//   POST /orders/{id}/pay    HttpMethod and Pattern, and a Selector if several handlers share those
 //   Orders.PayAsync          Class and Method, which the test calls
 //   Send(PayOrder)           the Method of a mediator, and its Message
 //
 // The guest creates a route where it observes the request. Its text is for people and files, and only the readers of files parse it.
 /// <summary>The entry of an application that a request uses.</summary>
 [JsonConverter(typeof(RouteJson))]
-internal sealed record Route
+internal sealed partial record Route
 {
     private Route()
     {
@@ -29,6 +30,9 @@ internal sealed record Route
     /// <summary>Such as <c>/orders/{id}</c>. A request that matches no endpoint has its own path.</summary>
     public string? Pattern { get; private init; }
 
+    /// <summary>Tells apart handlers of one pattern, such as <c>?area=Admin</c>, <c>?version=2.0</c> or <c>?handler=Delete</c>.</summary>
+    public string? Selector { get; private init; }
+
     public string? Class { get; private init; }
 
     public string? Method { get; private init; }
@@ -36,7 +40,18 @@ internal sealed record Route
     /// <summary>The name of the type of a mediator's message.</summary>
     public string? Message { get; private init; }
 
-    public static Route OfHttp(string method, string pattern) => new() { HttpMethod = method, Pattern = pattern };
+    // A pattern has a question mark only inside the braces of a parameter.
+    [GeneratedRegex(@"\?[a-z]+=[^\s{}]+(?!\S)")]
+    private static partial Regex SelectorText { get; }
+
+    /// <param name="method">The HTTP method.</param>
+    /// <param name="pattern">The pattern, which may end with a selector.</param>
+    public static Route OfHttp(string method, string pattern) => pattern.IndexOf('?', pattern.LastIndexOf('}') + 1) is >= 0 and var end
+        ? new() { HttpMethod = method, Pattern = pattern[..end], Selector = pattern[end..] }
+        : new() { HttpMethod = method, Pattern = pattern };
+
+    /// <summary>Removes the selectors from a text with routes. A baseline or a recording may name all handlers of a pattern so.</summary>
+    public static string WithoutSelectors(string text) => SelectorText.Replace(text, string.Empty);
 
     public static Route OfMethod(string type, string method) => new() { Class = type, Method = method };
 
@@ -62,9 +77,12 @@ internal sealed record Route
         };
     }
 
+    /// <summary>Whether it is the other route, or names that without its selector.</summary>
+    public bool Includes(Route other) => this == other || this == other with { Selector = null };
+
     public override string ToString() => this switch
     {
-        { HttpMethod: not null } => $"{HttpMethod} {Pattern}",
+        { HttpMethod: not null } => $"{HttpMethod} {Pattern}{Selector}",
         { Class: not null } => $"{Class}.{Method}",
         { Message: not null } => $"{Method}({Message})",
         _ => Method ?? string.Empty,

@@ -5,8 +5,14 @@ namespace SimGraph.Hosting.Requests.Routes;
 /// <summary>A route or its path, in upper or lower case, in which <c>*</c> stands for any text. Parameters may have values.</summary>
 internal static class RoutePattern
 {
-    public static bool Matches(string pattern, Route route) =>
-        FormsOf(route).Any(form => FillsIn(pattern, form) || FileSystemName.MatchesSimpleExpression(pattern, form));
+    /// <summary>A pattern without a selector matches all handlers of its path.</summary>
+    public static bool Matches(string pattern, Route route)
+    {
+        string path = Route.WithoutSelectors(pattern);
+        bool isSelected = path == pattern || FileSystemName.MatchesSimpleExpression(pattern.AsSpan(path.Length), route.Selector);
+        return FileSystemName.MatchesSimpleExpression(pattern, route.ToString())
+            || (isSelected && FormsOf(route).Any(form => FillsIn(path, form) || FileSystemName.MatchesSimpleExpression(path, form)));
+    }
 
     /// <summary>Sorts routes by the pairs of letters that they share with a pattern, the most similar first.</summary>
     public static IEnumerable<Route> Nearest(string pattern, IEnumerable<Route> routes) =>
@@ -25,7 +31,7 @@ internal static class RoutePattern
             || segment.First.Equals(segment.Second, StringComparison.OrdinalIgnoreCase));
     }
 
-    private static string[] FormsOf(Route route) => route.Pattern is { } path ? [route.ToString(), path] : [route.ToString()];
+    private static string[] FormsOf(Route route) => route.Pattern is { } path ? [$"{route.HttpMethod} {path}", path] : [route.ToString()];
 
     private static IEnumerable<(char, char)> PairsOf(string text) => text.ToUpperInvariant().Zip(text.ToUpperInvariant().Skip(1));
 }

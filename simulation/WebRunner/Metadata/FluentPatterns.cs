@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using SimGraph.Hosting.Requests.Endpoints;
+using static SimGraph.WebRunner.Metadata.Reflected;
 
 namespace SimGraph.WebRunner.Metadata;
 
@@ -16,12 +17,9 @@ internal static class FluentPatterns
         using IServiceScope scope = services.CreateScope();
         ILookup<string, string> patterns = (
             from rule in scope.ServiceProvider.GetService(validator.MakeGenericType(type)) as IEnumerable<object> ?? []
-            from component in Read(rule, "Components") as IEnumerable<object> ?? []
+            from component in ItemsOf(rule, "Components")
             select (Name: Read(rule, "PropertyName") as string, Pattern: Read(Read(component, "Validator"), "Expression") as string))
             .ToLookup(static rule => rule.Name, static rule => rule.Pattern, StringComparer.OrdinalIgnoreCase);
-        input.Children.ForEach(member => member.Pattern ??= patterns[member.Name].OfType<string>().FirstOrDefault());
+        input.Children.ForEach(member => member.Pattern ??= patterns[member.DeclaredName].OfType<string>().FirstOrDefault());
     }
-
-    private static object? Read(object? owner, string name) =>
-        owner?.GetType().GetProperties().FirstOrDefault(member => member.Name == name)?.GetValue(owner);
 }

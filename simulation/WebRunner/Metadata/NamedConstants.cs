@@ -28,7 +28,7 @@ internal sealed class NamedConstants(Assembly[] own)
             select text);
     }
 
-    private static IEnumerable<Type> TypesOf(Assembly assembly)
+    public static IEnumerable<Type> TypesOf(Assembly assembly)
     {
         try
         {

@@ -1,48 +1,86 @@
 using System.Reflection;
-using System.Security.Claims;
-using System.Text.Json;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Infrastructure;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.Http.Metadata;
+using Microsoft.AspNetCore.Mvc;
 using Microsoft.AspNetCore.Mvc.Controllers;
+using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.TestRunner.Web;
 
 namespace SimGraph.WebRunner.Metadata;
 
-/// <summary>Reads the parameter sources and authorization requirements of controller and minimal API endpoints.</summary>
+// The inputs come from what the framework itself uses for binding. ApiExplorer is not asked, because it omits conventional routes and
+// pages. Whatever this reader gets wrong, InputWatch notices when the handler runs.
+/// <summary>Describes each handler of an application: the address that selects it, its inputs and its authorization.</summary>
 internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
 {
-    private readonly NamedConstants _constants = new(own);
+    private readonly TypeReader _types = new(new NamedConstants(own), services);
+    private readonly ApiVersioning _versioning = new(services);
 
+    private MvcBinding Mvc => field ??= new(services, _types);
+
+    private MinimalApiBinding MinimalApis => field ??= new(services, _types);
+
+    // Routing prefers an endpoint that names the method.
     public RouteShape[] Read() =>
-        [.. RouteNames.EndpointsOf(services).Select(one => Describe(one.Method, one.Endpoint))
+        [.. RouteNames.HandlersOf(services).OrderBy(static one => one.Method == "*").Select(Describe)
             .DistinctBy(static shape => (shape.Method, shape.Pattern))];
 
-    // With conventional routing, the names of the controller and the action are parameters too.
-    private static string TemplateOf(RoutePattern pattern) => "/" + string.Join('/', pattern.PathSegments.Select(segment => string.Concat(
-        segment.Parts.Select(part => part switch
+    private static string TemplateOf(RoutePattern pattern, Func<RoutePatternParameterPart, string?> fixedValueOf) =>
+        "/" + string.Join('/', pattern.PathSegments.Select(segment => string.Concat(segment.Parts.Select(part => part switch
         {
-            RoutePatternParameterPart parameter =>
-                pattern.RequiredValues.GetValueOrDefault(parameter.Name) as string ?? $"{{{parameter.Name}}}",
+            RoutePatternParameterPart parameter => fixedValueOf(parameter) ?? $"{{{parameter.Name}}}",
             RoutePatternLiteralPart literal => literal.Content,
             _ => ((RoutePatternSeparatorPart)part).Content,
-        }))));
+        })))).TrimEnd('/');
 
-    private static (InputPlace? Place, string? Name) SourceOf(object attribute) => attribute switch
+    private static bool IsVersion(RoutePatternParameterPart part) =>
+        part.ParameterPolicies.Any(static policy => "apiVersion".Equals(policy.Content, StringComparison.OrdinalIgnoreCase));
+
+    private static string MethodOf(RouteNames.Handler handler)
     {
-        IFromHeaderMetadata header => (InputPlace.Header, header.Name),
-        IFromQueryMetadata query => (InputPlace.Query, query.Name),
-        IFromRouteMetadata path => (InputPlace.Path, path.Name),
-        IFromFormMetadata form => (InputPlace.Form, form.Name),
-        IFromBodyMetadata => (InputPlace.Body, null),
-        _ => (null, null),
-    };
+        bool needsBody = handler.ContentTypes is not []
+            || handler.Endpoint.Metadata.GetMetadata<ValidateAntiForgeryTokenAttribute>() is not null
+            || handler.Action?.Parameters?.Any(static one => one.BindingInfo?.BindingSource?.Id is "Body" or "Form" or "FormFile") == true;
+        return handler.Method switch { "*" => needsBody ? "POST" : "GET", var named => named };
+    }
+
+    // Of the declared types, JSON and then a plain form are the easiest to read in a file.
+    private static string? ContentTypeOf(RouteNames.Handler handler) => handler.ContentTypes.Where(static type => !type.Contains('*'))
+        .MinBy(static type => (!type.Contains("json", StringComparison.Ordinal), type != RouteShape.UrlEncoded));
+
+    // The conventional pattern ends with {id?} for all actions, but a value there would also fill the Id of a new entity.
+    private static RouteShape WithUnboundParameters(RouteShape shape, RoutePattern pattern, bool isMvc)
+    {
+        foreach (RoutePatternParameterPart part in pattern.Parameters.Reverse().Where(part => shape.HasInPath(part.Name) && !IsBound(part)))
+        {
+            string segment = $"/{{{part.Name}}}";
+            if (isMvc && part.IsOptional && shape.Template.EndsWith(segment, StringComparison.Ordinal))
+            {
+                shape = shape with { Template = shape.Template == segment ? "/" : shape.Template[..^segment.Length] };
+            }
+            else
+            {
+                shape.Inputs.Add(new RouteInput { Name = part.Name, Place = InputPlace.Path, Kind = KindOf(part) });
+            }
+        }
+
+        return shape;
+
+        bool IsBound(RoutePatternParameterPart part) => shape.Inputs.Exists(input =>
+            input.Place == InputPlace.Path && input.Name.Equals(part.Name, StringComparison.OrdinalIgnoreCase));
+
+        static InputKind KindOf(RoutePatternParameterPart part) => part.ParameterPolicies switch
+        {
+            [{ Content: "int" or "long" }, ..] => InputKind.Integer,
+            [{ Content: "guid" }, ..] => InputKind.Guid,
+            _ => InputKind.Text,
+        };
+    }
 
     private static string? ClaimOf(IAuthorizationRequirement requirement) => requirement switch
     {
@@ -51,45 +89,60 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         _ => null,
     };
 
-    private RouteShape Describe(string method, RouteEndpoint endpoint)
+    private RouteShape Describe(RouteNames.Handler handler)
     {
-        MethodInfo? action = endpoint.Metadata.GetMetadata<ControllerActionDescriptor>()?.MethodInfo;
-        AuthorizationPolicy? policy = PolicyOf(endpoint.Metadata);
-        var shape =
-            new RouteShape(method == "*" ? "GET" : method, RouteNames.PathOf(endpoint.RoutePattern), TemplateOf(endpoint.RoutePattern))
+        RoutePattern pattern = ((RouteEndpoint)handler.Endpoint).RoutePattern;
+        var page = handler.Action as CompiledPageActionDescriptor;
+        AuthorizationPolicy? policy = PolicyOf((page?.Endpoint ?? handler.Endpoint).Metadata);
+        string? version = _versioning.VersionOf(handler), pageHandler = handler.PageHandler?.Name;
+        var shape = new RouteShape(MethodOf(handler), RouteNames.NameOf(handler, services), TemplateOf(pattern, FixedValueOf))
         {
             NeedsLogin = policy is not null,
             Claims = [.. policy?.Requirements.Select(ClaimOf).OfType<string>() ?? []],
+            IsInPackage = IsInPackage(handler),
+            ContentType = ContentTypeOf(handler),
+            FixedQuery = pageHandler is null || pattern.GetParameter("handler") is not null ? [] : [$"handler={pageHandler}"],
         };
-        JsonSerializerOptions json = action is null
-            ? services.GetRequiredService<IOptions<Microsoft.AspNetCore.Http.Json.JsonOptions>>().Value.SerializerOptions
-            : services.GetRequiredService<IOptions<Microsoft.AspNetCore.Mvc.JsonOptions>>().Value.JsonSerializerOptions;
-        var types = new TypeReader(json, _constants, services);
-        foreach (ParameterInfo parameter in (action ?? endpoint.Metadata.GetMetadata<MethodInfo>())?.GetParameters() ?? [])
+        if (version is not null && !pattern.Parameters.Any(IsVersion))
         {
-            Add(shape, types, Declaration.Of(parameter), outer: null);
+            _versioning.AddTo(shape, version);
         }
 
-        // Other frameworks bind their requests themselves, and only declare the type.
-        if (shape.Inputs is [] && endpoint.Metadata.GetMetadata<IAcceptsMetadata>()?.RequestType is { } accepted)
+        if (handler.Action is null)
         {
-            Add(shape, types, new Declaration(string.Empty, accepted, []), outer: null);
+            MinimalApis.AddInputs(shape, handler.Endpoint.Metadata);
+        }
+        else
+        {
+            Mvc.AddInputs(shape, handler);
         }
 
-        foreach (RoutePatternParameterPart part in endpoint.RoutePattern.Parameters.Where(part => IsInPath(shape, part.Name)))
-        {
-            if (!shape.Inputs.Exists(input =>
-                input.Place == InputPlace.Path && input.Name.Equals(part.Name, StringComparison.OrdinalIgnoreCase)))
-            {
-                shape.Inputs.Add(new RouteInput { Name = part.Name, Place = InputPlace.Path, Kind = InputKind.Text });
-            }
-        }
+        return WithUnboundParameters(shape, pattern, isMvc: handler.Action is not null);
 
-        return shape;
+        // With conventional routing, the names of the controller and the action are parameters too.
+        string? FixedValueOf(RoutePatternParameterPart part) => part switch
+        {
+            { Name: "handler" } when page is not null => pageHandler ?? (part.IsOptional ? string.Empty : null),
+            _ => IsVersion(part) ? version : pattern.RequiredValues.GetValueOrDefault(part.Name) as string,
+        };
     }
 
-    private static bool IsInPath(RouteShape shape, string name) =>
-        shape.Template.Contains($"{{{name}}}", StringComparison.OrdinalIgnoreCase);
+    // A framework such as gRPC or FastEndpoints has a delegate of its own, and names the application's class in the metadata.
+    private bool IsInPackage(RouteNames.Handler handler)
+    {
+        IEnumerable<Type?> types = handler.Action switch
+        {
+            ControllerActionDescriptor action => [action.ControllerTypeInfo],
+            CompiledPageActionDescriptor page => [page.PageTypeInfo, page.HandlerTypeInfo],
+            _ => handler.Endpoint.Metadata.SelectMany(TypesIn).Append(handler.Endpoint.RequestDelegate?.Method.DeclaringType),
+        };
+        return !types.Any(type => Array.IndexOf(own, type?.Assembly) >= 0);
+
+        static IEnumerable<Type?> TypesIn(object metadata) => metadata is MethodInfo method
+            ? [method.DeclaringType]
+            : metadata.GetType().GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                .Where(static member => member.FieldType == typeof(Type)).Select(member => (Type?)member.GetValue(metadata));
+    }
 
     private AuthorizationPolicy? PolicyOf(EndpointMetadataCollection metadata)
     {
@@ -104,42 +157,5 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
 #pragma warning disable VSTHRD002 // The task has completed.
         return combined.IsCompletedSuccessfully ? combined.Result : null;
 #pragma warning restore VSTHRD002
-    }
-
-    private bool IsSuppliedByServer(Declaration declared) => !TypeReader.IsSimple(declared.ItemType) && (
-        declared.Type == typeof(CancellationToken) || declared.Type == typeof(ClaimsPrincipal) || declared.Type == typeof(Stream)
-        || declared.Type.Namespace == typeof(HttpContext).Namespace
-        || declared.Attributes.Any(static one => one is IFromServiceMetadata or FromKeyedServicesAttribute)
-        || declared.Type.GetMethods().Any(static method => method is { IsStatic: true, Name: "BindAsync" })
-        || services.GetService<IServiceProviderIsService>()?.IsService(declared.ItemType) == true);
-
-    private void Add(RouteShape shape, TypeReader types, Declaration declared, InputPlace? outer)
-    {
-        (InputPlace? place, string? name) = declared.Attributes.Select(SourceOf).FirstOrDefault(static source => source.Place is not null);
-        if (place is null && IsSuppliedByServer(declared))
-        {
-            return;
-        }
-
-        declared = declared with { Name = name ?? declared.Name };
-        bool hasBody = shape.Method is not ("GET" or "HEAD");
-        bool hasFile = declared.Members().Append(declared).Any(static one => one.ItemType == typeof(IFormFile));
-        place ??= hasFile ? InputPlace.Form : outer ?? (hasBody ? null : InputPlace.Query);
-        if (place != InputPlace.Body && TypeReader.IsSimple(place is null ? declared.Type : declared.ItemType))
-        {
-            place = IsInPath(shape, declared.Name) ? InputPlace.Path : place ?? InputPlace.Query;
-            RouteInput input = types.Read(declared with { Type = declared.ItemType }, place.Value, []);
-            bool isFlag = place == InputPlace.Query && input.Examples.Contains("true");
-            input.IsUnusual |= input.IsOptional && (!hasBody || isFlag || place == InputPlace.Header);
-            shape.Inputs.Add(input);
-        }
-        else if (place is null or InputPlace.Body && !declared.Attributes.OfType<AsParametersAttribute>().Any())
-        {
-            shape.Inputs.Add(types.Read(declared, InputPlace.Body, []));
-        }
-        else if (outer is null)
-        {
-            declared.Members().ToList().ForEach(member => Add(shape, types, member, place));
-        }
     }
 }

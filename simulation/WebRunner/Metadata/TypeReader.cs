@@ -1,20 +1,21 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
-using System.Reflection;
-using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Http;
 using SimGraph.Hosting.Requests.Endpoints;
 
 namespace SimGraph.WebRunner.Metadata;
 
-/// <summary>Describes an input by its type and its validation attributes, as the application's serializer sees them.</summary>
-internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants constants, IServiceProvider services)
+/// <summary>Describes an input by its type and its validation attributes, in whichever part of a request it is.</summary>
+internal sealed class TypeReader(NamedConstants constants, IServiceProvider services)
 {
     private const int DepthMax = 4, ChoicesMax = 8;
 
-    // The application's own resolver may know only some types.
-    private readonly JsonSerializerOptions _json = new(options) { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
+    /// <summary>Invents a key for a dictionary.</summary>
+    public static string KeyFor(Declaration dictionary) => KindOf(dictionary.ItemType.GenericTypeArguments[0]) switch
+    {
+        InputKind.Guid => "00000000-0000-4000-8000-000000000001",
+        _ => "1",
+    };
 
     public static bool IsSimple(Type type)
     {
@@ -22,28 +23,43 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
         return KindOf(type) != InputKind.Unknown || type.GetMethods().Any(static method => method is { IsStatic: true, Name: "TryParse" });
     }
 
-    public RouteInput Read(Declaration declared, InputPlace place, Type[] parents)
+    /// <summary>Describes it without its children.</summary>
+    public RouteInput Read(Declaration declared, InputPlace place, Func<object, string> toJson)
     {
-        Type type = Nullable.GetUnderlyingType(declared.Type) ?? declared.Type;
-        var input = new RouteInput { Name = declared.Name, Place = place, Kind = KindOf(type), IsOptional = declared.IsOptional };
+        var input = new RouteInput
+        {
+            Name = declared.Name,
+            Member = declared.Member,
+            Place = place,
+            Kind = KindOf(declared.PlainType),
+            IsOptional = declared.IsOptional,
+            IsKeyOfParent =
+                declared.Parents is [var parent] && declared.Name.Equals($"{parent.Name}Id", StringComparison.OrdinalIgnoreCase),
+        };
         Array.ForEach(declared.Attributes, attribute => Apply(attribute, input));
-        try
+        IEnumerable<object> allowed =
+            declared.Attributes.OfType<AllowedValuesAttribute>().SelectMany(static one => one.Values).OfType<object>();
+        IEnumerable<object> suggested = ExamplesOf(declared.PlainType, declared.Name, declared.Parents).Take(ChoicesMax);
+        input.Examples.AddRange(allowed.Concat(suggested).Select(toJson).Distinct());
+        return input;
+    }
+
+    /// <summary>Gives an object or a list its children, unless it is nested too deeply.</summary>
+    public void AddChildren(RouteInput input, Declaration declared, Func<IEnumerable<RouteInput>> read)
+    {
+        // An entity that serves as a request has properties for its related entities, and those for theirs.
+        (Type[] parents, Type item) = (declared.Parents, declared.Item.Type);
+        bool isCollection = input.Kind == InputKind.List || declared.IsDictionary;
+        bool isRecursive = Array.IndexOf(parents, item) >= 0 || (isCollection && item == declared.PlainType);
+        input.IsUnusual |= parents is [.., var parent] && (isRecursive || (IsEntity(parent) && IsEntity(item)));
+        if (parents.Length == DepthMax || isRecursive || parents.Count(IsEntity) > 1)
         {
-            input.Examples.AddRange(ExamplesOf(type, declared.Name, parents).Take(ChoicesMax)
-                .Select(value => JsonSerializer.Serialize(value, _json)));
-            if (input.Kind == InputKind.Unknown && place == InputPlace.Body)
-            {
-                ReadChildren(input, _json.GetTypeInfo(type), (declared with { Type = type }).ItemType, parents);
-            }
-        }
-        catch (Exception exception) when (exception is InvalidOperationException or NotSupportedException or ArgumentException
-            or JsonException)
-        {
-            // The application may use another serializer, which supports more types.
-            input.Kind = InputKind.Unknown;
+            return;
         }
 
-        return input;
+        input.Children.AddRange(read());
+        input.Children.ForEach(child => child.IsUnusual &= !isCollection);
+        FluentPatterns.AddTo(input, declared.PlainType, services);
     }
 
     private static InputKind KindOf(Type type) => Type.GetTypeCode(type) switch
@@ -69,9 +85,11 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
         double.TryParse(Convert.ToString(bound, CultureInfo.InvariantCulture), CultureInfo.InvariantCulture, out double number)
             && double.IsFinite(number) ? number : null;
 
-    private static bool IsEntity(Type type) => type.GetProperties().Any(member => member.Name == "Id" || member.Name == $"{type.Name}Id");
+    private static bool IsEntity(Type type) => type.GetProperties().Any(member => member.IsDefined(typeof(KeyAttribute), inherit: true)
+        || member.Name.Equals("Id", StringComparison.OrdinalIgnoreCase)
+        || member.Name.Equals($"{type.Name}Id", StringComparison.OrdinalIgnoreCase));
 
-    private void Apply(object attribute, RouteInput input)
+    private static void Apply(object attribute, RouteInput input)
     {
         (input.Min, input.Max) = attribute switch
         {
@@ -86,12 +104,13 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
         {
             RegularExpressionAttribute expression => $"^(?:{expression.Pattern})$",
             EmailAddressAttribute => ".@.",
+            PhoneAttribute => @"^\+?\d{9,11}$",
             UrlAttribute => "^https://.",
             _ => null,
         };
         input.IsOptional &= attribute is not RequiredAttribute;
-        input.Examples.AddRange(
-            (attribute as AllowedValuesAttribute)?.Values.OfType<object>().Select(value => JsonSerializer.Serialize(value, _json)) ?? []);
+        input.IsUnusual |= attribute is TimestampAttribute;
+        input.Confirms ??= (attribute as CompareAttribute)?.OtherProperty;
     }
 
     private object[] ExamplesOf(Type type, string name, Type[] parents)
@@ -108,34 +127,11 @@ internal sealed class TypeReader(JsonSerializerOptions options, NamedConstants c
             return name.Contains("deleted", StringComparison.OrdinalIgnoreCase) ? [false, true] : [true, false];
         }
 
+        if (type == typeof(byte[]))
+        {
+            return [Convert.ToBase64String("sample"u8)];
+        }
+
         return type == typeof(string) ? [.. constants.For(name, parents.LastOrDefault())] : [];
-    }
-
-    private void ReadChildren(RouteInput input, JsonTypeInfo type, Type item, Type[] parents)
-    {
-        input.Kind = type.Kind switch { JsonTypeInfoKind.Enumerable => InputKind.List, JsonTypeInfoKind.Object => InputKind.Object, _ =>
-            InputKind.Unknown };
-
-        // An entity that serves as a request has properties for its related entities, and those for theirs.
-        input.IsUnusual = parents is [.., var parent] && IsEntity(parent) && IsEntity(item);
-        bool isRecursive = parents.Contains(type.Type) || (input.Kind == InputKind.List && item == type.Type);
-        if (parents.Length == DepthMax || isRecursive || parents.Count(IsEntity) > 1)
-        {
-            return;
-        }
-
-        if (input.Kind == InputKind.List)
-        {
-            input.Children.Add(Read(new Declaration(input.Name, item, []), input.Place, parents));
-            input.Children[0].IsUnusual = false;
-        }
-
-        input.Children.AddRange(
-            from member in type.Properties
-            let declared =
-                member is { Get: not null, AttributeProvider: PropertyInfo property } ? Declaration.Of(property, member.Name) : null
-            where declared is not null
-            select Read(declared, input.Place, [.. parents, type.Type]));
-        FluentPatterns.AddTo(input, type.Type, services);
     }
 }

@@ -38,7 +38,11 @@ internal sealed class RequestTargets
             from request in listing.Requests
             where result.HasPassed && request.Test == test.Name && Statuses.IsSuccess(request.Status)
             let subject = result.Http?.Subject ?? request.Route
-            select new RequestTarget(test, request) { Predecessors = predecessors, IsPreparation = subject != request.Route });
+            select new RequestTarget(test, request)
+            {
+                Predecessors = predecessors,
+                IsPreparation = subject != request.Route,
+            });
     }
 
     public IEnumerable<ObservedRequest> RequestsOf(TestMethod test) =>
@@ -84,7 +88,8 @@ internal sealed class RequestTargets
                 || declared.Contains(request.Route)
             where request is not { IsHttp: false, Calls: [], Gaps: [] }
             select request.Route;
-        IEnumerable<Route> withAnyMethod = from route in reached where route.Pattern is not null select Route.OfHttp("*", route.Pattern!);
+        IEnumerable<Route> withAnyMethod =
+            from route in reached.Except(declared) where route.Pattern is not null select Route.OfHttp("*", route.Pattern + route.Selector);
         return declared.Except(withAnyMethod).Select(static route => new RouteCoverage(route))
             .Concat(reached.Distinct()
                 .Select(route => new RouteCoverage(route) { IsReached = true, Gaps = GapsOf([.. successful[route]]) }));
