@@ -19,6 +19,12 @@ internal sealed record HttpEntry(int Line, string Method, string Target)
 
     public List<string> Body { get; } = [];
 
-    /// <summary>The variables that its response handler sets, each to a part such as <c>response.body.$.token</c>.</summary>
-    public List<(string Variable, string Part)> Assignments { get; } = [];
+    /// <summary>Empty if it has no such header.</summary>
+    public string ContentType => new HttpMessage([.. Headers], []).ValuesOf("Content-Type").FirstOrDefault(string.Empty);
+
+    /// <summary>The variables that a script sets before it is sent.</summary>
+    public IReadOnlyList<ScriptAssignment> Preparations { get; init; } = [];
+
+    /// <summary>The variables that its response handler sets.</summary>
+    public List<ScriptAssignment> Assignments { get; } = [];
 }

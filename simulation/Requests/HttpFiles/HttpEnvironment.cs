@@ -9,7 +9,8 @@ namespace SimGraph.Hosting.Requests.HttpFiles;
 /// <param name="chosen">The name of the environment; null for one that is meant for development.</param>
 internal sealed class HttpEnvironment(IWebApplication application, string? chosen)
 {
-    private const string Shared = "$shared";
+    public const string Shared = "$shared";
+
     private const string EditorSettings = ".vscode/settings.json";
     private const int FoldersAbove = 5;
 
@@ -22,36 +23,44 @@ internal sealed class HttpEnvironment(IWebApplication application, string? chose
     public static string? ReadText(IWebApplication application, string path) =>
         application.ReadFile(path) is { } bytes ? TextFile.Join(TextFile.Lines(new MemoryStream(bytes))) : null;
 
+    /// <param name="file">The file that uses the variable.</param>
+    /// <param name="variable">Its name, or a path into an object, such as <c>users[0].name</c>.</param>
+    /// <param name="environment">Null for the current one.</param>
     /// <exception cref="UsageException">A file is malformed, or the variable is not supported.</exception>
-    public string? Find(HttpFile file, string variable)
+    public string? Find(HttpFile file, string variable, string? environment = null)
     {
-        JsonElement?[] files = [.. Files.Select(name => EnvironmentsIn(file, name))];
-        string[] names = [.. files.SelectMany(JsonValues.MembersOf).Select(static one => one.Name).Except([Shared])];
+        JsonElement?[] files = EnvironmentsOf(file);
+        IEnumerable<JsonElement?> values =
+            from section in (string[])[environment ?? CurrentIn(files), Shared]
+            from json in files
+            let variables = JsonValues.ChildOf(json, section)
+            select JsonValues.ChildOf(variables, variable) ?? JsonPath.First(variables, $".{variable.TrimStart('.', '*')}");
+        JsonElement? found = values.FirstOrDefault(static value => value is not null);
+        return JsonValues.ChildOf(found, "provider") is null
+            ? JsonValues.TextOf(found)
+            : throw new UsageException($"'{variable}' comes from a store of secrets, which is not read. Use $processEnv instead");
+    }
+
+    /// <summary>Prefers the file of the current environment, such as <c>.env.dev</c>.</summary>
+    public string? FindInDotEnv(HttpFile file, string variable) =>
+        DotEnv.Read($"{Nearest(file, ".env")}\n{Nearest(file, $".env.{CurrentIn(EnvironmentsOf(file))}")}")
+            .LastOrDefault(one => one.Name == variable).Value;
+
+    private static bool IsForDevelopment(string name) =>
+        name.StartsWith("dev", StringComparison.OrdinalIgnoreCase) || name.StartsWith("local", StringComparison.OrdinalIgnoreCase);
+
+    private string CurrentIn(JsonElement?[] files)
+    {
+        string[] names = [.. files.SelectMany(JsonValues.MembersOf).Select(static one => one.Name).Except([Shared, "$schema"])];
         if (chosen is not null && names is not [] && !names.Contains(chosen))
         {
             throw new UsageException($"--http-env: there is no environment '{chosen}', but only {string.Join(", ", names)}");
         }
 
-        string environment = chosen ?? names.OrderByDescending(IsForDevelopment).FirstOrDefault(Shared);
-        IEnumerable<JsonElement?> values =
-            from section in (string[])[environment, Shared]
-            from json in files
-            select JsonValues.ChildOf(JsonValues.ChildOf(json, section), variable);
-        return values.FirstOrDefault(static value => value is not null) switch
-        {
-            { ValueKind: JsonValueKind.Object } =>
-                throw new UsageException($"'{variable}' comes from a store of secrets, which is not read. Use $processEnv instead"),
-            { ValueKind: JsonValueKind.String } text => text.GetString(),
-            var other => other?.GetRawText(),
-        };
+        return chosen ?? names.OrderByDescending(IsForDevelopment).FirstOrDefault(Shared);
     }
 
-    public string? FindInDotEnv(HttpFile file, string variable) => Nearest(file, ".env")?.Split('\n')
-        .Select(static line => line.Split('=', 2, StringSplitOptions.TrimEntries))
-        .LastOrDefault(parts => parts is [var name, _] && name.Split(' ')[^1] == variable)?[1].Trim('"', '\'');
-
-    private static bool IsForDevelopment(string name) =>
-        name.StartsWith("dev", StringComparison.OrdinalIgnoreCase) || name.StartsWith("local", StringComparison.OrdinalIgnoreCase);
+    private JsonElement?[] EnvironmentsOf(HttpFile file) => [.. Files.Select(name => EnvironmentsIn(file, name))];
 
     private JsonElement? EnvironmentsIn(HttpFile file, string name) => Nearest(file, name)?.Trim() switch
     {

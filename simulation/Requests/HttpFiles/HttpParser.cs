@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
 
@@ -17,13 +18,19 @@ namespace SimGraph.Hosting.Requests.HttpFiles;
 internal sealed partial class HttpParser
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
-    private const string ScriptAdvice = "scripts do not run. To use an answer, write {{NAME.response.body.$.member}}";
+    private const string ScriptAdvice =
+        "scripts do not run, except for simple assignments such as client.global.set(\"id\", response.body.id)";
 
     private readonly HttpFile _file;
     private readonly string[] _lines;
+    private readonly HashSet<string> _usedNames;
     private int _index;
 
-    private HttpParser(string path, string text) => (_file, _lines) = (new HttpFile(path), text.Split('\n'));
+    private HttpParser(string path, string text)
+    {
+        (_file, _lines) = (new HttpFile(path), text.Split('\n'));
+        _usedNames = [.. text.Split("{{").Skip(1).Select(static rest => rest.Split("}}")[0].Trim(' ', '%'))];
+    }
 
     [GeneratedRegex(@"^@(?<name>[^\s=]+)\s*=\s*(?<value>.*)", Options)]
     private static partial Regex Variable { get; }
@@ -32,24 +39,25 @@ internal sealed partial class HttpParser
     private static partial Regex Directive { get; }
 
     [GeneratedRegex(
-        @"^((?<method>GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE|QUERY|(?-i:run))\s+|(?=https?://|/|\{\{\s*\w+\s*\}\}))(?<url>.+)",
+        @"^((?<method>GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE|QUERY|(?-i:run))\s+|(?=https?://|/|\{\{[^{}]+\}\}))(?<url>.+)",
         Options)]
     private static partial Regex RequestLine { get; }
 
-    [GeneratedRegex(@"\sHTTP/\d.*$", Options)]
+    [GeneratedRegex(@"(^|\s)HTTP/\d.*$", Options)]
     private static partial Regex Version { get; }
 
-    [GeneratedRegex(@"^([\w.-]+|\{\{[^{}]+\}\})\s*:", Options)]
+    [GeneratedRegex(@"^([\w.!$*+^|~-]|\{\{[^{}]+\}\})+\s*:", Options)]
     private static partial Regex Header { get; }
 
-    [GeneratedRegex(@"^(>\s*\{%|>>?!?\s+\S+$|<>\s|\?\?\s)", Options)]
+    [GeneratedRegex(@"^(>\s*\{%|>\s.*\.[jt]s$|>>!?\s+\S*[./]\S+$|<>\s|\?\?\s)", Options)]
     private static partial Regex Handler { get; }
 
-    [GeneratedRegex("""
-        ^client\.global\.set\(\s*["'](?<variable>[^"']+)["']\s*,\s*
-        response\.(body(?<path>(\.\w+|\[[^\]]+\])*)|headers\.valueOf\(["'](?<header>[\w-]+)["']\))\s*\)$
-        """, Options | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Assignment { get; }
+    // JSON, XML, an included file or a multipart body.
+    [GeneratedRegex(@"^\s*([{\[<""]|--)", Options)]
+    private static partial Regex StructuredBody { get; }
+
+    [GeneratedRegex("json|xml|urlencoded|multipart/", Options)]
+    private static partial Regex StructuredType { get; }
 
     private bool IsInBlock => _index < _lines.Length && !Line.StartsWith("###", StringComparison.Ordinal);
 
@@ -68,7 +76,9 @@ internal sealed partial class HttpParser
         return parser._file;
     }
 
-    private static bool IsComment(string line) => line.TrimStart() is ['#', ..] or ['/', '/', ..];
+    public static bool IsComment(string line) => line.TrimStart() is ['#', ..] or ['/', '/', ..];
+
+    private static bool HasContent(string line) => !string.IsNullOrWhiteSpace(line) && !IsComment(line);
 
     private void Report(string problem) => _file.Problems.Add((_index + 1, problem));
 
@@ -78,6 +88,7 @@ internal sealed partial class HttpParser
         string? name =
             _index > 0 && Directive.Match(_lines[_index - 1].Trim()) is { Groups: [_, { Value: "name" }, var given] } ? given.Value : null;
         bool keepsCookies = true, isUnderstood = true;
+        List<ScriptAssignment> preparations = [];
         while (IsInBlock)
         {
             if (Directive.Match(Line) is { Groups: [_, var directive, var value] })
@@ -87,12 +98,18 @@ internal sealed partial class HttpParser
             }
             else if (Line is ['<' or '>', ..])
             {
-                ReadScript(entry: null);
+                preparations.AddRange(ReadScript());
             }
-            else if (!IsComment(Line) && RequestLine.Match(Line) is { Groups: [_, var method, var url] })
+            else if (Line.StartsWith("curl ", StringComparison.OrdinalIgnoreCase))
+            {
+                ReadCurl(Annotate);
+                continue;
+            }
+            else if (!IsComment(Line) && RequestLine.Match(Line) is { Groups: [_, var method, var url] }
+                && (isUnderstood || method.Success))
             {
                 string verb = method.Value switch { "" => "GET", HttpEntry.Run => HttpEntry.Run, var other => other.ToUpperInvariant() };
-                ReadRequest(new HttpEntry(++_index, verb, url.Value) { Name = name, KeepsCookies = keepsCookies });
+                ReadRequest(Annotate(new HttpEntry(++_index, verb, url.Value)));
                 continue;
             }
             else if (Line is not [] && !IsComment(Line) && !TryReadVariable() && isUnderstood)
@@ -102,6 +119,27 @@ internal sealed partial class HttpParser
             }
 
             _index++;
+        }
+
+        HttpEntry Annotate(HttpEntry entry) => entry with { Name = name, KeepsCookies = keepsCookies, Preparations = preparations };
+    }
+
+    private void ReadCurl(Func<HttpEntry, HttpEntry> annotate)
+    {
+        int line = _index + 1;
+        var command = new StringBuilder();
+        for (; IsInBlock; _index++)
+        {
+            command.Append(IsComment(Line) || TryReadVariable() ? null : $"{_lines[_index]}\n");
+        }
+
+        try
+        {
+            _file.Entries.Add(annotate(CurlCommand.Read(line, command.ToString())));
+        }
+        catch (UsageException problem)
+        {
+            _file.Problems.Add((line, $"not sent: {problem.Message}"));
         }
     }
 
@@ -136,7 +174,7 @@ internal sealed partial class HttpParser
             {
                 entry.Headers.Add(Line);
             }
-            else if (entry.Headers is [] && (Line[0] is '?' or '&' or '/' || url is [.., '?' or '&']))
+            else if (entry.Headers is [] && (Line[0] is '?' or '&' or '/' || url is [.., '?' or '&'] || Version.IsMatch(Line)))
             {
                 url.Append(Version.Replace(Line, string.Empty).Trim());
             }
@@ -146,63 +184,82 @@ internal sealed partial class HttpParser
             }
         }
 
+        if (IsInBlock && Line is not [] && !StructuredBody.IsMatch(Line) && !Handler.IsMatch(Line) && !RequestLine.IsMatch(Line))
+        {
+            Report("this is no header of the form 'Name: value', so the body begins here");
+        }
+
         _file.Entries.Add(entry with { Target = url.ToString() });
         ReadBody(entry);
     }
 
     private void ReadBody(HttpEntry entry)
     {
-        // JSON has no comments, so a line that looks like one is meant as one. Other bodies lose only those around them.
-        bool isJson = entry.Headers.Exists(static header => header.Contains("json", StringComparison.OrdinalIgnoreCase));
+        bool isText = HasTextBody(entry.ContentType);
+        bool isMultipart = entry.ContentType.StartsWith("multipart/", StringComparison.OrdinalIgnoreCase);
+        bool keepsLines = isText || isMultipart || entry.ContentType.Contains("xml", StringComparison.OrdinalIgnoreCase);
         for (; IsInBlock; _index++)
         {
             if (Handler.IsMatch(Line))
             {
-                ReadScript(entry);
+                entry.Assignments.AddRange(ReadScript());
             }
             else if (RequestLine.Match(Line) is { Groups: [_, { Success: true }, { Value: ['/' or '{', ..] or ['h', 't', 't', 'p', ..] }] })
             {
                 Report("this request counts as the body of the previous one. Put a line with ### before it");
                 entry.Body.Add(_lines[_index]);
             }
-            else if (!TryReadVariable() && !(isJson && IsComment(Line)))
+            else if (keepsLines ? !(IsDefinition(isText) && TryReadVariable()) : !TryReadVariable() && !IsComment(Line))
             {
                 entry.Body.Add(_lines[_index]);
             }
         }
 
-        int end = entry.Body.FindLastIndex(HasContent) + 1;
+        // The comments after a body belong to the next request. A text may begin with a line such as "# Title".
+        int start = entry.Body.FindIndex(line => isText ? !string.IsNullOrWhiteSpace(line) : HasContent(line));
+        int end = Math.Max(start, entry.Body.FindLastIndex(HasContent)) + 1;
         entry.Body.RemoveRange(end, entry.Body.Count - end);
-        entry.Body.RemoveRange(0, Math.Max(0, entry.Body.FindIndex(HasContent)));
-
-        static bool HasContent(string line) => !string.IsNullOrWhiteSpace(line) && !IsComment(line);
+        entry.Body.RemoveRange(0, Math.Max(0, start));
     }
 
-    // Rider has no other way to use an answer than a script. So the statement that stores a part of it is understood.
-    private void ReadScript(HttpEntry? entry)
+    // In JSON and in a form, a line that looks like a comment or a variable is meant as one. In a text it may be content.
+    private bool HasTextBody(string type)
+    {
+        if (StructuredType.IsMatch(type))
+        {
+            return false;
+        }
+
+        string? first = NextContent();
+        bool isDeclared = type.StartsWith("text/", StringComparison.OrdinalIgnoreCase) && first is not ['<', ' ' or '@', ..];
+        return isDeclared || (first is not null && !StructuredBody.IsMatch(first));
+    }
+
+    // Variables often follow a body, to name parts of its response. After a text, only one that the file uses counts.
+    private bool IsDefinition(bool isText) => Variable.Match(Line) is { Groups: [_, var name, _] }
+        && NextContent() is null && (!isText || _usedNames.Contains(name.Value));
+
+    private string? NextContent() => _lines.Skip(_index).Select(static line => line.Trim())
+        .TakeWhile(static line => !line.StartsWith("###", StringComparison.Ordinal) && !Handler.IsMatch(line))
+        .FirstOrDefault(static line => HasContent(line) && !Variable.IsMatch(line));
+
+    private List<ScriptAssignment> ReadScript()
     {
         int start = _index;
         if (!Line.Contains("{%", StringComparison.Ordinal))
         {
-            Report(Line is ['>' or '<', '>', ..] ? "answers are neither saved nor compared with files" : ScriptAdvice);
-            return;
+            Report(Line is ['>' or '<', '>', ..] ? "responses are neither saved nor compared with files" : ScriptAdvice);
+            return [];
         }
 
-        _index = Math.Max(start, Array.FindIndex(_lines, start, static line => line.Contains("%}", StringComparison.Ordinal)));
-        string code = string.Join('\n', _lines[start..(_index + 1)]).Split("{%")[1].Split("%}")[0];
-        Match[] statements =
-        [
-            .. code.Split([';', '\n'], StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-                .Where(static text => !IsComment(text)).Select(static text => Assignment.Match(text)),
-        ];
-        entry?.Assignments.AddRange(
-            from statement in statements
-            where statement.Success
-            let part = statement.Groups["header"] is { Success: true } header ? $"headers.{header}" : $"body.${statement.Groups["path"]}"
-            select (statement.Groups["variable"].Value, $"response.{part}"));
-        if (entry is null || statements.Any(static statement => !statement.Success))
+        int end = Array.FindIndex(_lines, start, static line => line.Contains("%}", StringComparison.Ordinal));
+        _index = Math.Max(start, end);
+        var script = new HttpScript(string.Join('\n', _lines[start..(_index + 1)]).Split("{%")[1].Split("%}")[0]);
+        if (end < 0 || !script.IsComplete)
         {
-            _file.Problems.Add((start + 1, ScriptAdvice));
+            _file.Problems.Add((start + 1, end < 0 ? "this script does not end with %}" : ScriptAdvice));
         }
+
+        return script.Assignments;
     }
 }

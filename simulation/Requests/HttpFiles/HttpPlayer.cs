@@ -31,6 +31,15 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     [GeneratedRegex(@"(?<=^Authorization:Basic )([^\s:]+)[\s:](.*)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex PlainLogin { get; }
 
+    // The editors do not send these headers, but compute a login or a body from them.
+    [GeneratedRegex(
+        @"^(?:Authorization:(?:Digest|AWS|COGNITO)(?= [^\s=]+ )|X-Request-Type:GraphQL)",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex Instruction { get; }
+
+    [GeneratedRegex(@"(\{\{[^{}]+\}\})|\s*([=&])\s*")]
+    private static partial Regex FormSeparator { get; }
+
     /// <param name="path">The path from the folder of the project.</param>
     /// <param name="text">The content; null to read the file.</param>
     public List<Exchange> Play(string path, string? text = null)
@@ -72,17 +81,18 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     {
         if (entry.Method == HttpEntry.Run)
         {
-            return entry.Target is ['#', ..]
-                ? throw new UsageException("only whole files can be run")
+            return entry.Target is ['#', ..] or [.., ')']
+                ? throw new UsageException("only whole files can be run, without other values for their variables")
                 : PlayFile(Locate(file, entry.Target), null);
         }
 
-        _variables.MoveTo(file, entry.Line);
+        _variables.MoveTo(file, entry);
         Exchange exchange = application.Send(Build(file, entry)) with
         {
             Place = $"{file.Path}:{entry.Line}",
             Name = $"{string.Concat(Path.GetFileNameWithoutExtension(file.Path).Where(char.IsLetterOrDigit))}_{index + 1}",
         };
+        Problems.AddRange(_variables.Undefined.Select(name => $"{exchange.Place}: {name} is not defined, and is sent as it is"));
         _variables.Remember(entry, exchange);
         foreach (string cookie in entry.KeepsCookies ? exchange.Response.Cookies : [])
         {
@@ -109,6 +119,11 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
             Method = entry.Method,
             Path = $"/{HostAndFragment.Replace(_variables.ReplaceInUrl(entry.Target), string.Empty)}",
         };
+        if (Array.Find(request.Headers, Instruction.IsMatch) is { } header)
+        {
+            throw new UsageException($"{Instruction.Match(header).Value.Split(':')[1]} is not supported");
+        }
+
         string cookies = string.Join("; ", _cookies.Values.Where(static cookie => cookie.Split('=', 2) is [_, not []]));
         if (cookies is not [] && entry.KeepsCookies && !request.ValuesOf("Cookie").Any())
         {
@@ -126,13 +141,15 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     {
         if (type.Contains("x-www-form-urlencoded", StringComparison.OrdinalIgnoreCase))
         {
-            IEnumerable<string> fields = string.Concat(entry.Body).Split('&')
-                .Select(static field => string.Join('=', field.Split('=', 2, StringSplitOptions.TrimEntries)));
-            return BytesOf(file, string.Join('&', fields));
+            string form = string.Concat(entry.Body.Where(static line => !HttpParser.IsComment(line))).Trim();
+            return IncludedFile.IsMatch(form)
+                ? BytesOf(file, form)
+                : InvalidBytes.Encode(_variables.ReplaceInForm(FormSeparator.Replace(form, "$1$2")));
         }
 
         byte[] lineBreak = type.Contains("multipart/", StringComparison.OrdinalIgnoreCase) ? [.. "\r\n"u8] : [.. "\n"u8];
-        return [.. entry.Body.SelectMany(line => lineBreak.Concat(BytesOf(file, line))).Skip(lineBreak.Length)];
+        List<string> lines = type.Contains("ndjson", StringComparison.OrdinalIgnoreCase) ? [.. entry.Body, string.Empty] : entry.Body;
+        return [.. lines.SelectMany(line => lineBreak.Concat(BytesOf(file, line))).Skip(lineBreak.Length)];
     }
 
     private byte[] BytesOf(HttpFile file, string line)
@@ -144,6 +161,11 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
 
         string path = Locate(file, _variables.Replace(name.Value));
         byte[] content = application.ReadFile(path) ?? throw new UsageException($"there is no file {path}");
+        if (hasVariables.Value == "@latin1")
+        {
+            return InvalidBytes.Encode(_variables.Replace(Encoding.Latin1.GetString(content)));
+        }
+
         bool isTemplate = hasVariables.Success || Path.GetExtension(path) == ".json";
         return isTemplate ? InvalidBytes.Encode(_variables.Replace(HttpEnvironment.ReadText(application, path)!)) : content;
     }

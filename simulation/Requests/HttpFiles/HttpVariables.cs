@@ -1,10 +1,13 @@
+using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph;
-using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
 
-/// <summary>Replaces the <c>{{variables}}</c> of requests. It remembers the answers to which they can refer.</summary>
+// A variable is either a template, which the user has written and which may refer to others, or data from a response or a script. Only
+// data is escaped, according to its position in a URL or a form, so one variable can appear in several spellings in one request. That is
+// why a request remembers the random values within its variables, and not their whole texts.
+/// <summary>Replaces the <c>{{variables}}</c> of requests. It remembers the responses to which they can refer.</summary>
 internal sealed partial class HttpVariables(IWebApplication application, string? environment)
 {
     // Variables can be defined by each other, in a circle or so that each doubles the length.
@@ -12,86 +15,198 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
 
     private readonly SystemVariables _system = new(application);
     private readonly HttpEnvironment _environment = new(application, environment);
-    private readonly Dictionary<string, Exchange> _exchanges = [];
-    private readonly Dictionary<string, string> _assigned = [];
-    private (HttpFile File, int Line) _place;
-    private (int Count, long Length) _replaced;
+
+    // Null stands for a request that has not been sent, and for a value that a script could not compute.
+    private readonly Dictionary<string, Exchange?> _exchanges = [];
+    private readonly Dictionary<string, string?> _globals = [];
+    private RequestScope _request = new(new HttpFile(string.Empty), Line: 0);
+
+    private enum Context
+    {
+        Text,
+        Url,
+        Form,
+        Script,
+    }
+
+    /// <summary>The names in the current request that nothing defines. They are sent as they are written.</summary>
+    public IEnumerable<string> Undefined => _request.Undefined.Distinct();
 
     [GeneratedRegex(@"\{\{([^{}]+)\}\}")]
     private static partial Regex Reference { get; }
 
+    [GeneratedRegex(@"^[^.]+\.(?:(?:request|response)\.(?:body|headers)|row\.|mail\.)")]
+    private static partial Regex PartOfRequest { get; }
+
     /// <summary>Call it before the texts of each request.</summary>
-    public void MoveTo(HttpFile file, int line) => (_place, _replaced) = ((file, line), default);
+    public void MoveTo(HttpFile file, HttpEntry entry)
+    {
+        _request = new RequestScope(file, entry.Line);
+        if (entry.Name is { } name)
+        {
+            _exchanges.TryAdd(name, null);
+        }
+
+        Assign(entry.Preparations);
+    }
 
     public void Remember(HttpEntry entry, Exchange exchange)
     {
-        _exchanges[exchange.Name] = _exchanges[entry.Name ?? exchange.Name] = exchange;
-        foreach ((string variable, string part) in entry.Assignments)
+        _exchanges[exchange.Name] = _exchanges[entry.Name ?? exchange.Name] = _exchanges[HttpScript.OwnRequest] = exchange;
+        Assign(entry.Assignments);
+    }
+
+    /// <exception cref="UsageException">A variable has no value.</exception>
+    public string Replace(string text) => Replace(text, Context.Text);
+
+    /// <summary>Also escapes the values of earlier responses.</summary>
+    /// <exception cref="UsageException">A variable has no value.</exception>
+    public string ReplaceInForm(string form) => Replace(form, Context.Form);
+
+    /// <summary>Also escapes the values of earlier responses. The variable of the host needs no value, since no host is used.</summary>
+    /// <exception cref="UsageException">Another variable has no value.</exception>
+    public string ReplaceInUrl(string url) => Replace(url, Context.Url);
+
+    private static bool Is(string word, string name) => word.Equals(name, StringComparison.OrdinalIgnoreCase);
+
+    private static string Escape(string data, StringBuilder before, Context context, Exchange? source = null) => context switch
+    {
+        Context.Url when before.Length == 0 && source is not null => UrlValues.Resolve(data, source.Request.Path),
+        Context.Url => UrlValues.InUrl(data, before.ToString()),
+        Context.Form => UrlValues.InForm(data, before.ToString()),
+        _ => data,
+    };
+
+    private void Assign(IEnumerable<ScriptAssignment> assignments)
+    {
+        foreach ((string variable, string? template, bool isGlobal) in assignments)
         {
-            if (exchange.Find(part) is { } value)
+            Dictionary<string, string?> values = isGlobal ? _globals : _request.Locals;
+            try
             {
-                _assigned[variable] = value;
+                values[variable] = template is null ? null : Replace(template, Context.Script);
+            }
+            catch (UsageException)
+            {
+                // A refused login keeps the token of an earlier one. Otherwise the request that needs the value reports it.
+                values.TryAdd(variable, null);
             }
         }
     }
 
-    /// <exception cref="UsageException">A variable has no value.</exception>
-    public string Replace(string text) => Replace(text, isUrl: false, depth: 0);
-
-    /// <summary>Also escapes the values of earlier answers. The variable of the host needs no value, since no host is used.</summary>
-    /// <exception cref="UsageException">Another variable has no value.</exception>
-    public string ReplaceInUrl(string url)
+    private string Replace(string text, Context context)
     {
-        if (Reference.Match(url) is { Index: 0, Groups: [var whole, { Value: var name }] }
-            && !name.Contains(".response.", StringComparison.Ordinal) && DefinitionOf(name.Trim()) is null)
-        {
-            string rest = url[whole.Length..];
-            url = rest is [':', ..] ? $"localhost{rest}" : $"/{rest}";
-        }
-
-        return Replace(url, isUrl: true, depth: 0);
+        var result = new StringBuilder();
+        Expand(result, text, context, owner: null, depth: 0);
+        return result.ToString();
     }
 
-    private string Replace(string text, bool isUrl, int depth) => Reference.Replace(text, match =>
+    private void Expand(StringBuilder result, string template, Context context, string? owner, int depth)
     {
-        string name = match.Groups[1].Value.Trim();
-        if (depth > DepthMax || ++_replaced.Count > ReplacementsMax || _replaced.Length > LengthMax)
+        int end = 0;
+        foreach (Match match in Reference.Matches(template))
         {
-            throw new UsageException($"the variable '{name}' refers to itself, or grows too large");
+            string name = match.Groups[1].Value.Trim();
+            if (depth > DepthMax || ++_request.Replacements > ReplacementsMax || _request.Length > LengthMax)
+            {
+                throw new UsageException($"the variable '{name}' refers to itself, or grows too large");
+            }
+
+            int start = result.Append(template, end, match.Index - end).Length;
+            end = match.Index + match.Length;
+            StringBuilder target = name is ['%', ..] ? new() : result;
+            string? site = owner is null ? null : $"{owner} {match.Index}";
+            if (!TryAppend(target, name.TrimStart('%'), target == result ? context : Context.Text, site, depth))
+            {
+                bool isHost = context == Context.Url && start == 0;
+                result.Append(!isHost ? Keep(match, context) : template.AsSpan(end) is [':', ..] ? "localhost" : "/");
+            }
+            else if (target != result)
+            {
+                result.Append(Uri.EscapeDataString(target.ToString()));
+            }
+
+            _request.Length += result.Length - start;
         }
 
-        string value = name is ['%', .. var raw] ? Uri.EscapeDataString(Evaluate(raw, isUrl: false, depth)) : Evaluate(name, isUrl, depth);
-        _replaced.Length += value.Length;
-        return value;
-    });
-
-    private string Evaluate(string name, bool isUrl, int depth)
-    {
-        if (DefinitionOf(name) is { } definition)
-        {
-            return Replace(definition, isUrl, depth + 1);
-        }
-
-        if (name is ['$', ..])
-        {
-            return _system.Evaluate(name);
-        }
-
-        if (name.Split('.', 2) is not [var request, var part] || !_exchanges.TryGetValue(request, out Exchange? earlier))
-        {
-            throw new UsageException($"'{name}' is neither a variable nor a part of an earlier request");
-        }
-
-        string value = earlier.Find(part) ?? throw new UsageException($"'{request}' got {earlier.Status}, and has no {part}");
-        bool isLink = value is ['/', ..] || value.Contains("://", StringComparison.Ordinal);
-        return isUrl && !isLink ? Uri.EscapeDataString(value) : value;
+        result.Append(template.AsSpan(end));
     }
+
+    private string Keep(Match undefined, Context context)
+    {
+        if (context == Context.Script)
+        {
+            throw new UsageException($"{undefined.Value} is not defined");
+        }
+
+        _request.Undefined.Add(undefined.Value);
+        return undefined.Value;
+    }
+
+    private bool TryAppend(StringBuilder result, string name, Context context, string? site, int depth)
+    {
+        bool isOfScript = _request.Locals.TryGetValue(name, out string? assigned) || _globals.TryGetValue(name, out assigned);
+        if (assigned is not null)
+        {
+            result.Append(Escape(assigned, result, context));
+        }
+        else if (DefinitionOf(name) is { } definition)
+        {
+            Expand(result, definition, context, name, depth + 1);
+        }
+        else if (isOfScript)
+        {
+            throw new UsageException($"a script sets '{name}', but is not supported or has found no value");
+        }
+        else if (name is ['$', ..])
+        {
+            bool isHost = context == Context.Url && result.Length == 0;
+            result.Append(SystemValueOf(name, site)
+                ?? (isHost ? "localhost" : throw new UsageException($"{{{{{name}}}}} is not supported, or has no value")));
+        }
+        else if (name.Split('.', 2) is [var request, var part] && (_exchanges.ContainsKey(request) || PartOfRequest.IsMatch(name)))
+        {
+            Exchange earlier = _exchanges.GetValueOrDefault(request)
+                ?? throw new UsageException($"no request with the name '{request}' has been sent before");
+            string value = earlier.Find(part) ?? throw new UsageException($"'{request}' got {earlier.Status}, and has no {part}");
+            result.Append(Escape(value, result, context, earlier));
+        }
+        else
+        {
+            return false;
+        }
+
+        return true;
+    }
+
+    // With `@id = {{$guid}}`, each {{id}} of a request has the same value, whereas each {{$guid}} in the request itself has its own.
+    private string? SystemValueOf(string expression, string? site) => site is null
+        ? _system.Evaluate(expression)
+        : _request.Drawn[site] = _request.Drawn.GetValueOrDefault(site) ?? _system.Evaluate(expression);
 
     private string? DefinitionOf(string name) => name.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
     {
-        ["$dotenv", var variable] => _environment.FindInDotEnv(_place.File, variable),
+        [var word, var variable] when Is(word, "$dotenv") => _environment.FindInDotEnv(_request.File, NameOf(variable)),
+        [var word, var variable] when Is(word, "$processEnv") => application.VariableOf(NameOf(variable)),
+        [HttpEnvironment.Shared, var variable] => _environment.Find(_request.File, variable, HttpEnvironment.Shared),
         [['$', ..], ..] => null,
-        _ when name.Split('.') is [var request, _, ..] && _exchanges.ContainsKey(request) => null,
-        _ => _assigned.GetValueOrDefault(name) ?? _place.File.VariableAt(_place.Line, name) ?? _environment.Find(_place.File, name),
+        _ when PartOfRequest.IsMatch(name) => null,
+        _ => _request.File.VariableAt(_request.Line, name) ?? _environment.Find(_request.File, name),
     };
+
+    // In {{$processEnv %key}}, the environment of the editor has the name of the variable.
+    private string NameOf(string variable) => variable is ['%', .. var key] ? _environment.Find(_request.File, key) ?? key : variable;
+
+    private sealed record RequestScope(HttpFile File, int Line)
+    {
+        public Dictionary<string, string?> Locals { get; } = [];
+
+        public Dictionary<string, string?> Drawn { get; } = [];
+
+        public List<string> Undefined { get; } = [];
+
+        public int Replacements { get; set; }
+
+        public long Length { get; set; }
+    }
 }

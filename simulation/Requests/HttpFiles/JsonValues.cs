@@ -1,16 +1,12 @@
 using System.Globalization;
 using System.Text.Json;
-using System.Text.RegularExpressions;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
 
 /// <summary>Reads the values of a JSON body by their paths, such as <c>$.items[0].id</c>.</summary>
-internal static partial class JsonValues
+internal static class JsonValues
 {
     private static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
-
-    [GeneratedRegex("""[^.\[\]'"]+""")]
-    private static partial Regex Segment { get; }
 
     /// <summary>Returns null if the text is not JSON.</summary>
     public static JsonElement? Parse(string text)
@@ -25,18 +21,16 @@ internal static partial class JsonValues
         }
     }
 
-    /// <summary>Supports the members and indexes of JSONPath. Returns null if there is no such value.</summary>
+    /// <summary>Evaluates a <see cref="JsonPath"/>. Returns null if there is no such value.</summary>
     public static string? Find(string text, string path)
     {
         JsonElement? json = Parse(text);
-        if (path == "*" || (path == "$" && json is null))
-        {
-            return text;
-        }
-
-        json = Segment.Matches(path.TrimStart('$')).Aggregate(json, static (parent, segment) => ChildOf(parent, segment.Value));
-        return json?.ValueKind is JsonValueKind.String ? json.Value.GetString() : json?.GetRawText();
+        return path == "*" || (path == "$" && json is null) ? text : TextOf(JsonPath.First(json, path));
     }
+
+    /// <summary>Returns a string without its quotes, and any other value as JSON.</summary>
+    public static string? TextOf(JsonElement? json) =>
+        json?.ValueKind is JsonValueKind.String ? json.Value.GetString() : json?.GetRawText();
 
     public static JsonElement? ChildOf(JsonElement? parent, string name) => parent switch
     {

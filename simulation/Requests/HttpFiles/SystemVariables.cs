@@ -15,46 +15,40 @@ internal sealed partial class SystemVariables(IWebApplication application)
     [GeneratedRegex("""'[^']*'|"[^"]*"|[^\s(),]+""")]
     private static partial Regex Word { get; }
 
-    /// <exception cref="UsageException">The variable is not supported, or has no value.</exception>
-    public string Evaluate(string expression)
+    /// <summary>Returns null if the variable is not supported, or has no value.</summary>
+    /// <exception cref="UsageException">An argument is invalid.</exception>
+    public string? Evaluate(string expression)
     {
-        string[] words = [.. Word.Matches(expression).Select(static word => word.Value.Trim('"', '\''))];
-        string? value;
+        string[] words =
+            [.. Word.Matches(expression).Select(static word => word.Value is ['"' or '\'', .. var bare, _] ? bare : word.Value)];
         try
         {
-            value = Evaluate(words[0], words[1..]);
+            return Evaluate(words[0], words[1..]);
         }
         catch (Exception exception) when (exception is OverflowException or ArgumentOutOfRangeException or FormatException)
         {
             throw new UsageException($"{{{{{expression}}}}} has an invalid argument: {exception.Message}");
         }
-
-        return value ?? throw new UsageException($"{{{{{expression}}}}} is not supported, or has no value");
     }
 
     private static int NumberOf(string text) => int.Parse(text, CultureInfo.InvariantCulture);
 
-    // REST Client has the formats of Day.js, and Visual Studio those of .NET.
-    private static string Format(DateTimeOffset time, string format) => time.ToString(
-        format switch
-        {
-            "iso8601" => "yyyy-MM-ddTHH:mm:ss.fffZ",
-            "rfc1123" => "R",
-            _ => format.Replace('Y', 'y').Replace('D', 'd').Replace('S', 'f').Replace('[', '\'').Replace(']', '\''),
-        },
-        CultureInfo.InvariantCulture);
+    private static long LongOf(string text) => long.Parse(text, CultureInfo.InvariantCulture);
 
-    private string? Evaluate(string name, string[] arguments) => (name, arguments) switch
+    private static int LengthOf(string text) => ushort.Parse(text, CultureInfo.InvariantCulture);
+
+    // The manual of Visual Studio spells these names in several ways, such as $timeStamp.
+    private string? Evaluate(string name, string[] arguments) => (name.ToUpperInvariant(), arguments) switch
     {
-        ("$guid" or "$uuid" or "$random.uuid", []) => new Guid(Draw(16)).ToString(),
-        ("$randomInt" or "$random.integer", []) => Between(0, 1000),
-        ("$randomInt" or "$random.integer", [var min, var max]) => Between(NumberOf(min), NumberOf(max)),
-        ("$random.alphabetic" or "$random.alphanumeric", [var length]) => Letters(byte.Parse(length, CultureInfo.InvariantCulture)),
-        ("$random.email", []) => $"{Letters(8)}@example.com",
-        ("$timestamp", _) => TimeAt(arguments).ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture),
-        ("$isoTimestamp", []) => Format(application.Now, "iso8601"),
-        ("$datetime" or "$localDatetime", [var format, .. var offset]) => Format(TimeAt(offset), format),
-        ("$processEnv", [var variable]) => application.VariableOf(variable),
+        ("$GUID" or "$UUID" or "$RANDOM.UUID", []) => new Guid(Draw(16)).ToString(),
+        ("$RANDOMINT" or "$RANDOM.INTEGER", []) => Between(0, 1000),
+        ("$RANDOMINT" or "$RANDOM.INTEGER", [var min, var max]) => Between(LongOf(min), LongOf(max)),
+        ("$RANDOM.ALPHABETIC" or "$RANDOM.ALPHANUMERIC", [var length]) => Letters(LengthOf(length)),
+        ("$RANDOM.HEXADECIMAL", [var length]) => Convert.ToHexStringLower(Draw(LengthOf(length)))[..LengthOf(length)],
+        ("$RANDOM.EMAIL", []) => $"{Letters(8)}@example.com",
+        ("$TIMESTAMP", _) => TimeAt(arguments).ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture),
+        ("$ISOTIMESTAMP" or "$DATETIME" or "$LOCALDATETIME", []) => TimeFormat.Apply(application.Now, "iso8601"),
+        ("$DATETIME" or "$LOCALDATETIME", [var format, .. var offset]) => TimeFormat.Apply(TimeAt(offset), format),
         _ => name.Split('.', 2) is ["$env", var variable] ? application.VariableOf(variable) : null,
     };
 
