@@ -72,6 +72,48 @@ public sealed class AmqpTests
         ],
         Topology().Answers);
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_returned_message_has_no_effect_although_it_is_confirmed_or_committed(bool confirms)
+    {
+        var session = new AmqpSession();
+        Last(session, true, Method(confirms ? ConfirmSelect : TxSelect));
+        AmqpCommand routed = Last(session, true, Message("paid", "1", isMandatory: true));
+        AmqpCommand returned = Last(session, true, Message("paid", "2", isMandatory: true));
+        Last(session, true, confirms ? Consumer(acknowledges: true) : Method(TxCommit));
+        Last(session, false, Method(Return, Number(312, 2) + Short("NO_ROUTE") + Short("shop") + Short("paid")) + Content("2", ""));
+        AmqpCommand response = Last(session, false, confirms ? Method(Ack, Number(2, 8) + "\u0001") : Method(TxCommit + 1));
+
+        Assert.Equal("publish shop/paid", CallOf(routed).Effect);
+        Assert.Equal((null, "return 312 NO_ROUTE: shop/paid"), (CallOf(returned).Effect, CallOf(returned).Answer));
+
+        ObservedCall CallOf(AmqpCommand message) =>
+            AmqpCalls.Settle(AmqpCalls.Accept(AmqpCalls.Describe(message, true)!, message.Content!), message, response);
+    }
+
+    [Fact]
+    public void A_consumer_without_a_queue_uses_the_one_that_the_broker_has_named()
+    {
+        Conversation talk = new Conversation().Client(Preface + Method(QueueDeclare, "\0\0\0\0"))
+            .Server(Method(QueueDeclareOk, Short("amq.gen-x") + Number(0, 8)))
+            .Client(Method(Consume, "\0\0\0\0\0")).Server(Method(ConsumeOk, Short("c")) + Delivery());
+
+        Assert.Equal("deliver amq.gen-x #1 \"7\" (redelivered)", talk.Lines[^1]);
+    }
+
+    [Fact]
+    public void Only_a_commit_makes_an_acknowledgement_final()
+    {
+        var session = new AmqpSession();
+        Last(session, true, Method(TxSelect) + Consumer(acknowledges: true));
+        AmqpCommand delivery = Last(session, false, Method(ConsumeOk, Short("c")) + Delivery());
+
+        Assert.Empty(Last(session, true, Method(Ack, Number(1, 8) + "\0") + Method(TxRollback) + Method(TxCommit)).Settled);
+        Assert.Equal([delivery], Last(session, true, Method(Reject, Number(1, 8) + "\0") + Method(TxCommit)).Settled);
+        Assert.Equal("reject #1", delivery.Outcome?.Text);
+    }
+
     internal static Conversation Topology() => new Conversation().Client(Preface + Confirming).Server(Method(ChannelOpenOk))
         .Client(Method((AmqpMethod)0x28001E, $"\0\0{Short("a")}{Short("b")}{Short("c")}\0")).Server(Method((AmqpMethod)0x28001F))
         .Client(Method((AmqpMethod)0x280028, $"\0\0{Short("a")}{Short("b")}{Short("c")}\0")).Server(Method((AmqpMethod)0x280033))
@@ -85,6 +127,9 @@ public sealed class AmqpTests
             .Client(Confirming + Message("password", "hunter2")).Server(Method(ChannelOpenOk) + Method(Nack, Number(1, 8) + "\0"))
             .Client(Consumer(acknowledges: true)).Server(Method(ConsumeOk, Short("c")) + Delivery());
 
+    private static AmqpCommand Last(AmqpSession session, bool isFromClient, string bytes) =>
+        session.Read(isFromClient, Encoding.Latin1.GetBytes(bytes))[^1];
+
     private static string Short(string text) => (char)text.Length + text;
 
     private static string Frame(int type, string payload) => (char)type + Number(1, 2) + Number(payload.Length, 4) + payload + '\u00CE';
@@ -94,8 +139,8 @@ public sealed class AmqpTests
     private static string Content(string body, string id) =>
         Frame(2, Hex("003C 0000") + Number(body.Length, 8) + Hex("3080 00000007") + "hunter2\u0002" + Short(id)) + Frame(3, body);
 
-    private static string Message(string key, string body, string id = "") =>
-        Method(Publish, $"\0\0{Short("shop")}{Short(key)}\0") + Content(body, id);
+    private static string Message(string key, string body, string id = "", bool isMandatory = false) =>
+        Method(Publish, $"\0\0{Short("shop")}{Short(key)}{(char)(isMandatory ? 1 : 0)}") + Content(body, id);
 
     private static string Consumer(bool acknowledges) => Method(Consume, $"\0\0{Short("mail")}\0{(acknowledges ? '\0' : '\u0002')}");
 

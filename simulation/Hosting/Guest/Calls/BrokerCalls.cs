@@ -15,7 +15,7 @@ internal sealed class BrokerCalls(WatchedConnection connection)
     private const int UnsettledMax = 4096;
 
     private readonly AmqpSession _session = new();
-    private readonly List<(AmqpCommand Command, RunningCall Entry)> _unsettled = [];
+    private readonly List<(AmqpCommand Command, RunningCall Entry)> _unsettled = [], _returnable = [];
     private long _clientBytes, _serverBytes;
     private bool _isReset;
 
@@ -81,6 +81,12 @@ internal sealed class BrokerCalls(WatchedConnection connection)
             entry.Call = Caller.Unsimulated(() => AmqpCalls.Accept(entry.Call, command.Content!));
         }
 
+        if (command.IsMandatory)
+        {
+            _returnable.Add((command, entry));
+            _returnable.RemoveRange(0, Math.Max(0, _returnable.Count - AmqpChannel.ReturnableMax));
+        }
+
         if (command.IsAcknowledged || command.IsInTransaction)
         {
             if (_unsettled.Count >= UnsettledMax)
@@ -97,11 +103,16 @@ internal sealed class BrokerCalls(WatchedConnection connection)
     /// <summary>Returns false if the answer is lost.</summary>
     private bool Settle(AmqpCommand answer, Span<byte> frame, bool isFromServer)
     {
+        if (answer.Returned is { } returned && _returnable.Find(one => one.Command == returned).Entry is { } publish)
+        {
+            publish.Call = Caller.Unsimulated(() => AmqpCalls.Settle(publish.Call, returned, answer));
+        }
+
         // The answer to a commit settles the messages of its transaction.
         bool commits = answer.Settled is [{ Method: AmqpMethod.TxCommit }];
         List<AmqpCommand> settled = commits ? answer.Settled[0].Settled : answer.Method == AmqpMethod.TxCommit ? [] : answer.Settled;
         Predicate<(AmqpCommand Command, RunningCall Entry)> ends = one => settled.Contains(one.Command);
-        bool arrives = true;
+        bool arrives = true, isFinal = !answer.IsInTransaction;
         foreach ((AmqpCommand message, RunningCall entry) in _unsettled.FindAll(ends))
         {
             bool isRefused = entry.ActionOn(CallPart.Request) == CallAction.Refuse;
@@ -125,12 +136,13 @@ internal sealed class BrokerCalls(WatchedConnection connection)
             }
 
             arrives &= !(isFromServer && action == CallAction.Lose);
-            entry.Call = Caller.Unsimulated(() => isRefused || answer.IsError
+            entry.Call = !isFinal ? entry.Call : Caller.Unsimulated(() => isRefused || answer.IsError
                 ? entry.Call with { Answer = "refused", IsError = true, Effect = null }
-                : (commits ? AmqpCalls.Accept(entry.Call, message.Content!) : entry.Call) with { Answer = MessageText.Line(answer.Text!) });
+                : AmqpCalls.Settle(entry.Call, message, answer));
         }
 
-        _unsettled.RemoveAll(one => ends(one) || (answer.Method == AmqpMethod.ChannelOpen && one.Command.Channel == answer.Channel));
+        bool reopensChannel = answer.Method == AmqpMethod.ChannelOpen;
+        _unsettled.RemoveAll(one => (isFinal && ends(one)) || (reopensChannel && one.Command.Channel == answer.Channel));
         return arrives;
     }
 }

@@ -47,6 +47,19 @@ internal static partial class AmqpCalls
         IdempotencyKey = content.Id,
     };
 
+    /// <summary>Completes the call of a message with the command that confirms, acknowledges, commits or returns it.</summary>
+    public static ObservedCall Settle(ObservedCall call, AmqpCommand message, AmqpCommand response)
+    {
+        // A returned message has reached no queue, and a delivery has no effect of its own.
+        if (message.Outcome is { } outcome)
+        {
+            return call with { Answer = MessageText.Line(outcome.Text!), Effect = null };
+        }
+
+        bool commits = response.Settled is [{ Method: AmqpMethod.TxCommit }];
+        return (commits ? Accept(call, message.Content!) : call) with { Answer = MessageText.Line(response.Text!) };
+    }
+
     /// <summary>A name that the broker has chosen, or a part of a name with a digit, unless it is a version.</summary>
     [GeneratedRegex(@"(?<=amq\.(?:gen-|rabbitmq\.reply-to\.)).*|(?<![^./:])(?![vV][0-9]+\b)[^./:0-9]*[0-9][^./:]*")]
     private static partial Regex Generated { get; }

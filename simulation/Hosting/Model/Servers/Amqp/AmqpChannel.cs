@@ -5,14 +5,17 @@ namespace SimGraph.Hosting.Model.Servers.Amqp;
 /// <summary>Pairs the commands of a channel, and returns their <see cref="AmqpCommand.Text"/>.</summary>
 internal sealed class AmqpChannel
 {
+    /// <summary>Without confirms, nothing says that a message will not be returned, so only the latest ones are remembered.</summary>
+    public const int ReturnableMax = 1024;
+
     private const int WaitingMax = 100_000;
     private const int FirstErrorCode = 300;
 
     private readonly Dictionary<string, AmqpCommand> _consumers = new(StringComparer.Ordinal);
-    private readonly List<AmqpCommand> _requests = [], _published = [], _delivered = [];
+    private readonly List<AmqpCommand> _requests = [], _published = [], _delivered = [], _returnable = [], _uncommitted = [];
     private bool _confirms, _hasTransactions;
     private long _publishedCount;
-    private string _declaredQueue = string.Empty;
+    private AmqpCommand? _declaration;
 
     /// <summary>The next channel with the same number.</summary>
     public AmqpChannel Successor => field ??= new AmqpChannel();
@@ -27,17 +30,20 @@ internal sealed class AmqpChannel
             case AmqpMethod.Publish:
                 reader.Take(2);
                 (command.Address, command.IsAcknowledged, command.IsInTransaction) = (Route(ref reader), _confirms, _hasTransactions);
+                command.IsMandatory = (reader.Number(1) & 1) != 0;
+                Keep(_returnable, command, command.IsMandatory);
+                Take(_returnable, 0, Math.Max(0, _returnable.Count - ReturnableMax));
                 command.Tag = _confirms ? ++_publishedCount : 0;
                 Keep(_published, command, _confirms || _hasTransactions);
                 return $"publish {command.Address} {command.Content!.Show(command.Address)}"
                     + (command.Content.IsPersistent ? null : " (transient)");
             case AmqpMethod.Ack or AmqpMethod.Nack or AmqpMethod.Reject:
-                return Acknowledge(command, _delivered);
+                return AcknowledgeDeliveries(command);
             case AmqpMethod.Recover or AmqpMethod.RecoverAsync:
                 command.Settled = Take(_delivered, 0, _delivered.Count);
                 return "requeue all";
             case AmqpMethod.TxCommit or AmqpMethod.TxRollback:
-                command.Settled = Take(_published, 0, _published.Count);
+                EndTransaction(command);
                 Keep(_requests, command, waits: true);
                 return command.Method == AmqpMethod.TxCommit ? "commit" : "rollback";
             default:
@@ -53,6 +59,7 @@ internal sealed class AmqpChannel
         {
             case AmqpMethod.Ack or AmqpMethod.Nack:
                 Acknowledge(command, _published);
+                _returnable.RemoveAll(command.Settled.Contains);
                 command.IsError = command.Method == AmqpMethod.Nack;
                 return command.IsError ? "refused (nack)" : "confirmed";
             case AmqpMethod.Deliver or AmqpMethod.GetOk:
@@ -62,13 +69,13 @@ internal sealed class AmqpChannel
                 _consumers[Text(ref reader)] = request;
                 return "ok";
             case AmqpMethod.QueueDeclareOk:
-                Text(ref reader);
-                return MessageText.Count(reader.Number(4), "message");
+                (string queue, bool isNamedByBroker) = (Text(ref reader), request is { Address: [] });
+                request?.Address = queue;
+                return (isNamedByBroker ? $"{queue}, " : null) + MessageText.Count(reader.Number(4), "message");
             case AmqpMethod.GetEmpty:
                 return "empty";
             case AmqpMethod.Return:
-                command.IsError = true;
-                return $"return {reader.Number(2)} {Text(ref reader)}: {Route(ref reader)}";
+                return Return(command, ref reader);
             case AmqpMethod.ConnectionClose or AmqpMethod.ChannelClose when reader.Number(2) is >= FirstErrorCode and var code:
                 string reason = Text(ref reader);
                 Refuse(command, unchecked((AmqpMethod)reader.Number(4)));
@@ -127,6 +134,49 @@ internal sealed class AmqpChannel
         return $"{verb} {(isMultiple ? "up to " : null)}#{tag}";
     }
 
+    private string AcknowledgeDeliveries(AmqpCommand command)
+    {
+        string text = Acknowledge(command, _delivered);
+        command.IsInTransaction = _hasTransactions;
+        foreach (AmqpCommand delivery in _hasTransactions ? command.Settled : [])
+        {
+            delivery.Outcome = command;
+            Keep(_uncommitted, delivery, waits: true);
+        }
+
+        return text;
+    }
+
+    // A rollback abandons acknowledgements too. Their messages are not delivered again, but wait for another acknowledgement.
+    private void EndTransaction(AmqpCommand end)
+    {
+        end.Settled = Take(_published, 0, _published.Count);
+        List<AmqpCommand> acknowledged = Take(_uncommitted, 0, _uncommitted.Count);
+        if (end.Method == AmqpMethod.TxCommit)
+        {
+            end.Settled.AddRange(acknowledged);
+            return;
+        }
+
+        acknowledged.ForEach(static delivery => delivery.Outcome = null);
+        _delivered.AddRange(acknowledged);
+        _delivered.Sort(static (one, other) => one.Tag.CompareTo(other.Tag));
+        _returnable.RemoveAll(end.Settled.Contains);
+    }
+
+    // A return has no number, but repeats its message. It precedes the confirm, which is positive nevertheless.
+    private string Return(AmqpCommand command, ref ByteReader reader)
+    {
+        (long code, string reason, string address) = (reader.Number(2), Text(ref reader), Route(ref reader));
+        int index = _confirms ? _returnable.FindIndex(IsSame) : _returnable.FindLastIndex(IsSame);
+        (command.IsError, command.Returned) = (true, index < 0 ? null : Take(_returnable, index, 1)[0]);
+        command.Returned?.Outcome = command;
+        return $"return {code} {reason}: {address}";
+
+        bool IsSame(AmqpCommand sent) =>
+            (sent.Address, sent.Content!.Id, sent.Content.Body.Hash) == (address, command.Content!.Id, command.Content.Body.Hash);
+    }
+
     private AmqpCommand? Answer(AmqpCommand answer, AmqpMethod asked) =>
         _requests is [var first, ..] && first.Method == asked ? (answer.Settled = Take(_requests, 0, 1))[0] : null;
 
@@ -143,7 +193,8 @@ internal sealed class AmqpChannel
     private string Deliver(AmqpCommand command, AmqpCommand? consumer, ref ByteReader reader)
     {
         (command.Tag, bool isRepeated, string route) = (reader.Number(8), reader.Number(1) != 0, Route(ref reader));
-        (command.Address, command.IsAcknowledged) = (consumer?.Address ?? route, consumer is { IsAcknowledged: true });
+        string? queue = (consumer?.Declaration ?? consumer)?.Address;
+        (command.Address, command.IsAcknowledged) = (queue ?? route, consumer is { IsAcknowledged: true });
         Keep(_delivered, command, command.IsAcknowledged);
         return $"deliver {command.Address} #{command.Tag} {command.Content!.Show($"{command.Address} {route}")}"
             + (isRepeated ? " (redelivered)" : null);
@@ -182,11 +233,11 @@ internal sealed class AmqpChannel
         // An empty name means the queue that the channel has declared last.
         if (command.Method == AmqpMethod.QueueDeclare)
         {
-            _declaredQueue = names[0];
+            (_declaration, command.Address) = (command, names[0]);
         }
         else if (command.Method > AmqpMethod.QueueDeclare && names[0] is [])
         {
-            names[0] = _declaredQueue;
+            (command.Declaration, names[0]) = (_declaration, _declaration?.Address ?? string.Empty);
         }
 
         long bits = reader.Number(1);

@@ -24,7 +24,7 @@ internal sealed class AmqpCommand(int channel, AmqpMethod method, byte[] argumen
     /// <summary>Null if it only sets up the connection or keeps it alive.</summary>
     public string? Text { get; set; }
 
-    /// <summary>The exchange and the routing key of a published message, or the queue of a delivery or a consumer.</summary>
+    /// <summary>The exchange and the routing key of a published message, or the queue of any other command.</summary>
     public string Address { get; set; } = string.Empty;
 
     /// <summary>The number of a message in its channel.</summary>
@@ -34,6 +34,18 @@ internal sealed class AmqpCommand(int channel, AmqpMethod method, byte[] argumen
     public bool IsAcknowledged { get; set; }
 
     public bool IsInTransaction { get; set; }
+
+    /// <summary>Whether the broker returns this published message if no queue takes it.</summary>
+    public bool IsMandatory { get; set; }
+
+    /// <summary>For a return: the published message that no queue has taken.</summary>
+    public AmqpCommand? Returned { get; set; }
+
+    /// <summary>What the commit or the confirm of this message makes final: its acknowledgement in a transaction, or its return.</summary>
+    public AmqpCommand? Outcome { get; set; }
+
+    /// <summary>For a consumer that names no queue: the declaration whose <see cref="Address"/> it uses.</summary>
+    public AmqpCommand? Declaration { get; set; }
 
     public bool IsError { get; set; }
 

@@ -1,3 +1,4 @@
+using System.Collections.Frozen;
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
@@ -10,18 +11,30 @@ namespace SimGraph.Hosting.Model.Servers.Redis;
 /// <summary>Commands with all their words and secrets. Words are binary, so each character of one stands for a byte.</summary>
 internal static partial class RedisCommands
 {
-    [GeneratedRegex(
-        "(?:GET|GETALL|GETRANGE|GETBIT|EXISTS|TTL|TYPE|KEYS|VALS|SCAN|LEN|CARD|COUNT|MEMBERS?|INDEX|WATCH)$"
-            + "|^[LXZ](?:REV)?(?:RAN(?!GESTORE)|SCORE)")]
-    private static partial Regex Reading { get; }
+    // The commands that the server flags as `readonly`, or whose subcommands it does. A recorded conversation has no server to ask, so
+    // RedisCommandTests compares this list with the installed one.
+    private static readonly FrozenSet<string> ReadOnly = """
+        BITCOUNT BITFIELD_RO BITPOS DBSIZE DUMP EVALSHA_RO EVAL_RO EXISTS EXPIRETIME FCALL_RO GEODIST GEOHASH GEOPOS GEORADIUSBYMEMBER_RO
+        GEORADIUS_RO GEOSEARCH GET GETBIT GETRANGE HEXISTS HEXPIRETIME HGET HGETALL HKEYS HLEN HMGET HPEXPIRETIME HPTTL HRANDFIELD HSCAN
+        HSTRLEN HTTL HVALS KEYS LCS LINDEX LLEN LOLWUT LPOS LRANGE MEMORY MGET OBJECT PEXPIRETIME PFCOUNT PTTL RANDOMKEY SCAN SCARD SDIFF
+        SINTER SINTERCARD SISMEMBER SMEMBERS SMISMEMBER SORT_RO SRANDMEMBER SSCAN STRLEN SUBSTR SUNION TOUCH TTL TYPE XINFO XLEN XPENDING
+        XRANGE XREAD XREVRANGE ZCARD ZCOUNT ZDIFF ZINTER ZINTERCARD ZLEXCOUNT ZMSCORE ZRANDMEMBER ZRANGE ZRANGEBYLEX ZRANGEBYSCORE ZRANK
+        ZREVRANGE ZREVRANGEBYLEX ZREVRANGEBYSCORE ZREVRANK ZSCAN ZSCORE ZUNION
+        """.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(StringComparer.Ordinal);
+
+    // Modules add any number of commands, such as JSON.GET or FT.SEARCH.
+    [GeneratedRegex(@"\.\w*(?:GET|EXISTS|TYPE|KEYS|VALS|LEN|CARD|COUNT|(?<!DROP)INDEX|RANGE|SEARCH|AGGREGATE|INFO)$")]
+    private static partial Regex ReadOfModule { get; }
 
     [GeneratedRegex(
-        @"^(?:GET\w*|P?SET\w*|(?:IN|DE)CR\w*|APPEND|STRLEN|P?EXPIRE\w*|PERSIST|P?TTL|TYPE|DELEX|DELIFEQ|BIT(?:COUNT|FIELD|POS)|PFADD|GEOADD"
+        @"^(?:GET\w*|P?SET\w*|(?:IN|DE)CR\w*|APPEND|STRLEN|P?EXPIRE\w*|PERSIST|P?TTL|TYPE|DELEX|DELIFEQ|BIT(?:COUNT|FIELD|POS)|PFADD"
+            + "|GEO(?:ADD|DIST|HASH|POS|SEARCH)"
             + @"|H(?!ELLO)\w+|[LR](?:PUSHX?|POP)|L(?:LEN|RANGE|INDEX|INSERT|POS|REM|SET|TRIM)|JSON\.(?!M[GS]ET|DEBUG)\w+"
             + @"|S(?:ADD|REM|POP|CARD|SCAN|\w*MEMBERS?)|Z(?!\w*STORE|UNION|INTER|DIFF|MPOP)\w+|X(?:ADD|ACK|DEL|LEN|TRIM|\w*RANGE))$")]
     private static partial Regex WithOneKey { get; }
 
-    public static bool OnlyReads(string name) => Reading.IsMatch(name);
+    public static bool OnlyReads(string name) =>
+        ReadOnly.Contains(name) || name is "WATCH" or "UNWATCH" or "DISCARD" || ReadOfModule.IsMatch(name);
 
     public static byte[] Encode(params IEnumerable<string[]> commands) => Encoding.Latin1.GetBytes(string.Concat(
         commands.SelectMany(static words => words.Select(static word => $"${word.Length}\r\n{word}\r\n").Prepend($"*{words.Length}\r\n"))));
@@ -75,7 +88,8 @@ internal static partial class RedisCommands
     private static IEnumerable<string>? KeysOf(string[] command) => command switch
     {
         ["MULTI" or "EXEC" or "DISCARD" or "UNWATCH"] => [],
-        ["DEL" or "UNLINK" or "EXISTS" or "MGET" or "WATCH" or "TOUCH", .. var keys] => keys,
+        ["DEL" or "UNLINK" or "EXISTS" or "MGET" or "WATCH" or "TOUCH" or "SINTER" or "SUNION" or "SDIFF" or "PFCOUNT", .. var keys] =>
+            keys,
         ["MSET" or "MSETNX", .. var pairs] => pairs.Where(static (_, i) => i % 2 == 0),
         ["RENAME" or "RENAMENX" or "COPY" or "SMOVE" or "LMOVE" or "RPOPLPUSH", var source, var target, ..] => [source, target],
         ["EVAL" or "EVALSHA" or "FCALL", _, var number, .. var rest] =>
