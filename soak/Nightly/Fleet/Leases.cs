@@ -1,5 +1,7 @@
 // A lease keeps two workers from doing the same work. It does not make the work count once; the key of a turn does that. Only the clock
-// of the server is used, and its restart renews each lease, because no worker could renew one meanwhile.
+// of the server is used, and its restart renews each lease, because no worker could renew one meanwhile. A promoted standby and a server
+// that recovers from the crash of a backend keep their start time. But both empty the unlogged table `lease_epoch`, which so shows
+// since when the server has been available.
 //
 // Advisory locks cannot serve as leases, because a restart of the server drops them. A block that outlives its lease runs twice, and
 // counts once.
@@ -15,11 +17,12 @@ internal sealed class Leases : IAsyncDisposable
     private const int RenewalsPerLease = 4;
     private static readonly TimeSpan RenewalIntervalMax = TimeSpan.FromMinutes(1);
 
-    private const string IsOfOther =
-        "lease.worker <> @p0 AND greatest(lease.renewed, pg_postmaster_start_time()) + lease.duration > now()";
+    private const string AvailableSince = "greatest(pg_postmaster_start_time(), (SELECT coalesce(min(began), now()) FROM lease_epoch))";
+    private const string IsOfOther = $"lease.worker <> @p0 AND greatest(lease.renewed, {AvailableSince}) + lease.duration > now()";
 
     private const string Take =
         $"""
+        WITH epoch AS (INSERT INTO lease_epoch SELECT now() WHERE NOT EXISTS (SELECT 1 FROM lease_epoch))
         INSERT INTO lease
         SELECT wanted.work, @p0, now(), @p1 FROM unnest(@p2) WITH ORDINALITY AS wanted (work, rank)
         WHERE NOT EXISTS (SELECT 1 FROM lease WHERE lease.work = wanted.work AND {IsOfOther}) ORDER BY wanted.rank LIMIT 1

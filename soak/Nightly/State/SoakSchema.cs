@@ -54,6 +54,7 @@ internal static class SoakSchema
         """
         CREATE TABLE IF NOT EXISTS lease (
             work TEXT PRIMARY KEY, worker TEXT NOT NULL, renewed TIMESTAMPTZ NOT NULL, duration INTERVAL NOT NULL);
+        CREATE UNLOGGED TABLE IF NOT EXISTS lease_epoch (began TIMESTAMPTZ NOT NULL);
         """;
 
     /// <exception cref="UsageException">The file is not of this kind.</exception>

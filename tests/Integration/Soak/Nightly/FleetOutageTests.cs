@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using SimGraph.Soak.Nightly.Fleet;
 using SimGraph.Soak.Nightly.State;
 using Xunit;
 
@@ -47,6 +48,33 @@ public sealed class FleetOutageTests
         List<object[]> stored = database.Query("SELECT profile || ' ' || generate_series(first_seed, first_seed + runs - 1) FROM turn");
         Assert.Equal(2000, stored.Count);
         Assert.Equal(gate.Seen.Order(), stored.Select(static row => (string)row[0]).Order());
+    }
+
+    [Fact]
+    public async Task The_promotion_of_a_standby_renews_each_lease_once()
+    {
+        await using PostgresServer primary = new(), standby = new();
+        await primary.StartAsync();
+        Assert.Equal(0, await TakeAsync(primary, "other block"));
+        await standby.StartAsStandbyAsync(primary);
+        await primary.StopAsync("immediate");
+        await standby.PromoteAsync();
+
+        // By its last renewal and by the start of the standby, this lease has just expired.
+        using var database = SoakDatabase.OpenServer(standby.ConnectionString);
+        database.Execute("INSERT INTO lease VALUES ('block', 'owner', pg_postmaster_start_time(), now() - pg_postmaster_start_time())");
+        Assert.Null(await TakeAsync(standby, "block"));
+
+        database.Execute("UPDATE lease SET duration = now() - (SELECT began FROM lease_epoch)");
+        Assert.Equal(0, await TakeAsync(standby, "block"));
+
+        static async Task<int?> TakeAsync(PostgresServer server, string work)
+        {
+            using var connection = SoakDatabase.OpenServer(server.ConnectionString);
+            var fleet = new FleetOptions(server.ConnectionString, "night", Seeds: 1, TimeSpan.FromHours(9), TimeSpan.Zero);
+            await using var leases = new Leases(connection, fleet);
+            return leases.TryTake(work);
+        }
     }
 
     [Theory]

@@ -24,6 +24,14 @@ internal sealed class PostgresServer : IAsyncDisposable
         await ResumeAsync();
     }
 
+    public async Task StartAsStandbyAsync(PostgresServer primary)
+    {
+        await RunAsync("pg_basebackup", "-h", Address, "-p", $"{primary._port}", "-U", "test", "-R", "--no-sync", "--checkpoint=fast");
+        await ResumeAsync();
+    }
+
+    public Task PromoteAsync() => RunAsync("pg_ctl", "promote", "--timeout=43200");
+
     /// <summary>Starts the server with the data that it has.</summary>
     public Task ResumeAsync() =>
         RunAsync("pg_ctl", "start", "--timeout=43200", "--log", Path.Join(_folder, "log"), "-o", $"-F -h {Address} -p {_port} -k ''");
