@@ -28,12 +28,13 @@ internal static class FindingPage
             from step in steps.Index()
             from location in LocationsOf(step.Item, finding.Sources)
             select (location, step.Index + 1);
+        IEnumerable<(SourceLocation, int)> places = described.Locations.Select(static location => (location, 0)).Concat(ofSteps);
         return new PageFinding(id, RankOf(finding), FindingText.TitleOf(finding))
         {
             Explanation = explanation,
             Steps = steps,
             Rows = finding.Request?.Verdict.Rows,
-            Sources = [.. SourceReader.ExcerptsOf(described.Locations.Select(static location => (location, 0)).Concat(ofSteps))],
+            Sources = [.. SourceReader.ExcerptsOf(places, finding.Result.SecretFiles)],
             Command = finding.Command,
             Threads = hasThreads && run.Events is not [] ? PageData.Encode(run, described.Heading, string.Join('\n', explanation)) : null,
         };

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SourceExcerpt;
@@ -15,14 +16,17 @@ internal static partial class SourceReader
     private static partial Regex BeforeExpression { get; }
 
     /// <param name="places">The most relevant first, each with the number of its step in the diagram, or 0.</param>
-    public static IEnumerable<SourceExcerpt> ExcerptsOf(IEnumerable<(SourceLocation Location, int Step)> places) =>
+    /// <param name="secretFiles">Files of settings, whose secrets the code may repeat.</param>
+    public static IEnumerable<SourceExcerpt> ExcerptsOf(
+        IEnumerable<(SourceLocation Location, int Step)> places, params IEnumerable<string> secretFiles) =>
         from file in places.GroupBy(static place => place.Location.Path).Take(FilesMax)
         let steps = file.ToLookup(static place => place.Location.Line, static place => place.Step)
-        select new SourceExcerpt(Path.GetRelativePath(".", file.Key), file.First().Location.IsOutdated ? [] : [.. Read(file.Key, steps)]);
+        let lines = file.First().Location.IsOutdated ? [] : Read(file.Key, steps, SecretValues.None.WithFiles(secretFiles))
+        select new SourceExcerpt(Path.GetRelativePath(".", file.Key), [.. lines]);
 
     // The mistake is often between two calls.
-    private static IEnumerable<Line> Read(string path, ILookup<int, int> steps) =>
-        from line in SourceSecrets.Hide(File.ReadAllText(path).ReplaceLineEndings("\n")).TrimEnd().Split('\n').Index()
+    private static IEnumerable<Line> Read(string path, ILookup<int, int> steps, SecretValues secrets) =>
+        from line in SourceSecrets.Hide(secrets.Hide(File.ReadAllText(path)).ReplaceLineEndings("\n")).TrimEnd().Split('\n').Index()
         let number = line.Index + 1
         let previous = steps.Where(place => place.Key <= number).Max(static place => (int?)place.Key)
         let next = steps.Where(place => place.Key >= number).Min(static place => (int?)place.Key)

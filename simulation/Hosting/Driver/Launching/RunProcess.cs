@@ -4,7 +4,6 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -38,7 +37,7 @@ internal sealed class RunProcess : IDisposable
         _process.BeginErrorReadLine();
     }
 
-    /// <summary>They are hidden in everything that the process sends.</summary>
+    /// <summary>They are hidden in everything that the process sends, with those of the files that a run reads.</summary>
     public SecretValues Secrets { get; init; } = SecretValues.None;
 
     public bool AcceptsMore { get; private set; }
@@ -58,6 +57,7 @@ internal sealed class RunProcess : IDisposable
         // The result of the tests; until that arrives, the name of the test that began last.
         object? tests = null;
         Violation? stuck = null;
+        SecretValues secrets = Secrets;
         using CancellationTokenRegistration kill = caller.Abort.Register(_process.Kill);
         Send(RecordCodec.Encode(request));
         while (_process.StandardOutput.ReadLine() is { } line)
@@ -66,9 +66,9 @@ internal sealed class RunProcess : IDisposable
             {
                 case [ChannelMarks.Mark, ChannelMarks.Result or ChannelMarks.LastResult, .. var content, ChannelMarks.Mark]:
                     AcceptsMore = line[1] == ChannelMarks.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
-                    return Secrets.Hide(RecordCodec.Decode<RunResult>(content)) with { Workload = tests };
+                    return secrets.Hide(RecordCodec.Decode<RunResult>(content)) with { Workload = tests };
                 case [ChannelMarks.Mark, ChannelMarks.Event, .. var content, ChannelMarks.Mark]:
-                    caller.TraceListener!(Secrets.Hide(RecordCodec.Decode<TraceRecord>(content)));
+                    caller.TraceListener!(secrets.Hide(RecordCodec.Decode<TraceRecord>(content)));
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Choice, .. var content, ChannelMarks.Mark]:
                     Answer(content.Split(' ', 4), caller.Choices!);
@@ -83,7 +83,7 @@ internal sealed class RunProcess : IDisposable
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Tests, .. var content, ChannelMarks.Mark]:
-                    tests = HideInTrials(Secrets.Hide(RecordCodec.Decode<TestRunResult>(content)));
+                    tests = new ResultSecrets(secrets).Hide(RecordCodec.Decode<TestRunResult>(content));
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.TestBegan, .. var content, ChannelMarks.Mark]:
                     tests = content;
@@ -91,13 +91,16 @@ internal sealed class RunProcess : IDisposable
                 case [ChannelMarks.Mark, ChannelMarks.Loading or ChannelMarks.Loaded, ChannelMarks.Mark]:
                     caller.LoadListener?.Invoke(line[1] == ChannelMarks.Loading);
                     break;
+                case [ChannelMarks.Mark, ChannelMarks.UsesSettings, .. var path, ChannelMarks.Mark]:
+                    secrets = secrets.WithFiles(path);
+                    break;
                 case not [ChannelMarks.Mark, ..]:
-                    print(Secrets.Hide(line));
+                    print(secrets.Hide(line));
                     break;
             }
         }
 
-        return ResultOfExit(request.Seed, stuck, caller.Abort) with { Workload = tests };
+        return secrets.Hide(ResultOfExit(request.Seed, stuck, caller.Abort)) with { Workload = tests };
     }
 
     public void Dispose()
@@ -122,18 +125,7 @@ internal sealed class RunProcess : IDisposable
 
         string ended = string.Join('\n', _errors.Prepend("the process of the run ended without reporting a result"));
         Violation failure = stuck ?? new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, ended, 0, TimeSpan.Zero);
-        return ResultOf(seed, abort.IsCancellationRequested ? null : Secrets.Hide(failure));
-    }
-
-    // The listed requests keep their secrets, because they are sent again as partners, and no report shows them.
-    private TestRunResult HideInTrials(TestRunResult result)
-    {
-        return Secrets.IsEmpty || result.Requests is not { } report
-            ? result
-            : result with { Requests = report with { References = Hide(report.References), Trials = Hide(report.Trials) } };
-
-        TrialResult[] Hide(IEnumerable<TrialResult> all) =>
-            [.. all.Select(one => RecordCodec.WithTexts(one, Secrets.HideWithVariants) with { Trial = one.Trial })];
+        return ResultOf(seed, abort.IsCancellationRequested ? null : failure);
     }
 
     private void Kill(object? sender, EventArgs e) => _process.Kill();

@@ -14,6 +14,7 @@ internal static class ChannelMarks
     public const char Container = 'n';
     public const char Loading = 'a';
     public const char Loaded = 'd';
+    public const char UsesSettings = 'f';
 
     /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
     public const char MayBeEvent = '\u0002';

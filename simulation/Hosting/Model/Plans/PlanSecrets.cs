@@ -2,7 +2,6 @@ using System.Collections;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Plans;
@@ -28,12 +27,12 @@ internal sealed partial class PlanSecrets
         [
             .. _settings.SelectMany(static one => SecretsOf(one.Name, one.Value)),
             .. _environment.SelectMany(static one => SecretsOf(one.Key, one.Value)),
-            .. plans.SelectMany(static plan => plan.System.Files.Take(1)).SelectMany(SecretsBeside),
             .. services.SelectMany(static one => one.Volumes)
                 .Where(static one => one.Target.StartsWith("/run/secrets/", StringComparison.Ordinal))
                 .SelectMany(static one => LinesOf(one.Source)),
         ];
-        Values = new SecretValues(values.Where(value => !services.Any(one => one.Name.Contains(value, StringComparison.Ordinal))));
+        string[] names = [.. services.SelectMany(static one => new[] { one.Name, Path.GetFileName(one.Program.Path) })];
+        Values = new SecretValues(values, names).WithFiles(plans.SelectMany(static plan => SettingsPaths.Of(plan.System)).Distinct());
     }
 
     /// <summary>Matches what <see cref="Conceal"/> writes. The groups are the name of the variable and the check of its value.</summary>
@@ -41,6 +40,9 @@ internal sealed partial class PlanSecrets
     public static partial Regex Reference { get; }
 
     public SecretValues Values { get; }
+
+    [GeneratedRegex(@",(?=\s*\w+=)")]
+    private static partial Regex CommaBeforeOption { get; }
 
     public HostedPlan Conceal(HostedPlan plan)
     {
@@ -96,25 +98,20 @@ internal sealed partial class PlanSecrets
         // Options about passwords, and the paths of keys, are not secret themselves.
         bool isPlain = bool.TryParse(value, out _) || (value.Length <= NumberLengthMax && value.All(char.IsAsciiDigit))
             || (value is ['/' or '.', ..] && Path.HasExtension(value));
-        return Secrets.IsNameOfSecret(name) && !isPlain ? [value] : Secrets.FindIn(value);
+
+        // The last value of a connection string may have spaces, and Redis separates its options with commas.
+        IEnumerable<string> within = Secrets.FindIn(value).Concat(Secrets.FindIn($"{CommaBeforeOption.Replace(value, ";")};"));
+        return Secrets.IsNameOfSecret(name) && !isPlain ? within.Prepend(value) : within;
     }
 
-    // Compose can substitute these variables into settings of any name.
-    private static IEnumerable<string> SecretsBeside(string compose) =>
-        LinesOf(Path.Join(Path.GetDirectoryName(compose), ".env"), static path => [.. TextFile.Lines(path).Select(static one => one.Text)])
-        .Select(static line => line.Split(" #")[0].Split('=', 2, StringSplitOptions.TrimEntries))
-        .SelectMany(static parts => parts is [var name, var value] ? SecretsOf(name, value.Trim('"', '\'')) : []);
-
     // A mounted secret may be binary.
-    private static string[] LinesOf(string? path) => LinesOf(path, File.ReadAllLines);
-
-    private static string[] LinesOf(string? path, Func<string, string[]> read)
+    private static string[] LinesOf(string? path)
     {
         try
         {
-            return File.Exists(path) && new FileInfo(path).Length is > 0 and <= FileBytesMax ? read(path) : [];
+            return File.Exists(path) && new FileInfo(path).Length is > 0 and <= FileBytesMax ? File.ReadAllLines(path) : [];
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or TextFileException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             // The programs cannot read it either.
             return [];

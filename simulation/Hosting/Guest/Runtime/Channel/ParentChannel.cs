@@ -5,6 +5,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -23,6 +24,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
     private readonly StringBuilder _unsent = new();
     private readonly byte[] _received = new byte[BlockLength];
+    private readonly HashSet<string> _settingsFiles = [];
     private bool _buffersOutput;
     private bool _hasHistory;
     private long _stackAtEvent;
@@ -33,6 +35,9 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     public bool IsWaiting => _isWaiting;
 
     public bool IsLoading => Volatile.Read(ref _loads) > 0;
+
+    /// <summary>The real paths of the files of settings that the current run has read or looked for.</summary>
+    public IEnumerable<string> SettingsFiles => _settingsFiles;
 
     /// <summary>Reports a step that does not end. Any thread may call it. The parent uses the last such report.</summary>
     public static void SendStuck(Violation violation) => WriteAll($"{Mark}{Stuck}{RecordCodec.Encode(violation)}{Mark}\n");
@@ -59,7 +64,17 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
         _buffersOutput = request is { IsWarm: true };
         _hasHistory = request is not null && request.Plan.EffectiveHistoryModel() is not null;
         _stackAtEvent = request?.StackAtEvent ?? 0;
+        _settingsFiles.Clear();
         return request;
+    }
+
+    /// <summary>Reports a file of settings before a program can print what it has read there, so that the parent hides that.</summary>
+    public void SendUsedPath(string path)
+    {
+        if (SettingsPaths.MayHaveSettings(path) && !path.AsSpan().ContainsAny('\r', '\n') && _settingsFiles.Add(path))
+        {
+            Send(UsesSettings, path);
+        }
     }
 
     public void Write(TimeSpan time, string machine, bool isError, string text)

@@ -1,6 +1,5 @@
 using SimGraph;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Tests.Requests;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.HttpFiles;
@@ -26,11 +25,15 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
 
     private readonly Action<Action> _asProgram = Caller.CaptureProgram();
     private HashSet<string> _changed = [];
+    private SecretValues? _secretsOfFiles;
 
     public DateTimeOffset Now => run.Session.Process.Machine.Clock.WallTime;
 
     /// <summary>Whether the calls of earlier requests are dropped, since a search sends thousands.</summary>
     public bool IsSearched { get; init; }
+
+    /// <summary>A search copies words from refusals into its requests, so it must not see the secrets of these files.</summary>
+    public IEnumerable<string> SettingsFiles { get; init; } = [];
 
     /// <summary>Receives each request after its answer.</summary>
     public Action<Exchange>? Answered { get; init; }
@@ -46,8 +49,10 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         }
 
         KeyValuePair<string, string?>[] settings = AsProgram(control.Settings);
-        string Hide(string text) =>
-            new SecretValues(settings.SelectMany(static one => PlanSecrets.SecretsOf(one.Key, $"{one.Value}"))).Hide(text);
+        _secretsOfFiles ??= SecretValues.None.WithFiles(SettingsFiles);
+        IEnumerable<string> secrets = settings.SelectMany(static one => PlanSecrets.SecretsOf(one.Key, $"{one.Value}"));
+        SecretValues? given = null;
+        string Hide(string text) => (given ??= new(secrets)).Hide(_secretsOfFiles.Hide(text));
         exchange = exchange with
         {
             HideSecrets = Hide,
@@ -77,8 +82,8 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         {
             // A device or a pipe has no length, and might never end.
             string real = Path.Combine(run.Session.Process.Command.WorkingFolder!, path);
-        UsedInputs.Current?.AddPath(real);
-        return new FileInfo(real) switch
+            run.Session.Process.Shared.UsingRealPath?.Invoke(Path.GetFullPath(real));
+            return new FileInfo(real) switch
             {
                 { Exists: false } => null,
                 { Length: > FileMebibytesMax << 20 } => throw new UsageException($"{path} is larger than {FileMebibytesMax} MiB"),

@@ -45,6 +45,9 @@ internal sealed class HttpEngine
         session.Process.Observer!.Outside.RedirectsNames = true;
     }
 
+    /// <summary>See <see cref="HostedApplication.SettingsFiles"/>.</summary>
+    public IEnumerable<string> SettingsFiles { get; init; } = [];
+
     // The process has the settings of the application, which may switch the default resolver off.
     private static JsonSerializerOptions Json => new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
 
@@ -146,7 +149,7 @@ internal sealed class HttpEngine
     private void Search(ApplicationControl control, TestMethod test)
     {
         string routes = control.DescribeRoutes();
-        var application = new HostedApplication(_run, control, _mail) { IsSearched = true };
+        var application = new HostedApplication(_run, control, _mail) { IsSearched = true, SettingsFiles = SettingsFiles };
         Caller.Unsimulated(() =>
         {
             RouteShape[] shapes = JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!;
