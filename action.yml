@@ -2,7 +2,9 @@ name: SimGraph
 description: Runs .NET integration tests under faults, and shows the findings at their lines and in the job's summary.
 inputs:
   arguments:
-    description: The arguments of simgraph, beginning with test, host or soak. Quotes group words, and nothing is expanded.
+    description: >-
+      The arguments of simgraph, beginning with test, host or soak. Quotes group words, and nothing is expanded.
+      With "test --faults --fail-on witnessed", only witnessed errors fail the job, and the others are annotated as warnings.
     default: test --faults
   packages:
     description: The apt packages of the servers that the tests use, such as postgresql and redis-server, separated by spaces.

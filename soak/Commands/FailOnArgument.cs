@@ -13,7 +13,8 @@ internal sealed class FailOnArgument
 
     public Option<string[]> Option { get; } = new("--fail-on")
     {
-        Description = $"Fail for these findings too, as for errors: {Kinds}. Separate several with commas.",
+        Description = $"Fail for these findings too, as for errors: {Kinds}. Separate several with commas. "
+            + "With witnessed, errors that rest on an assumption do not fail.",
         HelpName = "KIND",
     };
 
@@ -26,7 +27,8 @@ internal sealed class FailOnArgument
 
     private static FailPolicy With(FailPolicy policy, string kind) => kind.Split('=') switch
     {
-        ["error"] => policy,
+        ["error"] => policy with { AllErrors = true },
+        ["witnessed"] => policy with { OnlyWitnessed = true },
         ["warning"] => policy with { Warnings = true },
         ["race"] => policy with { Races = true },
         ["leak"] => policy with { Leaks = true },
@@ -35,6 +37,6 @@ internal sealed class FailOnArgument
         ["margin"] => policy with { Margin = MarginSeries.StallMax },
         ["margin", [.., 's'] text] when Parsing.TryDuration(text) is { } margin && margin <= MarginMax => policy with { Margin = margin },
         ["margin", var text] => throw new UsageException($"--fail-on: '{text}' is not a margin; write 20ms or 1s (at most 10s)"),
-        _ => throw new UsageException($"--fail-on: there is no '{kind}'; write {Kinds}"),
+        _ => throw new UsageException($"--fail-on: there is no '{kind}'; write witnessed, {Kinds}"),
     };
 }

@@ -46,7 +46,7 @@ internal sealed partial class Baseline
     /// <summary>A finding needs its own line, or each of its routes needs lines for all of its rules or for all of its doubts.</summary>
     public bool Accepts(Finding finding)
     {
-        if (_lines.Values.Any(line => line.Lists(finding)))
+        if (_lines.Values.Any(line => Lists(line, finding)))
         {
             return true;
         }
@@ -119,7 +119,10 @@ internal sealed partial class Baseline
 
     private static IEnumerable<string> RulesOf(Finding finding) => finding.OtherRules.Prepend(finding.Rule);
 
-    private static bool Concerns(BaselineLine line, Finding finding) => line.Lists(finding) || finding.Routes.Any(route =>
+    private static bool Lists(BaselineLine line, Finding finding) =>
+        line.Lists(finding) || (finding.Displaced is { } displaced && line.Lists(displaced));
+
+    private static bool Concerns(BaselineLine line, Finding finding) => Lists(line, finding) || finding.Routes.Any(route =>
         RulesOf(finding).Any(rule => line.Covers(rule, route)) || finding.Doubts.Any(doubt => line.Dispels(doubt, route)));
 
     private static Baseline Parse(IEnumerable<TextLine> lines, string path)

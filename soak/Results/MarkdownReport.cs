@@ -98,6 +98,12 @@ internal sealed class MarkdownReport(RepositoryPaths paths)
             blocks.Add($"At {Text(paths.Of(place.Path))}:{place.Line}");
         }
 
+        // The report below may be folded or shortened.
+        if (finding.Basis is { } basis)
+        {
+            blocks.Add(Text(basis.ToString()));
+        }
+
         if (FindingExcerpt.Of(finding).Split('\n', 2) is [_, var report])
         {
             blocks.Add(finding.Rank == FindingRank.Error

@@ -121,7 +121,7 @@ internal sealed class SarifReport(RepositoryPaths paths)
                 .DefaultIfEmpty(PlaceOf(paths.WorkingFolder, line: 1, text: string.Empty))
                 .Select(static place => new JsonObject { ["physicalLocation"] = place }),
         ];
-        return new JsonObject
+        var result = new JsonObject
         {
             ["ruleId"] = SarifRule.Of(finding).Id,
             ["level"] = Finding.LabelOf(finding.Rank),
@@ -130,6 +130,12 @@ internal sealed class SarifReport(RepositoryPaths paths)
             ["relatedLocations"] = new JsonArray([.. locations.Skip(1)]),
             ["partialFingerprints"] = new JsonObject { [Fingerprint.Version] = Fingerprint.Of(finding) },
         };
+        if (finding.Basis is { } basis)
+        {
+            result["properties"] = new JsonObject { ["witnessed"] = basis.IsWitnessed, ["basis"] = basis.Sentence };
+        }
+
+        return result;
     }
 
     private JsonObject PlaceOf(SourceLocation location)

@@ -5,11 +5,11 @@ namespace SimGraph.Soak.Results;
 /// <summary>What every command that searches passes to its result files.</summary>
 internal sealed record SearchResults(IReadOnlyList<ResultRow> Rows, TimeSpan Elapsed)
 {
-    /// <summary>The errors, and then the warnings, without accepted ones. Whatever fails the command is an error here.</summary>
+    /// <summary>In their order, without accepted ones. Whatever fails the command is an error here.</summary>
     public IReadOnlyList<Finding> Findings
     {
         get;
-        init => field = [.. value.OrderBy(static finding => finding.Rank).DistinctBy(Fingerprint.Of)];
+        init => field = [.. value.OrderBy(static finding => finding.Order).DistinctBy(Fingerprint.Of)];
     } = [];
 
     /// <summary>The findings that the baseline lists.</summary>

@@ -37,8 +37,10 @@ internal static class FindingText
             Rule = $"{result.Verdict}",
             Signatures = [.. found.Signatures.Select(signature => $"{result.Verdict} {signature}")],
             Heading = $"{LabelOf(found)}: {TitleOf(found)}",
+            Basis = found.Basis,
+            Displaced = found.Displaced is { } displaced ? Describe(displaced) : null,
             Story = Story(found, linesMax),
-            Locations = LocationsOf(found).Distinct(),
+            Locations = found.SameColumn.Prepend(found).SelectMany(LocationsOf).Distinct(),
             Routes = found.IsOfRequest ? [.. found.Routes.Select(static route => route.ToString())] : [],
             Command = found.Command,
             Notes = [new("recording", recording ?? string.Empty)],
@@ -147,10 +149,12 @@ internal static class FindingText
 
     private static string[] Explain(TestFinding finding, int linesMax) => finding switch
     {
-        { Request: { } request } => [.. OfRequest(request, linesMax), .. OriginOf(finding)],
-        { Run.IsSimultaneous: true } => [.. SimultaneousText.Story(finding), .. SequenceOf(finding)],
-        _ => [.. OfTest(finding, linesMax), .. SequenceOf(finding)],
+        { Request: { } request } => [.. OfRequest(request, finding, linesMax), .. OriginOf(finding)],
+        { Run.IsSimultaneous: true } => [.. SimultaneousText.Story(finding), .. BasisOf(finding), .. SequenceOf(finding)],
+        _ => [.. OfTest(finding, linesMax), .. BasisOf(finding), .. SequenceOf(finding)],
     };
+
+    private static string[] BasisOf(TestFinding finding) => finding.Basis is { } basis ? [basis.ToString()] : [];
 
     private static IEnumerable<string> OriginOf(TestFinding finding) =>
         finding.Result.Http is null ? TestText.Lines($"Test: {finding.Test}", 1) : SequenceOf(finding);
@@ -173,13 +177,27 @@ internal static class FindingText
     private static string[] Others(TestFinding finding)
     {
         string[] others = [.. finding.OtherTests, .. finding.Routes.Skip(1).Select(static route => route.ToString())];
-        return others is [] ? [] : [$"Also: {TestText.Line(List(others))}"];
+        string[] also = others is [] ? [] : [$"Also: {TestText.Line(List(others))}"];
+        return [.. also, .. finding.SameColumn.SelectMany(other => OfSameColumn(other, finding))];
     }
 
-    private static string[] OfRequest(RequestFinding request, int linesMax) =>
+    // It has only the lines that differ from those of the shown error. Its recording has the calls.
+    private static IEnumerable<string> OfSameColumn(TestFinding other, TestFinding shown)
+    {
+        CallPlaces places = other.Request!.Story().Places;
+        string? place = places.Deciding is { } call ? places.TextOf(call) : null;
+        string[] details = [.. AdviceOf(other).Except(AdviceOf(shown)), .. Others(other), other.Command];
+        return details.Where(static line => line is not []).Select(static line => $"  {TestText.Line(line)}")
+            .Prepend(TestText.Line($"Same column: {TitleOf(other)}    {place}".TrimEnd()));
+
+        static string[] AdviceOf(TestFinding one) => [.. BasisOf(one), .. one.Request!.Verdict.Advice];
+    }
+
+    private static string[] OfRequest(RequestFinding request, TestFinding finding, int linesMax) =>
     [
         .. TestText.Lines(request.Verdict.Explanation, linesMax),
-        .. request.Verdict.Advice,
+        .. BasisOf(finding),
+        .. request.Verdict.Advice.Select(TestText.Line),
         .. request.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),
         .. request.Doubts.Except(request.Verdict.Doubts).Select(static doubt => $"Another trial of this finding has the doubt {doubt}."),
         .. request.Verdict.IsError ? [] : AcceptanceOf(request).SelectMany(static (line, index) =>

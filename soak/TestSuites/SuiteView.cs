@@ -62,7 +62,8 @@ internal static class SuiteView
         ofTests is null ? shown.ToReport().ToFinding() : FindingText.Describe(ofTests) with { Notes = shown.Notes }, terminal);
 
     private static ILookup<FindingRank, TestFinding> RanksOf(SuiteReport report) =>
-        WithLeaksMerged(report.Findings.Where(static one => !one.IsAccepted && !one.IsMinor)).ToLookup(static one => one.Rank);
+        WithLeaksMerged(ColumnGroups.Join(report.Findings.Where(static one => !one.IsAccepted && !one.IsMinor)))
+            .ToLookup(static one => one.Rank);
 
     private static IEnumerable<TestFinding> MinorOf(SuiteReport report) =>
         report.Findings.Where(static one => one is { IsAccepted: false, IsMinor: true, Routes: not [] });
@@ -127,6 +128,17 @@ internal static class SuiteView
         }
 
         report.BaselineNotes.ToList().ForEach(output.WriteLine);
+        WriteAssumed([.. RanksOf(report)[FindingRank.Error]], output);
+    }
+
+    private static void WriteAssumed(TestFinding[] errors, TextWriter output)
+    {
+        int assumed = errors.Count(static one => one.IsAssumed), tolerated = errors.Count(static one => one.IsTolerated);
+        if (assumed > 0)
+        {
+            string gate = tolerated > 0 ? $"has let {tolerated} pass" : "lets those with an assumption pass";
+            output.WriteLine($"Errors: {errors.Length - assumed} witnessed, {assumed} with an assumption. --fail-on witnessed {gate}.");
+        }
     }
 
     private static void WriteNotes(SuiteReport report, TextWriter output)

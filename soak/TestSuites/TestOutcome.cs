@@ -18,7 +18,7 @@ internal static class TestOutcome
 
     public static SearchResults ResultsOf(SuiteReport report) => new(Of(report), report.Elapsed)
     {
-        Findings = FindingsOf(report),
+        Findings = FindingsOf(report with { Findings = [.. ColumnGroups.Join(report.Findings)] }),
         Accepted = report.Findings.Count(static one => one.IsAccepted),
         Shortcoming = report.IsInterrupted ? "interrupted" : report.Mistake ?? report.Shortcoming,
         Gaps = RunGaps.Sentences(report.Counters),
@@ -30,7 +30,7 @@ internal static class TestOutcome
     public static Finding[] FindingsOf(SuiteReport report) =>
     [
         .. from found in report.Findings
-           where found is { FailsCommand: true } or { Rank: FindingRank.Warning, IsAccepted: false, IsMinor: false }
+           where found is { FailsCommand: true } or { Rank: FindingRank.Error or FindingRank.Warning, IsAccepted: false, IsMinor: false }
            select FindingText.Describe(found) with { Rank = found.FailsCommand ? FindingRank.Error : FindingRank.Warning },
     ];
 
@@ -104,6 +104,8 @@ internal static class TestOutcome
             (once > 0, $"There was no time for further seeds of {Quantity.Count(once, "test")}."),
             (minor > 0, $"Not shown: {Quantity.Count(minor, "minor finding")}, which --junit lists."),
             (report.Findings.Any(static one => one is { IsForbidden: true, IsAccepted: false }), "Errors include what --fail-on names."),
+            (report.Findings.Any(static one => one is { IsTolerated: true, IsAccepted: false }),
+                "Because of --fail-on witnessed, errors that rest on an assumption count as warnings."),
         ];
         foreach ((_, string text) in notes.Where(static note => note.Applies))
         {

@@ -247,6 +247,13 @@ test('the report of tests has the state of each route under each fault', () => i
     assert.deepEqual([await cell('GET /<b>', 'overlap'), await cell('GET /<b>', 'coverage')], ['–', 'not reached']);
 }));
 
+test('the report of tests opens with its findings, and says what each rests on', () => inPage(report, async page => {
+    assert.deepEqual(await textsOf(page, '#content h2'), ['witnessed error 1', 'Routes and faults', 'What was checked']);
+    assert.match(await page.textContent('h1 + h2 + .card'), /lost update.*BoxOffice.cs:\d+Witnessed: .*Repair: Shows.FreeSeats/);
+    await page.click('.card a');
+    await page.locator('.sequence').waitFor();
+}));
+
 test('a finding shows its requests, the rows that differ, and its code', () => inPage(report, async page => {
     await page.click('.routes a');
     await page.locator('.sequence').waitFor();

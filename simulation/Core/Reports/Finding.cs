@@ -28,6 +28,15 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
     /// <summary>The names of the reasons for which a finding about a request is only a warning.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
 
+    /// <summary>Null unless it is an error of tests or requests. It remains if a result file lists that error as a warning.</summary>
+    public ErrorBasis? Basis { get; init; }
+
+    /// <summary>A finding of the same cause in whose place it is shown. A baseline may list either.</summary>
+    public Finding? Displaced { get; init; }
+
+    /// <summary>Sorts witnessed errors first, then those with an assumption, and then warnings.</summary>
+    public (FindingRank, bool, bool) Order => (Rank, Basis is null, Basis is { IsWitnessed: false });
+
     /// <summary>Each identifies it within its subject, across runs and edits. A baseline gets the first, and accepts any.</summary>
     public IReadOnlyList<string> Signatures { get; init; } = [$"{Violation.Class} {ViolationSignature.Of(Violation)}"];
 

@@ -39,21 +39,8 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     public RequestStory Story() => new(Result);
 
     /// <summary>Whether the repair of this finding also repairs another, which then needs no report.</summary>
-    public bool Explains(RequestFinding other)
-    {
-        // A warning never stands for an error.
-        if (other.Verdict.IsError && !Verdict.IsError)
-        {
-            return false;
-        }
-
-        if (Verdict.Cause == other.Verdict.WiderCause || ExplainsWaitingJob(other))
-        {
-            return true;
-        }
-
-        return ExplainsReplicas(other) || ExplainsPair(other) || IsOfHeldRoute(other) || LeavesSameState(other);
-    }
+    /// <remarks>A witnessed error is never left to one with an assumption, which a team may let pass.</remarks>
+    public bool Explains(RequestFinding other) => (Verdict.IsWitnessed || !other.Verdict.IsWitnessed) && SharesRepairWith(other);
 
     /// <summary>Returns this finding as the one that stands for a group.</summary>
     /// <param name="members">The findings with the same cause or the same source lines, including this one.</param>
@@ -73,8 +60,15 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
             where (other.Verdict.Cause, other.Verdict.IsError) == (Verdict.Cause, Verdict.IsError)
             where !IsConsequence(other)
             select other.Verdict.Rule.Name;
+
+        // A baseline may list the error with an assumption in whose place a witnessed one is shown.
+        IEnumerable<string> displaced =
+            from other in all.Where(one => one.SharesRepairWith(this)).Append(members.MaxBy(static one => one.Verdict.Gravity)!)
+            where Verdict.IsWitnessed && !other.Verdict.IsWitnessed && other.Verdict.Cause != Verdict.Cause
+            select other.Verdict.Cause;
         return this with
         {
+            Verdict = Verdict with { OtherCauses = [.. Verdict.OtherCauses.Union(displaced)] },
             Routes = [.. members.Prepend(this).Select(static member => member.Plan.Route).Distinct()],
             Causes = [.. causes.Distinct()],
             Doubts = Verdict.IsError ? [] : [.. doubts.Distinct()],
@@ -84,6 +78,22 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
 
     /// <summary>The message of its violation, which a recording keeps.</summary>
     public override string ToString() => string.Join('\n', [Verdict.Title, Verdict.Explanation, .. Verdict.Advice]);
+
+    private bool SharesRepairWith(RequestFinding other)
+    {
+        // A warning never stands for an error.
+        if (other.Verdict.IsError && !Verdict.IsError)
+        {
+            return false;
+        }
+
+        if (Verdict.Cause == other.Verdict.WiderCause || ExplainsWaitingJob(other))
+        {
+            return true;
+        }
+
+        return ExplainsReplicas(other) || ExplainsPair(other) || IsOfHeldRoute(other) || LeavesSameState(other);
+    }
 
     // A sale that loses an update of the stock also sells the last item twice. A baseline that accepts the first accepts both.
     private bool IsConsequence(RequestFinding other) => Trial.State is null && other.Trial.State?.Kind == StateKind.Boundary;

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Viewer.Suites;
 
@@ -15,6 +16,25 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
 
     /// <summary>See <see cref="Breach.Harm"/>.</summary>
     public Harm Harm { get; init; }
+
+    /// <summary>See <see cref="Ruling.Witness"/>.</summary>
+    public string? Witness { get; init; }
+
+    public bool IsWitnessed => IsError && Witness is not null;
+
+    /// <summary>What it rests on, if it is an error.</summary>
+    public ErrorBasis Basis => Witness is null ? ErrorBasis.Assumed(Rule.Assumption ?? Rule.Claim) : ErrorBasis.Witnessed(Witness);
+
+    /// <summary>See <see cref="Comparison.Witness.IsOpenToTest"/>.</summary>
+    public bool IsOpenToTest { get; init; }
+
+    /// <summary>Whether the test has continued with a successful response, and has then failed.</summary>
+    public bool FailsTest { get; init; }
+
+    public bool MayBeWitnessedByTest => IsError && !IsWitnessed && IsOpenToTest;
+
+    /// <summary>See <see cref="BlamedColumns.Names"/>.</summary>
+    public IReadOnlyList<string> Columns { get; init; } = [];
 
     /// <summary>The names of the doubts that make it a warning.</summary>
     public IReadOnlyList<string> Doubts { get; init; } = [];
@@ -84,6 +104,13 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     public bool Covers(RequestVerdict other)
     {
         if (Cause != other.Cause || Gravity.CompareTo(other.Gravity) < 0)
+        {
+            return false;
+        }
+
+        // A test may check one of two tables whose writes can be lost.
+        bool mayShowMore = other.IsWitnessed || (other.MayBeWitnessedByTest && !(IsOpenToTest && other.Tables.All(Tables.Contains)));
+        if (mayShowMore && !IsWitnessed)
         {
             return false;
         }

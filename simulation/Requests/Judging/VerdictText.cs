@@ -18,6 +18,8 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
 
     private string? PartnerRoute => Trial.Partner is { } index ? evidence.Expected.Plan.Partners[index].Route.ToString() : null;
 
+    private bool FailsTest => evidence.TestFailure is not null && Witness.IsOpenToTest(Breach, evidence);
+
     public RequestVerdict ToVerdict()
     {
         var outcome = new OutcomeText(evidence);
@@ -25,10 +27,15 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
         string ownCause = $"{family} {Place()}";
         string cause = Breach.SharedCause ?? ownCause + WorkerSuffix();
         string? halfDoneState = FindHalfDoneState();
+        BlamedColumns? columns = ruling.IsError ? BlamedColumns.Of(Breach, evidence) : null;
         return new RequestVerdict(ruling.Rule, ruling.IsError)
         {
             Name = family,
             Harm = Breach.Harm,
+            Witness = ruling.Witness,
+            IsOpenToTest = Witness.IsOpenToTest(Breach, evidence),
+            FailsTest = FailsTest,
+            Columns = columns?.Names ?? [],
             Doubts = [.. ruling.Doubts.Select(static doubt => doubt.Name)],
             IsMinor = ruling.IsMinor,
             Cause = cause,
@@ -44,7 +51,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             Title = Breach.Title ?? Title(),
             ExceptionFrames = Breach.Exception?.Frames ?? [],
             Explanation = string.Join('\n', Lines(outcome).OfType<string>()),
-            Repair = Breach.Repair ?? ruling.Rule.Repair,
+            Repair = Breach.Repair ?? columns?.Repair ?? ruling.Rule.Repair,
             Rows = Breach.Difference.IsEmpty ? null : outcome.CompareRows(ruling.Rule.ShowsRetry),
             IncompleteTables = evidence.Expected.CanCompare(evidence.Trial) ? evidence.Once.Without(evidence.Committed).Tables : [],
             Tables = Breach.Difference.Tables,
@@ -78,7 +85,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
         // If only a count of attempts differs, the work is done.
         bool lacksWork = Breach.Harm is Harm.Loss or Harm.Interruption && !ruling.IsMinor;
         yield return lacksWork ? outcome.DescribeLaterWork(Breach.Difference) : null;
-        yield return Breach.Harm is Harm.IgnoredCall or Harm.StaleEntry ? $"Then the test fails: {evidence.TestFailure}" : null;
+        yield return FailsTest ? $"Then the test fails: {evidence.TestFailure}" : null;
         yield return Breach.Exception?.Text;
         foreach (string sentence in ruling.Tried)
         {

@@ -16,6 +16,8 @@ internal sealed class CrossedAnswers : RequestRule
 
     public override string Claim => "Overlapping users do not get the data of each other.";
 
+    public override string Assumption => "The data in one user's response is not meant for the other user.";
+
     public override string Predicate => "answers with another user's data";
 
     public override string Repair =>

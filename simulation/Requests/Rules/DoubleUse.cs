@@ -20,6 +20,8 @@ internal sealed class DoubleUse : RequestRule
 
     public override string Claim => "What is valid once gives a result to only one client.";
 
+    public override string Assumption => "What a sequence accepts only once must not serve two clients, even at the same moment.";
+
     public override string Predicate => "accepts a single-use token twice";
 
     public override string Repair => "Mark it as used with a conditional UPDATE or DELETE, and continue only if that has changed a row.";

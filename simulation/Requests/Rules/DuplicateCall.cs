@@ -18,6 +18,8 @@ internal sealed class DuplicateCall : RequestRule
 
     public override string Claim => "Another server receives each change once.";
 
+    public override string Assumption => "The receiver acts on each of these calls, and does not recognize the second as a duplicate.";
+
     public override string Predicate => "sends a duplicate call";
 
     public override string Repair =>

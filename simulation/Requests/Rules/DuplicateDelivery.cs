@@ -16,6 +16,8 @@ internal sealed class DuplicateDelivery : RequestRule
 
     public override string Claim => "A message that is delivered again changes nothing.";
 
+    public override string Assumption => "The further change is no intended record of the second delivery.";
+
     public override string Predicate => "applies a message twice";
 
     public override string Repair =>

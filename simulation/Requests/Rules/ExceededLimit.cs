@@ -14,6 +14,8 @@ internal sealed class ExceededLimit : RequestRule
 
     public override string Claim => "A limit that refuses a request in sequence also refuses it in an overlap.";
 
+    public override string Assumption => "The limit must be exact, also for calls to another server.";
+
     public override string Predicate => "exceeds its limit";
 
     public override string Repair =>

@@ -15,6 +15,8 @@ internal sealed class ExpiredToken : RequestRule
 
     public override string Claim => "An access token is not sent after its lifetime.";
 
+    public override string Assumption => "The real server refuses a token after its stated lifetime.";
+
     public override string Predicate => "sends an expired token";
 
     public override string Repair => "Keep the time of expiry with the token, and ask for a new one shortly before it.";

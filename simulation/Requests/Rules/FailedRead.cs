@@ -17,6 +17,8 @@ internal sealed class FailedRead : RequestRule
 
     public override string Claim => "A failed read causes no lasting change that no execution without faults makes.";
 
+    public override string Assumption => "The application does not delete this data on purpose when a read fails.";
+
     public override string Predicate => "makes a lasting change after a failed read";
 
     public override string Repair => "Distinguish a failed call from an empty answer. Leave the data as it is, and try again later.";

@@ -16,6 +16,8 @@ internal sealed class IncompleteCacheKey : RequestRule
 
     public override string Claim => "Requests that load different data do not share a cache entry.";
 
+    public override string Assumption => "The two requests are not meant to share one cached response.";
+
     public override string Predicate => "answers from the wrong cache entry";
 
     public override string Repair => "Put each value on which the query depends into the key, including the tenant and the user.";

@@ -25,6 +25,8 @@ internal sealed class LateUse : RequestRule
 
     public override string Claim => "Work that outlives its request uses nothing that has ended with it.";
 
+    public override string Assumption => "The work that fails after the response is needed.";
+
     public override string Predicate => "fails after its answer";
 
     public override string Repair =>

@@ -14,6 +14,8 @@ internal sealed class LostUpdate : RequestRule
 
     public override string Claim => "Of two overlapping requests, neither overwrites the change of the other.";
 
+    public override string Assumption => "The overwritten value matters to the application.";
+
     public override string Predicate => "has a lost update";
 
     public override string Repair => "Change the value in one UPDATE, or use a concurrency token or SELECT ... FOR UPDATE.";

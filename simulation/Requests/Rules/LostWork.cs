@@ -14,6 +14,8 @@ internal sealed class LostWork : RequestRule
 
     public override string Claim => "Work that has been accepted survives a graceful restart.";
 
+    public override string Assumption => "The missing work is required, and nothing makes up for it later than SimGraph has waited.";
+
     public override string Predicate => "loses accepted work";
 
     public override string Repair => "Drain the queue in StopAsync, or store the work before answering and resume it after a start.";

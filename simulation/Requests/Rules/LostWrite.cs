@@ -16,6 +16,9 @@ internal sealed class LostWrite : RequestRule
 
     public override string Claim => "A request that reports success has its whole effect.";
 
+    public override string Assumption =>
+        "A request that reports success must have its whole effect, and no later request makes up for the missing part.";
+
     public override string Predicate => "reports success but has a lost write";
 
     public override string Repair => "Report the failure to the caller, or keep the work in a table until it has succeeded.";

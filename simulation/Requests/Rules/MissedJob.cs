@@ -15,6 +15,8 @@ internal sealed class MissedJob : RequestRule
 
     public override string Claim => "A worker does each job, in whatever order the jobs are committed.";
 
+    public override string Assumption => "Each job needs its own call to the other server.";
+
     public override string Predicate => "loses a job";
 
     public override string Repair =>

@@ -14,6 +14,8 @@ internal sealed class NoRecovery : RequestRule
 
     public override string Claim => "A request that has failed works again after the fault.";
 
+    public override string Assumption => "A client may send the same request again after a failure, and need not start over.";
+
     public override string Predicate => "does not work again";
 
     public override string Repair => "Release locks and reset state in a finally block, and do not keep a failed task or connection.";

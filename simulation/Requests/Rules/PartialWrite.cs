@@ -15,6 +15,9 @@ internal sealed class PartialWrite : RequestRule
 
     public override string Claim => "A request that fails leaves all of its changes or none.";
 
+    public override string Assumption =>
+        "A request that fails must leave all of its changes or none, so what remains here is not intended.";
+
     public override string Predicate => "leaves a partial write";
 
     public override string Repair => "Make all writes in one transaction, and call other servers through an outbox.";

@@ -17,6 +17,9 @@ internal abstract class RequestRule
     /// <summary>What a correct application does, as one sentence.</summary>
     public abstract string Claim { get; }
 
+    /// <summary>What an error takes for granted unless it is witnessed; null if that is no more than the <see cref="Claim"/>.</summary>
+    public virtual string? Assumption => null;
+
     /// <summary>Follows the route in the title of a finding, such as "has a lost update".</summary>
     public abstract string Predicate { get; }
 

@@ -85,7 +85,11 @@ internal static class RequestRules
         }
 
         RequestRule[] rules = evidence.Kind is UndisturbedTrial ? OfUndisturbed : OfOneHost;
-        return rules.Select(rule => Apply(rule, evidence)).OfType<Ruling>().MinBy(static ruling => (!ruling.IsError, ruling.IsMinor));
+        Ruling[] rulings = [.. rules.Select(rule => Apply(rule, evidence)).OfType<Ruling>()];
+
+        // The first error names the finding, but must not hide that a later one is witnessed.
+        string? witness = rulings.Select(static ruling => ruling.Witness).OfType<string>().FirstOrDefault();
+        return rulings.MinBy(static ruling => (!ruling.IsError, ruling.IsMinor)) is { } first ? first with { Witness = witness } : null;
     }
 
     private static Ruling? Apply(RequestRule rule, Evidence evidence) =>

@@ -14,6 +14,8 @@ internal sealed class ResourceLeak : RequestRule
 
     public override string Claim => "Connections, transactions and locks are returned after a failure.";
 
+    public override string Assumption => "The resource is not kept on purpose, and nothing releases it later.";
+
     public override string Predicate => "leaks a resource";
 
     public override string Repair => "Release it with `using`, or in a finally block that no cancelled token can skip.";

@@ -19,6 +19,9 @@ internal sealed record Ruling(RequestRule Rule, Breach Breach)
     /// <summary>The sentences about the conditions that were tried, or could not be.</summary>
     public IReadOnlyList<string> Tried { get; private init; } = [];
 
+    /// <summary>The <see cref="Comparison.Witness"/> of any error of its trial; null if there is none.</summary>
+    public string? Witness { get; init; }
+
     public bool IsError => Doubts is [];
 
     public bool IsMinor => !IsError && Breach.IsMinor;
@@ -53,7 +56,9 @@ internal sealed record Ruling(RequestRule Rule, Breach Breach)
             ?? new Ruling(rule, breach) { Doubts = FindJointDoubts(doubts.OfType<DoubtAboutChanges>(), breach, evidence) };
 
         // A refuted doubt explains why the breach is an error. Beside the condition of another doubt, it would only confuse.
-        return ruling.IsError ? ruling with { Tried = [.. refutations.Distinct()] } : ruling;
+        return ruling.IsError
+            ? ruling with { Tried = [.. refutations.Distinct()], Witness = Comparison.Witness.Of(breach, evidence) }
+            : ruling;
     }
 
     /// <summary>Returns the doubts that together excuse each change of a breach; none if a change has no excuse.</summary>

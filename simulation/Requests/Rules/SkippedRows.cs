@@ -18,6 +18,8 @@ internal sealed class SkippedRows : RequestRule
 
     public override string Claim => "Rows beyond the limit of a query are treated like those within it.";
 
+    public override string Assumption => "All matching rows must be processed, and no later request takes the rest.";
+
     public override string Predicate => "skips rows";
 
     public override string Repair =>

@@ -15,6 +15,8 @@ internal sealed class SlowCall : RequestRule
 
     public override string Claim => "A call that is only slow causes no failure.";
 
+    public override string Assumption => "The request must not fail with this exception when a call is slow.";
+
     public override string Predicate => "fails";
 
     public override string Repair =>

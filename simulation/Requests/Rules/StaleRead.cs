@@ -18,6 +18,8 @@ internal sealed class StaleRead : RequestRule
 
     public override string Claim => "The next read answers as a host with empty caches does.";
 
+    public override string Assumption => "Clients must see a write, and nothing outside the test clears this cache entry.";
+
     public override string Predicate => "keeps a stale answer";
 
     public override string Repair =>

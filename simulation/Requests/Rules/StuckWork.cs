@@ -15,6 +15,8 @@ internal sealed class StuckWork : RequestRule
 
     public override string Claim => "Stored work is completed even if its worker crashes.";
 
+    public override string Assumption => "No operator or other service resumes the work of a crashed worker.";
+
     public override string Predicate => "leaves its work half done";
 
     public override string Repair =>

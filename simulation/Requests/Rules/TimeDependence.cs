@@ -17,6 +17,8 @@ internal sealed class TimeDependence : RequestRule
 
     public override string Claim => "A request still works after time has passed, and across a change of the clocks.";
 
+    public override string Assumption => "A host runs for that long, and nothing outside the test renews what has expired.";
+
     public override string Predicate => "does not work as before";
 
     public override string Repair => "Renew what expires, and store and compare times in UTC.";

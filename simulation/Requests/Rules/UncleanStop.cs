@@ -15,6 +15,8 @@ internal sealed class UncleanStop : RequestRule
 
     public override string Claim => "A graceful stop ends, and leaves nothing running.";
 
+    public override string Assumption => "A graceful stop must end all work of the host in time, although the process exits afterwards.";
+
     public override string Predicate => "outlives the stop";
 
     public override string Repair => "Pass the stopping token to every wait, and end or await all timers and tasks in StopAsync.";

@@ -13,6 +13,8 @@ internal sealed class UnrelatedException : RequestRule
 
     public override string Claim => "A failed call causes no programming error, such as a null reference.";
 
+    public override string Assumption => "This exception is not an accepted way to report the failure.";
+
     public override string Predicate => "throws an unrelated exception";
 
     public override string Repair => "Let the original error propagate, or handle the missing result.";

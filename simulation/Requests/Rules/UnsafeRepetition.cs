@@ -15,6 +15,8 @@ internal sealed class UnsafeRepetition : RequestRule
 
     public override string Claim => "A repeated PUT or DELETE, or a request with the same idempotency key, changes no more data.";
 
+    public override string Assumption => "Clients or proxies repeat this request, and expect no further change.";
+
     public override string Predicate => "is applied twice";
 
     public override string Repair => "Change the data only if the request finds the old state, or store its key in the same transaction.";

@@ -17,6 +17,9 @@ internal sealed class WriteSkew : RequestRule
 
     public override string Claim => "Two overlapping requests have the effect of one after the other.";
 
+    public override string Assumption =>
+        "Clients and other servers rely on getting the responses and calls of some sequence of the two requests.";
+
     public override string Predicate => "acts on outdated data";
 
     public override string Repair =>

@@ -15,7 +15,11 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
 {
     /// <summary>Of all sessions, new ones first.</summary>
     public IReadOnlyList<SoakFailure> Failures { get; } =
-        [.. Results.Failures.OrderBy(static failure => failure.Status).ThenBy(static failure => failure.Class)];
+    [
+        .. from failure in Results.Failures
+           orderby failure.Status, StoredTestRun.Of(failure)?.Basis is { IsWitnessed: false }, failure.Class
+           select failure,
+    ];
 
     public IReadOnlyList<ScenarioTotals> Totals => Results.Totals;
 

@@ -30,6 +30,7 @@ internal static class SoakResults
         Finding stored = Finding.Of(new Violation(failure.Class, failure.Name, failure.Message), failure.Scenario) with
         {
             Rule = ViolationSignature.CheckOf(failure.Name),
+            Basis = StoredTestRun.Of(failure)?.Basis,
             Heading = SoakReport.TitleOf(failure),
             Story = report.DetailsOf(failure).Split('\n'),
         };

@@ -28,6 +28,9 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
     /// <summary>The options of <c>simgraph test</c> that select it on any machine; null in older state.</summary>
     public string? Selection { get; init; }
 
+    /// <summary>Null in older state.</summary>
+    public ErrorBasis? Basis { get; init; }
+
     public static string ScenarioOf(string assembly) => ScenarioPrefix + Path.GetFileNameWithoutExtension(assembly);
 
     /// <summary>Null if the failure is not one of a test.</summary>
@@ -41,7 +44,10 @@ internal sealed record StoredTestRun(string[] Tests, bool IsParallel, string Com
         var run = new StoredTestRun([.. found.Run.NeededTests()], found.Run.IsParallel, finding.Command)
         {
             IsSwept = found.Routes is not [],
-            Context = found.Context,
+            Basis = found.Basis,
+
+            // The state follows each error about a column by itself.
+            Context = found.Context is { } context ? context with { SameColumn = null } : null,
             Selection = ReproduceCommand.OptionsOf(found.Run),
         };
         return RunSummaryViolation.Of(finding, found.Run.Seed, found.Failures) with

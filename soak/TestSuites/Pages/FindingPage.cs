@@ -31,6 +31,10 @@ internal static class FindingPage
         IEnumerable<(SourceLocation, int)> places = described.Locations.Select(static location => (location, 0)).Concat(ofSteps);
         return new PageFinding(id, RankOf(finding), FindingText.TitleOf(finding))
         {
+            Basis = finding.Basis,
+            Place = described.Locations.FirstOrDefault() is { } place ? $"{Path.GetFileName(place.Path)}:{place.Line}" : null,
+            Repair = finding.Request?.Verdict.Repair,
+            SameColumn = [.. finding.SameColumn.Select(FindingText.TitleOf)],
             Explanation = explanation,
             Steps = steps,
             Rows = finding.Request?.Verdict.Rows,

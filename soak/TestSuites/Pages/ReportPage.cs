@@ -54,7 +54,8 @@ internal static class ReportPage
     public static SuitePage Of(SuiteReport report)
     {
         var ids = new FindingFiles(string.Empty);
-        IEnumerable<TestFinding> ranked = report.Findings.GroupBy(static one => one.IsAccepted).SelectMany(SuiteView.WithLeaksMerged)
+        IEnumerable<TestFinding> ranked = ColumnGroups.Join(report.Findings)
+            .GroupBy(static one => one.IsAccepted).SelectMany(SuiteView.WithLeaksMerged)
             .OrderBy(static one => (one.IsAccepted, one.IsMinor, one.Rank));
         (TestFinding Found, PageFinding Shown)[] findings =
             [.. ranked.Select((one, index) => (one, FindingPage.Of(one, ids.Take(one), TestRecording.Of(one), index < ThreadsMax)))];

@@ -36,7 +36,7 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
     {
         // A fault of background work concerns the route only if it has damaged the effect of the request.
         bool IsOwn(TrialOutcome outcome) => !outcome.IsBackground
-            || findings.Any(one => one.Found.Request is { Verdict.Rows: not null } request && request.Causes.Contains(outcome.Cause));
+            || findings.Any(one => one.Found.Request is { Verdict.Rows: not null } && one.Found.Explains(outcome.Cause));
         List<PageRoute.Cell> cells = CellsOf(route.Outcomes.Where(IsOwn));
 
         // An overlap that fails on one host is not repeated with a replica, so the remaining trials there prove nothing.

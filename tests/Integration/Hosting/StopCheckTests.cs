@@ -23,6 +23,9 @@ public sealed class StopCheckTests(PatchingFixture fixture)
             report.Findings.Where(static found => !found.IsMinor)
                 .Select(static found => $"{found.Test}: {found.Rank}: {found.Result.Stop?.Title ?? found.Result.Message}")
                 .Order(StringComparer.Ordinal));
+        Assert.All(
+            report.Findings.Where(static found => found is { FailsCommand: true, Result.Stop: not null }),
+            static found => Assert.NotNull(found.Basis));
         TestFinding early = report.Findings.Single(static found => found.Test == "Workers.Leaky.Lease_is_acquired");
         Assert.Matches(@"(?s)earlier than in the test.*changes `_renewals` +Lease\.cs:29", early.Result.Message);
         TestFinding gone = report.Findings.Single(static found => found.Test == "StopTests.Peers.Dials_again_without_its_token");

@@ -187,9 +187,12 @@ public sealed class ConditionTests
     public void The_gravest_trial_of_a_cause_covers_the_others_but_not_the_reverse()
     {
         var request = new JudgedRequest($"200 {One} {Done}");
-        RequestVerdict clean = request.Judge.Judge(Trial("200"))!, halfDone = request.Judge.Judge(Trial($"200 {One}"))!;
+        RequestVerdict clean = request.Judge.Judge(Trial("200"), "fails")!, halfDone = request.Judge.Judge(Trial($"200 {One}"), "fails")!;
 
         Assert.Equal((true, false), (halfDone.Covers(clean), clean.Covers(halfDone)));
+
+        // If the test overlooks one lost write, it may still notice the other.
+        Assert.False(request.Judge.Judge(Trial($"200 {One}"))!.Covers(request.Judge.Judge(Trial("200"))!));
     }
 
     private static TrialResult Caught(TrialResult trial) => trial with { First = trial.First with { MayHaveNotified = true } };

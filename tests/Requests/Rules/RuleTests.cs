@@ -97,6 +97,21 @@ public sealed class RuleTests
     }
 
     [Fact]
+    public void Each_error_is_witnessed_or_has_the_assumption_of_its_rule()
+    {
+        var rules = Examples.Values.Select(static one => one.Request.Judge.Judge(one.Faulty, one.TestFailure)!)
+            .Where(static verdict => verdict.IsError).ToLookup(static error => error.IsWitnessed, static error => error.Rule);
+
+        Assert.Equal(
+            [
+                "double-update", "duplicate-delivery", "duplicate-row", "exceeded-limit", "hang", "host-stops", "ignored-failure",
+                "lost-update", "worker-ends", "write-skew",
+            ],
+            rules[true].Select(static rule => rule.Name).Order(StringComparer.Ordinal));
+        Assert.All(rules[false], static rule => Assert.NotNull(rule.Assumption));
+    }
+
+    [Fact]
     public void Each_rule_is_listed() => Registrations.AssertComplete(RequestRules.All, nameof(RequestRules));
 
     [Fact]

@@ -34,10 +34,11 @@ public sealed class GeneratedPagesTests
     [Fact]
     public void Each_rule_for_stops_has_its_claim_and_its_summary()
     {
-        IEnumerable<string> rows =
-            StopRules.All.Select(static rule => $"| `{rule.Name}` | {rule.Claim} | {ClassSummary.Of(rule, "Stops/Rules")} |");
+        IEnumerable<string> rows = StopRules.All.Select(static rule =>
+            $"| `{rule.Name}` | {rule.Claim} | {ClassSummary.Of(rule, "Stops/Rules")} | {rule.Assumption ?? "none"} |");
+        string[] head = ["| rule | what must hold | how it is broken | assumption, unless witnessed |", "|---|---|---|---|"];
 
-        GeneratedRegion.Check("rules.md", "stop rules", ["| rule | what must hold | how it is broken |", "|---|---|---|", .. rows]);
+        GeneratedRegion.Check("rules.md", "stop rules", [.. head, .. rows]);
     }
 
     [Fact]
@@ -71,6 +72,7 @@ public sealed class GeneratedPagesTests
             rule.Claim,
             string.Empty,
             .. GeneratedRegion.ListItem($"**Example:** {char.ToUpperInvariant(parts[1][0])}{parts[1][1..]}"),
+            .. rule.Assumption is null ? [] : GeneratedRegion.ListItem($"**Assumption, unless witnessed:** {rule.Assumption}"),
             .. GeneratedRegion.ListItem($"**Repair:** {rule.Repair}"),
             string.Empty,
         ];

@@ -19,8 +19,8 @@ export function findingView(finding) {
 }
 
 /** @param {string} line */
-function explanationLine(line) {
-    const label = /^[A-Z][a-z]+:/.exec(line)?.[0] ?? '';
+export function explanationLine(line) {
+    const label = /^[A-Z][a-z]+( column)?:/.exec(line)?.[0] ?? '';
     return element('p', 'lines', element('strong', '', label), line.slice(label.length));
 }
 

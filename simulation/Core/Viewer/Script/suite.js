@@ -3,7 +3,7 @@
 import { decode } from './data.js';
 import { breakable, byId, element, linkTo } from './dom.js';
 import { findingView } from './finding.js';
-import { summaryView } from './summary.js';
+import { groupsOf, summaryView } from './summary.js';
 import { openRun } from './viewer.js';
 
 /** @param {import('./data.js').SuiteData} suite */
@@ -11,11 +11,8 @@ export async function openSuite(suite) {
     const navigation = byId('findings');
     navigation.hidden = suite.summary.length === 0;
     navigation.append(element('p', 'quiet', ...breakable(suite.title)), linkTo('', '', 'Summary'));
-    for (const rank of new Set(suite.findings.map(finding => finding.rank))) {
-        const findings = suite.findings.filter(finding => finding.rank === rank);
-        navigation.append(
-            element('h2', '', element('span', `state ${rank}`, rank), ` ${findings.length}`),
-            ...findings.map(finding => linkTo(finding.id, '', ...breakable(finding.title))));
+    for (const { heading, findings } of groupsOf(suite.findings)) {
+        navigation.append(heading, ...findings.map(finding => linkTo(finding.id, '', ...breakable(finding.title))));
     }
 
     // The viewer of a run fills the document only once.

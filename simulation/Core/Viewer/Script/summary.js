@@ -1,7 +1,8 @@
 import { breakable, element, linkTo, tableOf } from './dom.js';
+import { explanationLine } from './finding.js';
 
-/** The totals, the table of routes and faults, and what was not checked. @param {import('./data.js').SuiteData} suite */
-export function summaryView({ summary: [totals, ...notes], faults, routes }) {
+/** The findings, the table of routes and faults, and what was not checked. @param {import('./data.js').SuiteData} suite */
+export function summaryView({ summary: [totals, ...notes], findings, faults, routes }) {
     const rows = routes.map(route => [
         element('span', '', ...breakable(route.name)), ...faults.map(fault => outcomeOf(route, fault)), coverageOf(route),
     ]);
@@ -10,7 +11,42 @@ export function summaryView({ summary: [totals, ...notes], faults, routes }) {
     const table = [
         element('h2', '', 'Routes and faults'), tableOf('routes', ['route', ...faults, 'coverage'], rows), element('p', 'quiet', legend),
     ];
-    return [element('h1', '', totals), element('p', 'lines', notes.join('\n')), ...routes.length > 0 ? table : []];
+
+    // Without these lines at the top, a search that has proved nothing would look like a pass.
+    const caveats = notes.filter(note => /^(Inconclusive|Incomplete)\b/.test(note));
+    const scope = notes.filter(note => !caveats.includes(note));
+    return [
+        element('h1', '', totals),
+        ...caveats.map(note => element('p', 'lines undecided', note)),
+        ...groupsOf(findings).flatMap(group => [group.heading, ...group.findings.map(cardOf)]),
+        ...routes.length > 0 ? table : [],
+        ...scope.length > 0 ? [element('h2', '', 'What was checked'), element('p', 'lines', scope.join('\n'))] : [],
+    ];
+}
+
+/** Groups findings by their rank, and errors also by what they rest on. @param {import('./data.js').Finding[]} all */
+export function groupsOf(all) {
+    return [...new Set(all.map(labelOf))].map(label => {
+        const findings = all.filter(finding => labelOf(finding) === label);
+        return { heading: element('h2', '', element('span', `state ${findings[0].rank}`, label), ` ${findings.length}`), findings };
+    });
+}
+
+/** @param {import('./data.js').Finding} finding */
+function labelOf({ rank, basis }) {
+    if (rank !== 'error' || !basis) return rank;
+    return basis.isWitnessed ? 'witnessed error' : 'error with an assumption';
+}
+
+/** @param {import('./data.js').Finding} finding */
+function cardOf({ id, rank, title, place, basis, repair, sameColumn }) {
+    const lines = [
+        ...sameColumn.map(other => `Same column: ${other}`),
+        ...basis ? [`${basis.isWitnessed ? 'Witnessed' : 'Assumption'}: ${basis.sentence}`] : [],
+        ...repair ? [`Repair: ${repair}`] : [],
+    ];
+    const heading = element('header', '', linkTo(id, '', ...breakable(title)), element('span', 'quiet', place ?? ''));
+    return element('section', 'card', heading, ...rank === 'error' ? lines.map(explanationLine) : []);
 }
 
 /** @param {import('./data.js').Route} route @param {string} fault */

@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Reports;
+
 namespace SimGraph.Simulation.Viewer.Suites;
 
 /// <summary>A finding as the page shows it.</summary>
@@ -6,6 +8,17 @@ namespace SimGraph.Simulation.Viewer.Suites;
 /// <param name="Title">One sentence.</param>
 internal sealed record PageFinding(string Id, string Rank, string Title)
 {
+    /// <summary>Null unless it is an error.</summary>
+    public ErrorBasis? Basis { get; init; }
+
+    /// <summary>Its most relevant source line, such as <c>Cart.cs:12</c>.</summary>
+    public string? Place { get; init; }
+
+    public string? Repair { get; init; }
+
+    /// <summary>The titles of the further errors that it stands for.</summary>
+    public IReadOnlyList<string> SameColumn { get; init; } = [];
+
     /// <summary>The lines of its report, without the story.</summary>
     public IReadOnlyList<string> Explanation { get; init; } = [];
 

@@ -162,6 +162,11 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
             return StillFails($"a new search has found it again{rank}.", same);
         }
 
+        if (Array.Find(findings, found => found.Signatures.Intersect(_before.SameColumn ?? []).Any()) is { } joined)
+        {
+            return StillFails($"another error about the same column remains: {joined.Result.Signature}.", joined);
+        }
+
         TestFinding[] suspects = Array.FindAll(findings, MayBeAnotherForm);
         if (Array.Find(suspects, found => found.Rank == FindingRank.Error && _before.Others?.ContainsKey(found.Key) == false) is { } error)
         {

@@ -32,6 +32,10 @@ internal sealed record FindingContext
     /// <summary>The other findings of its test or routes, by rank and signature, with their failures; null if they are unknown.</summary>
     public IReadOnlyDictionary<string, int>? Others { get; init; }
 
+    /// <summary>The signatures of the errors that its report has joined with it; null for none. It is fixed only if they are too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? SameColumn { get; init; }
+
     /// <summary>The reasons of the gaps of its routes. It was found in spite of them, so they cannot hide it.</summary>
     public IReadOnlyList<string> Gaps { get; init; } = [];
 

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Model.Suites;
 
@@ -10,6 +11,9 @@ internal sealed record StopVerdict(string Title, string Method, bool IsError)
 {
     /// <summary>The names of the classes that it is about: that of the owner, and usually that of the work.</summary>
     public IReadOnlyList<string> Classes { get; init; } = [];
+
+    /// <summary>What it rests on, if it is an error.</summary>
+    public ErrorBasis? Basis { get; init; }
 
     public IReadOnlyList<StopStep> Steps { get; init; } = [];
 

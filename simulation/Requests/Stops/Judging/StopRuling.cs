@@ -2,6 +2,7 @@ using System.Globalization;
 using SimGraph.Hosting.Requests.Stops.Doubts;
 using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Stops.Rules;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Requests.Stops.Judging;
 
@@ -9,6 +10,11 @@ namespace SimGraph.Hosting.Requests.Stops.Judging;
 internal sealed record StopRuling(StopEvidence Stop, StopRule Rule, StopBreach Breach, StopDoubt? Doubt)
 {
     public bool IsError => Doubt is null;
+
+    /// <summary>What it rests on, if it is an error.</summary>
+    public ErrorBasis Basis => Stop.Outcome is StopOutcome.Hangs or StopOutcome.HangsInOverlap
+        ? ErrorBasis.Witnessed("The stop never ends.")
+        : ErrorBasis.Assumed(Rule.Assumption ?? Rule.Claim);
 
     /// <summary>Whether a report only counts it.</summary>
     public bool IsMinor => Doubt?.IsMinor(Stop, Breach.Work) == true;

@@ -13,6 +13,8 @@ internal sealed class EndlessWork : StopRule
 
     public override string Claim => "After a stop, all tasks, threads and timers end.";
 
+    public override string Assumption => "This work belongs to the stopped object, and is not meant to run until the process exits.";
+
     public override IReadOnlyList<StopDoubt> Doubts =>
         [new NeverStopped(), new ReleasedAtExit(), new SelectedPart(), new EndsAtDisposal(), new LongDelay()];
 

@@ -12,6 +12,8 @@ internal sealed class LateAction : StopRule
 
     public override string Claim => "After a stop has returned, no work continues its job.";
 
+    public override string Assumption => "Callers rely on the work having ended when the stop returns.";
+
     public override IReadOnlyList<StopDoubt> Doubts =>
         [new SelectedPart(), new OnlySignals(), new SynchronousStop(), new EndsAtDisposal(), new UncertainOwner()];
 

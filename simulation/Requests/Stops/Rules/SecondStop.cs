@@ -13,6 +13,8 @@ internal sealed class SecondStop : StopRule
 
     public override string Claim => "A stop tolerates a second call while the first one is pending.";
 
+    public override string Assumption => "Two callers may stop this object at the same time.";
+
     public override IReadOnlyList<StopDoubt> Doubts => [new SingleCaller()];
 
     public override StopBreach? Check(StopEvidence stop)

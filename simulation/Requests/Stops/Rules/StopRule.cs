@@ -12,6 +12,9 @@ internal abstract class StopRule
     /// <summary>What a correct owner does, as one sentence.</summary>
     public abstract string Claim { get; }
 
+    /// <summary>What an error takes for granted unless it is witnessed; null if that is no more than the <see cref="Claim"/>.</summary>
+    public virtual string? Assumption => null;
+
     /// <summary>The reasons that can lower its breaches to warnings, the most specific first.</summary>
     public abstract IReadOnlyList<StopDoubt> Doubts { get; }
 

@@ -13,6 +13,8 @@ internal sealed class StopTimesOut : StopRule
 
     public override string Claim => "A stop ends because its work has ended, and not because a time limit has passed.";
 
+    public override string Assumption => "The time limit is a last resort, and not the intended way to end this work.";
+
     public override IReadOnlyList<StopDoubt> Doubts =>
         [new TestCutShort(), new GracePeriod(), new ReportedTimeout(), new Polling(), new SuppliedTask(), new UnseenWork()];
 

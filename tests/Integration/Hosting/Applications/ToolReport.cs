@@ -26,7 +26,8 @@ internal sealed record ToolReport(string Text)
     /// <summary>Compares the headlines, without their conditions, with the sorted lines of a file.</summary>
     public void HasFindingsOf(string file)
     {
-        IEnumerable<string> found = Headlines.Select(static line => line.Split(" if ")[0]).Order(StringComparer.Ordinal);
+        IEnumerable<string> joined = Find("(?<=^  Same column: ).*").Select(static title => $"error: {title}");
+        IEnumerable<string> found = Headlines.Concat(joined).Select(static line => line.Split(" if ")[0]).Order(StringComparer.Ordinal);
         Assert.True(File.ReadLines(file).SequenceEqual(found), $"the findings should be:\n{File.ReadAllText(file)}\nbut are:\n{Text}");
     }
 }

@@ -34,8 +34,8 @@ public sealed class TestOutputsTests : IDisposable
         Assert.Equal((4, 1, 1), ((int)suite.Attribute("tests")!, (int)suite.Attribute("failures")!, (int)suite.Attribute("skipped")!));
         Assert.Equal(["failure", "system-out", "system-out", "skipped"], suite.Elements().Elements().Select(one => one.Name.LocalName));
         Assert.EndsWith(
-            "<a> & ]]> \uFFFD\uFFFD\uFFFD\uFFFD\U0001F600\n  reproduce  repeat Races", suite.Descendants("failure").Single().Value,
-            StringComparison.Ordinal);
+            "<a> & ]]> \uFFFD\uFFFD\uFFFD\uFFFD\U0001F600\n  Witnessed: The test fails.\n  reproduce  repeat Races",
+            suite.Descendants("failure").Single().Value, StringComparison.Ordinal);
 
         XElement run = XElement.Parse(TrxReport.Write(TestOutcome.Of(report), report.Elapsed, DateTimeOffset.UnixEpoch));
         string[] Values(string element, string attribute) =>

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -258,19 +257,10 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             yield break;
         }
 
-        // The wait for background work can fail an assertion too, so the test must pass after that wait without the fault.
-        if (verdict.Harm is Harm.IgnoredCall or Harm.StaleEntry)
+        foreach (TrialRun run in AssertionCheck.Conclude(own, Log))
         {
-            var control = new TrialRun(_tests, suspect.Plan with { Trial = new(Reference.Once) });
-            yield return control;
-            if (!control.Result.HasPassed)
-            {
-                Log.Add(RequestGaps.TestFailsAfterWait(target.Test.Name));
-                yield break;
-            }
+            yield return run;
         }
-
-        Log.Confirmed.Add(own);
     }
 
     /// <summary>Returns the remaining trials that need runs of their own.</summary>

@@ -3,9 +3,15 @@ using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Driver.Tests.Suites;
 
-/// <summary>Which findings fail the command, besides errors.</summary>
+/// <summary>Which findings fail the command. By default, all errors do.</summary>
 internal sealed record FailPolicy
 {
+    /// <summary>Whether errors that rest on an assumption pass, unless another member names their kind.</summary>
+    public bool OnlyWitnessed { get; init; }
+
+    /// <summary>Overrides <see cref="OnlyWitnessed"/>.</summary>
+    public bool AllErrors { get; init; }
+
     /// <summary>All warnings, except harmless leaks and races.</summary>
     public bool Warnings { get; init; }
 
@@ -21,7 +27,13 @@ internal sealed record FailPolicy
     /// <summary>The largest margin that fails; null if none does.</summary>
     public TimeSpan? Margin { get; init; }
 
-    public bool Forbids(TestFinding finding) => finding switch
+    public TestFinding Apply(TestFinding finding) => finding with { IsForbidden = Forbids(finding), IsTolerated = Tolerates(finding) };
+
+    // An error never passes where the same finding would fail as a warning.
+    private bool Tolerates(TestFinding finding) =>
+        OnlyWitnessed && !AllErrors && finding.IsAssumed && !Forbids(finding with { Rank = FindingRank.Warning });
+
+    private bool Forbids(TestFinding finding) => finding switch
     {
         { Rank: FindingRank.AlwaysFails } => AlwaysFailing,
         { Rank: not FindingRank.Warning } => false,

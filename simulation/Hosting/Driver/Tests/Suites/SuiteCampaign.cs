@@ -154,7 +154,7 @@ internal sealed class SuiteCampaign(
 
     private void Announce(RequestSearches searches)
     {
-        foreach (TestFinding found in searches.Findings(Name).Select(one => one with { IsForbidden = _options.FailOn.Forbids(one) }))
+        foreach (TestFinding found in searches.Findings(Name).Select(_options.FailOn.Apply))
         {
             if (found.IsMinor || _options.Accepts(found))
             {
@@ -191,10 +191,11 @@ internal sealed class SuiteCampaign(
         progress?.Invoke(source.Progress with { IsExplaining = true });
         Within(_options.Deadline?.Review, Refine, cancellation);
         IReadOnlyList<RouteCoverage> coverage = source.Searches.Totals().Coverage;
-        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage, source.Searches.SendersOf));
+        TestFinding[][] groups = ColumnGroups.Of(findings.Where(finding => finding.Request is not null && !_options.Accepts(finding)));
+        TestFinding[] JoinedWith(TestFinding finding) => [.. Array.Find(groups, group => group.Contains(finding))?.Except([finding]) ?? []];
+        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage, source.Searches.SendersOf, JoinedWith(finding)));
         review.Record(findings);
         KnownDifferences.AddTo(findings, assembly.Path);
-        findings = [.. findings.Select(finding => finding with { IsForbidden = _options.FailOn.Forbids(finding) })];
-        return unrepeatable is null ? findings : [.. findings, unrepeatable];
+        return Array.ConvertAll(unrepeatable is null ? findings : [.. findings, unrepeatable], _options.FailOn.Apply);
     }
 }

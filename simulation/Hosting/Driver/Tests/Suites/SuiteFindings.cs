@@ -109,10 +109,13 @@ internal static class SuiteFindings
             .Select(cause =>
             {
                 (RunSeries Series, FailureTally Failure)[] all = [.. cause.SelectMany(static victim => victim.Failures)];
-                FailureTally shown = all.Select(static one => one.Failure).MinBy(static one => (!one.IsError, one.Run.IsParallel))!;
+                FailureTally shown = all.Select(static one => one.Failure)
+                    .MinBy(static one => (!one.IsError, IsAssumed(one), one.Run.IsParallel))!;
+                FailureTally simplest = all.Select(static one => one.Failure).MinBy(static one => (!one.IsError, one.Run.IsParallel))!;
                 return Finding(assembly, shown, all.Select(static one => one.Series).Distinct().Sum(static series => series.Runs)) with
                 {
                     Failures = all.Sum(static one => one.Failure.Count),
+                    Displaced = shown == simplest ? null : Finding(assembly, simplest, runs: 0),
                     Field = cause.Key.Field,
                     OtherTests = [.. cause.Select(static victim => victim.Failures.Key).Where(name => name != shown.Result.Test)],
                 };
@@ -130,6 +133,8 @@ internal static class SuiteFindings
         TestMethod? victim = failure.Run.Tests.FirstOrDefault(test => test.Name == failure.Result.Test);
         return fields.FirstOrDefault(field => field.Users.Contains(victim) && others.Any(field.Writers.Contains))?.Name;
     }
+
+    private static bool IsAssumed(FailureTally failure) => failure.IsError && TestBasis.Of(failure.Result) is { IsWitnessed: false };
 
     private static bool Outweighs(FailureTally error, FailureTally other) =>
         error is { IsError: true, Result.Stop: { } stop }

@@ -74,6 +74,21 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>Whether the <see cref="FailPolicy"/> treats it like an error.</summary>
     public bool IsForbidden { get; init; }
 
+    /// <summary>Whether the <see cref="FailPolicy"/> lets it pass, although it is an error.</summary>
+    public bool IsTolerated { get; init; }
+
+    /// <summary>The further errors that it stands for in a report. See <see cref="ColumnGroups"/>.</summary>
+    public IReadOnlyList<TestFinding> SameColumn { get; init; } = [];
+
+    /// <summary>The error with an assumption in whose place this witnessed one is shown. A baseline may list either.</summary>
+    public TestFinding? Displaced { get; init; }
+
+    /// <summary>Null unless it is an error.</summary>
+    public ErrorBasis? Basis => Rank == FindingRank.Error ? TestBasis.Of(Result) : null;
+
+    /// <summary>Whether it is an error that rests on an assumption.</summary>
+    public bool IsAssumed => Basis is { IsWitnessed: false };
+
     /// <summary>Whether the time has ended before it was shrunk.</summary>
     public bool IsUnreviewed { get; init; }
 
@@ -96,21 +111,21 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>Whether it is about a route, whichever test has sent the request.</summary>
     public bool IsOfRequest => Result.Verdict == TestVerdict.Request || Run.IsSimultaneous;
 
-    public bool FailsCommand => !IsAccepted && (Rank == FindingRank.Error || IsForbidden);
+    public bool FailsCommand => !IsAccepted && !IsTolerated && (Rank == FindingRank.Error || IsForbidden);
 
     /// <summary>Whether the report only counts it.</summary>
     public bool IsMinor => Result is { IsHarmless: true } or { Finding.Verdict.IsMinor: true } && !IsForbidden;
 
     /// <summary>Sorts the findings that are most likely to fail on a real machine first.</summary>
-    public (FindingRank, bool, bool, TimeSpan) Order =>
-        (Rank, Result.Verdict == TestVerdict.Leak, Result.Verdict == TestVerdict.DataRace, Margin ?? TimeSpan.MaxValue);
+    public (FindingRank, bool, bool, bool, TimeSpan) Order =>
+        (Rank, IsAssumed, Result.Verdict == TestVerdict.Leak, Result.Verdict == TestVerdict.DataRace, Margin ?? TimeSpan.MaxValue);
 
     /// <summary>Whether it stands for the trials that have failed with a cause.</summary>
     public bool Explains(string? cause)
     {
         if (Request is { } request)
         {
-            return request.Causes.Contains(cause);
+            return request.Causes.Contains(cause) || SameColumn.Any(other => other.Explains(cause));
         }
 
         return Run is { Requests.Trial: not null, IsSimultaneous: false } && Result.Signature == cause;
@@ -124,17 +139,22 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
             return false;
         }
 
-        return Rank <= searched.Rank && stop.Classes.Contains((restart.Awaited ?? restart.Active)?.Class);
+        bool isAsGrave = (Rank, IsAssumed).CompareTo((searched.Rank, searched.IsAssumed)) <= 0;
+        return isAsGrave && stop.Classes.Contains((restart.Awaited ?? restart.Active)?.Class);
     }
 
     /// <summary>Adds its <see cref="Context"/>.</summary>
     /// <param name="all">The findings of its campaign.</param>
     /// <param name="coverage">The routes of its campaign.</param>
     /// <param name="sendersOf">Returns the <see cref="FindingContext.Senders"/> of a route.</param>
-    public TestFinding Among(IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage, Func<Route, IEnumerable<string>> sendersOf)
+    /// <param name="sameColumn">The other errors that reports join with it.</param>
+    public TestFinding Among(
+        IEnumerable<TestFinding> all, IEnumerable<RouteCoverage> coverage, Func<Route, IEnumerable<string>> sendersOf,
+        params TestFinding[] sameColumn)
     {
         var own = FindingContext.Of(Run);
-        Route[] routes = [.. own.Routes.Union(Routes)];
+        Route[] routes =
+            [.. sameColumn.Prepend(this).SelectMany(static one => FindingContext.Of(one.Run).Routes.Concat(one.Routes)).Distinct()];
 
         // A defect of background work shows at whichever route is searched first.
         bool IsNeighbor(TestFinding other) => routes is [] ? other.Test == Test
@@ -145,6 +165,8 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
         FindingContext context = own with
         {
             Routes = routes,
+            SameColumn = sameColumn is [] ? null : [.. sameColumn.Select(static one => one.Result.Signature)],
+            NeedsOtherTests = own.NeedsOtherTests || sameColumn.Any(static one => FindingContext.Of(one.Run).NeedsOtherTests),
             Senders = [.. routes.SelectMany(sendersOf).Distinct()],
             Failures = Failures,
             Runs = Runs,

@@ -6,8 +6,8 @@ namespace SimGraph.Hosting.Driver.Tests.Suites.Series;
 
 // One defect usually breaks many trials: at several calls, under several faults, and through several routes. A report should have one
 // finding for it. So a run is dropped if another run explains it, the rest are grouped by their cause, and causes at the same source lines
-// are joined. The gravest run of each group shows the finding. A run that has ended in the race of a collection has no verdict about its
-// request, and is grouped only by its signature.
+// are joined. A witnessed run of each group shows the finding, or else the gravest. A run that has ended in the race of a collection has no
+// verdict about its request, and is grouped only by its signature.
 /// <summary>Explains the confirmed runs of all searches by the fewest findings.</summary>
 internal static class RequestCauses
 {
@@ -32,7 +32,7 @@ internal static class RequestCauses
     {
         TrialRun[] runs = [.. group.Select(static one => one.Run)];
         TrialLog[] logs = [.. group.Select(static one => one.Log).Distinct()];
-        TrialRun shown = runs.MaxBy(static run => run.Finding?.Verdict.Gravity)!;
+        TrialRun shown = runs.MaxBy(static run => (run.Finding?.Verdict.IsWitnessed, run.Finding?.Verdict.Gravity))!;
         RequestFinding? joined = shown.Finding?.JoinedWith(FindingsOf(runs), FindingsOf(logs.SelectMany(static log => log.Confirmed)), all);
         FindingRank rank = shown.IsError ? FindingRank.Error : FindingRank.Warning;
         return new TestFinding(rank, assembly, shown.Run, shown.Result with { Finding = joined })

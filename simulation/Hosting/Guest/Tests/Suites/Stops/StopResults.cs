@@ -88,6 +88,7 @@ internal static class StopResults
         return new StopVerdict(ruling.Title, method, ruling.IsError)
         {
             Classes = isAboutWork && work?.Class is { } code ? [owner, code] : [owner],
+            Basis = ruling.Basis,
             Steps = ruling.Steps(),
         };
     }

@@ -1,0 +1,62 @@
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Trials;
+using Xunit;
+using static SimGraph.Tests.Requests.Judging.JudgedRequest;
+
+namespace SimGraph.Tests.Requests.Judging;
+
+public sealed class BlamedColumnsTests
+{
+    [Theory]
+    [InlineData("t#1:n=50>49", "t#1:n=50>48", "t#1:n=50>49", "t.n", "SET n = n + @change")]
+    [InlineData("t#1:v=1>2,n=50>40", "t#1:v=1>3,n=50>30", "t#1:v=1>2,n=50>40", "t.n", "t.n is a counter")]
+    [InlineData("t#1:tags=a>ab", "t#1:tags=a>abb", "t#1:tags=a>ab", "t.tags", "Use a concurrency token")]
+    [InlineData("t#1:n=10>40,used=0>1", "t#1:n=10>40,used=0>1", "t#1:n=10>70,used=0>1", "t.used", "WHERE used = @old")]
+    [InlineData("t#1:n=100>30", "t#1:n=100>30", "t#1:n=100>-40", "t.n", "Check the limit")]
+    public void The_values_in_sequence_decide_the_advice(string once, string twice, string both, string column, string advice)
+    {
+        var request = new JudgedRequest($"200 {once}")
+        {
+            Twice = $"{(once == twice ? 409 : 200)} {twice}",
+            Calls = [Call("SELECT * FROM t"), Call("UPDATE t")],
+        };
+
+        AssertBlames(column, advice, request.Judge.Judge(Overlap($"200/200 {both}"))!);
+    }
+
+    [Theory]
+    [InlineData("room = ? AND day = ?", "t (room, day)", "unique index on t (room, day), and")]
+    [InlineData("room = ? AND day IS NULL", "t (room)", "filtered by the lookup's condition on day")]
+    [InlineData("room = ? OR day = ?", "t (room, day)", "for each alternative")]
+    [InlineData("room = ? AND day > ?", "t (room)", "serializable")]
+    public void The_lookup_of_a_duplicate_row_decides_its_index(string condition, string key, string advice)
+    {
+        const string Row = "+t:room=7,day=3,guest=ann";
+        var request = new JudgedRequest($"201 {Row}")
+        {
+            Twice = $"409 {Row}",
+            Calls = [Call($"SELECT guest FROM t WHERE {condition}"), Call("INSERT INTO t")],
+        };
+
+        AssertBlames(key, advice, request.Judge.Judge(Overlap($"201/201 {Row} {Row}"))!);
+        Assert.Empty(request.Judge.Judge(StateExamples.AtBoundary($"201/201 {Row} {Row}"))!.Columns);
+    }
+
+    [Fact]
+    public void Two_routes_whose_changes_cancel_out_have_a_counter()
+    {
+        const string Down = "t#1:n=50>45", Up = "t#1:n=50>55";
+        var request = new JudgedRequest($"200 {Down}")
+        {
+            Orders = [Trial($"200 {Down}", "200", Reference.Sequence, 0), Trial($"200 {Up}", "200", Reference.PartnerFirst, 0)],
+        };
+
+        AssertBlames("t.n", "is a counter", request.Judge.Judge(Trial($"200/200 {Down}", null, new OverlapTrial(), 0))!);
+    }
+
+    private static void AssertBlames(string column, string advice, RequestVerdict verdict)
+    {
+        Assert.Equal([column], verdict.Columns);
+        Assert.Contains(advice, verdict.Repair, StringComparison.Ordinal);
+    }
+}
