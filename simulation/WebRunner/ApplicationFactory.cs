@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Net;
 using System.Reflection;
 using System.Text;
@@ -17,13 +18,14 @@ namespace SimGraph.WebRunner;
 internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : WebApplicationFactory<TProgram>
     where TProgram : class
 {
-    private readonly SettingsWatch _settings = new(setup.Replaced);
+    private readonly SettingsWatch _settings = new(setup);
     private readonly DatabaseSchema _schema = new(setup);
     private readonly JsonSerializerOptions _json = new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
     private CancellationToken _stopping;
 
     public ApplicationControl Control =>
-        (Start, SendAsync, DescribeRoutes, _settings.Missing, Settings, () => _stopping.IsCancellationRequested, ClearCaches, Dispose);
+        (Start, SendAsync, DescribeRoutes, _settings.Missing, Settings, () => _stopping.IsCancellationRequested, ClearCaches, Dispose,
+            OnOpening, _settings.Suspects);
 
     protected override IEnumerable<Assembly> GetTestAssemblies() => [];
 
@@ -44,6 +46,12 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
     private string DescribeRoutes() => JsonSerializer.Serialize(new RouteReader(Services, setup.Own).Read(), _json);
 
     private KeyValuePair<string, string?>[] Settings() => _settings.Given();
+
+    private void OnOpening(object connection)
+    {
+        _settings.OnOpening((DbConnection)connection);
+        _schema.OnOpening((DbConnection)connection);
+    }
 
     private void ClearCaches() => (Services.GetService<IMemoryCache>() as MemoryCache)?.Clear();
 

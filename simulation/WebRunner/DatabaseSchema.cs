@@ -1,6 +1,4 @@
 using System.Data.Common;
-using System.Reflection;
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -8,12 +6,21 @@ namespace SimGraph.WebRunner;
 
 // Many applications expect `dotnet ef database update` to have run, and insert their initial rows right after Build(). So the migrations
 // run while the first host is built. An application that may create its schema in another way gets the first turn instead.
-/// <summary>Creates the tables of each context of EF Core. The application brings its own version of that library.</summary>
+/// <summary>Creates the application's tables: by the migrations of EF Core, then by SQL scripts, and the rest from the model.</summary>
 internal sealed class DatabaseSchema(ApplicationSetup setup)
 {
-    private const string Library = "Microsoft.EntityFrameworkCore";
-
+    private readonly SqlScripts _scripts = new(setup);
     private Type[]? _contexts;
+    private bool _awaitsMigrations = setup.SqlScripts is not [] && ContextDatabase.IsLibraryPresent;
+
+    /// <summary>Call before the application opens a connection.</summary>
+    public void OnOpening(DbConnection connection)
+    {
+        if (!_awaitsMigrations)
+        {
+            _scripts.RunOnce(connection, isMigrated: false);
+        }
+    }
 
     public void Register(IServiceCollection services)
     {
@@ -22,7 +29,8 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
             return;
         }
 
-        _contexts = [.. services.Select(static one => one.ServiceType).Where(static type => IsContext(type.BaseType)).Distinct()];
+        _contexts =
+            [.. services.Select(static one => one.ServiceType).Where(static type => ContextDatabase.IsContext(type.BaseType)).Distinct()];
         if (setup.CreatesOwnSchema)
         {
             services.Insert(0, ServiceDescriptor.Singleton<IHostedService>(provider => new FirstService(() => Create(provider))));
@@ -36,70 +44,32 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
         });
     }
 
-    private static bool IsContext(Type? type) => type is not null && (type.FullName == $"{Library}.DbContext" || IsContext(type.BaseType));
-
-    private static object? Call(object database, string name) =>
-        Type.GetType($"{Library}.RelationalDatabaseFacadeExtensions, {Library}.Relational")?.GetMethod(name, [database.GetType()])
-            ?.Invoke(null, BindingFlags.DoNotWrapExceptions, null, [database], null);
-
-    private static bool TryMigrate(object database)
-    {
-        if (!((IEnumerable<string>)Call(database, "GetMigrations")!).Any())
-        {
-            return false;
-        }
-
-        try
-        {
-            Call(database, "Migrate");
-            return true;
-        }
-        catch (InvalidOperationException) when (Call(database, "HasPendingModelChanges") is true)
-        {
-            // The migrations are older than the model.
-            return false;
-        }
-    }
-
-    private static bool TryCreateTables(object database)
-    {
-        Type creator = Type.GetType($"{Library}.Storage.IRelationalDatabaseCreator, {Library}.Relational")!;
-        var services = (IServiceProvider)database.GetType().GetInterface("IInfrastructure`1")!.GetProperty("Instance")!.GetValue(database)!;
-        try
-        {
-            creator.GetMethod("CreateTables")!.Invoke(services.GetService(creator), BindingFlags.DoNotWrapExceptions, null, [], null);
-            return true;
-        }
-        catch (DbException)
-        {
-            // They exist.
-            return false;
-        }
-    }
-
     private void Create(IServiceProvider services)
     {
         using IServiceScope scope = services.CreateScope();
-        object[] databases =
+        ContextDatabase[] databases =
         [
             .. from context in _contexts
-               let database = context.GetProperty("Database")!.GetValue(scope.ServiceProvider.GetRequiredService(context))
-               where Call(database, "IsRelational") is true
+               let database = new ContextDatabase(scope.ServiceProvider.GetRequiredService(context))
+               where database.IsRelational
                select database,
         ];
-        object[] unmigrated = Array.FindAll(databases, database => setup.CreatesOwnSchema || !TryMigrate(database));
-        SqlScripts.Run(setup, services.GetRequiredService<IConfiguration>(), hasTables: unmigrated.Length < databases.Length);
-
-        foreach (object database in unmigrated)
+        ContextDatabase[] migrated = setup.CreatesOwnSchema ? [] : Array.FindAll(databases, static database => database.TryMigrate());
+        Array.ForEach(migrated, database => _scripts.RunOnce(database.Connection, isMigrated: true));
+        foreach (ContextDatabase database in databases.Except(migrated))
         {
-            // EnsureCreated does nothing to a database that has any table, even one of another context.
-            object? isNew =
-                database.GetType().GetMethod("EnsureCreated")!.Invoke(database, BindingFlags.DoNotWrapExceptions, null, [], null);
-            if (isNew is true || (databases.Length > 1 && TryCreateTables(database)))
+            _scripts.RunOnce(database.Connection, isMigrated: false);
+            if (database.EnsureCreated())
             {
                 setup.Replaced("the schema, which is created from the model");
             }
+            else if (database.CreateMissingTables() is [_, ..] tables)
+            {
+                setup.Replaced($"missing tables, which are created from the model ({string.Join(", ", tables)})");
+            }
         }
+
+        _awaitsMigrations = false;
     }
 
     private sealed class FirstService(Action start) : IHostedService

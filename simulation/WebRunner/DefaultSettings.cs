@@ -1,3 +1,4 @@
+using System.Data.Common;
 using System.Text.RegularExpressions;
 
 namespace SimGraph.WebRunner;
@@ -8,6 +9,8 @@ namespace SimGraph.WebRunner;
 internal static partial class DefaultSettings
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
+    private const string ServerDatabase = "app", FileDatabase = "simgraph.db";
 
     // HS256 refuses a shorter key.
     private const int KeyLengthMin = 32;
@@ -40,11 +43,18 @@ internal static partial class DefaultSettings
             _ when Environment.GetEnvironmentVariable(key.Replace(":", "__", StringComparison.Ordinal)) is not null => null,
             _ when $"{given}".Length < KeyLengthMin && KeyOfTokens.IsMatch(key) => SigningKey,
             _ when string.IsNullOrWhiteSpace(given) && PartyOfTokens.IsMatch(key) => "localhost",
-            _ when lacksDatabase && Uses("Npgsql") => "Host=localhost;Database=app;Username=postgres",
-            _ when lacksDatabase && Uses("Microsoft.Data.Sqlite") => "Data Source=simgraph.db",
+            _ when lacksDatabase && Uses("Npgsql") => $"Host=localhost;Database={ServerDatabase};Username=postgres",
+            _ when lacksDatabase && Uses("Microsoft.Data.Sqlite") => $"Data Source={FileDatabase}",
+            _ when lacksDatabase && Uses("Microsoft.EntityFrameworkCore.SqlServer") => $"Server=localhost;Database={ServerDatabase}",
             _ => null,
         };
     }
+
+    public static bool IsConnectionString(string key) => DatabaseConnection.IsMatch(key);
+
+    /// <summary>Whether a connection leads to a database that <see cref="For"/> has supplied.</summary>
+    public static bool IsSupplied(DbConnection connection) =>
+        connection.Database == ServerDatabase || Path.GetFileName(connection.DataSource) == FileDatabase;
 
     public static string[] MembersOf(string missingSection) => SectionOfTokens.IsMatch(missingSection) ? ["Issuer"] : [];
 

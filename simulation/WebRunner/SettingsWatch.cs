@@ -1,17 +1,20 @@
 using System.Collections.Concurrent;
+using System.Data.Common;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
 
 namespace SimGraph.WebRunner;
 
 /// <summary>The last source of the configuration. It notes which settings the application reads, and which have no value.</summary>
-internal sealed partial class SettingsWatch(Action<string> replaced) : IConfigurationSource
+internal sealed partial class SettingsWatch(ApplicationSetup setup) : IConfigurationSource
 {
     private const string AnyMember = "NAME";
 
     private readonly ConcurrentDictionary<string, int> _missing = new(StringComparer.OrdinalIgnoreCase);
     private readonly ConcurrentDictionary<string, string?> _given = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentStack<string> _suppliedConnections = new();
     private int _reads;
+    private bool _hasOpenedSupplied;
 
     // The keys of the host begin with a lowercase letter, and have no sections.
     [GeneratedRegex("^(Logging|Serilog|Kestrel|OTEL|Metrics|Authentication:(Default|Schemes)|ForwardedHeaders|HTTPS?_PORT|ANCM|Aspire"
@@ -21,6 +24,17 @@ internal sealed partial class SettingsWatch(Action<string> replaced) : IConfigur
     public string[] Missing() => [.. _missing.OrderByDescending(static one => one.Value).Select(static one => one.Key)];
 
     public KeyValuePair<string, string?>[] Given() => _given.ToArray();
+
+    /// <summary>Returns the keys of the supplied connection strings that may do harm, the latest first.</summary>
+    public string[] Suspects(bool hasStarted) => hasStarted && _hasOpenedSupplied ? [] : [.. _suppliedConnections];
+
+    public void OnOpening(DbConnection connection)
+    {
+        if (!_suppliedConnections.IsEmpty && DefaultSettings.IsSupplied(connection))
+        {
+            _hasOpenedSupplied = true;
+        }
+    }
 
     public IConfigurationProvider Build(IConfigurationBuilder builder)
     {
@@ -32,9 +46,14 @@ internal sealed partial class SettingsWatch(Action<string> replaced) : IConfigur
 
     private string? OnRead(string key, string? given)
     {
-        if (DefaultSettings.For(key, given) is { } supplied)
+        if (DefaultSettings.For(key, given) is { } supplied && !setup.WithheldSettings.Contains(key, StringComparer.OrdinalIgnoreCase))
         {
-            replaced($"the missing setting {key}");
+            if (DefaultSettings.IsConnectionString(key) && !_suppliedConnections.Contains(key))
+            {
+                _suppliedConnections.Push(key);
+            }
+
+            setup.Replaced($"the missing setting {key}");
             return supplied;
         }
 

@@ -1,60 +1,97 @@
+using System.Data;
 using System.Data.Common;
 using System.Text.RegularExpressions;
-using Microsoft.Extensions.Configuration;
+using System.Transactions;
 
 namespace SimGraph.WebRunner;
 
-/// <summary>Runs the SQL files of a repository on the application's database, as its README would ask a developer to.</summary>
-internal static partial class SqlScripts
+// The settings do not show which database is the application's: they may name several, and the code may compose its own connection string.
+// So each database gets the scripts just before the application first opens it, through the application's own connection object.
+/// <summary>Runs the SQL files of a repository on the application's databases, as its README would ask a developer to.</summary>
+internal sealed partial class SqlScripts(ApplicationSetup setup)
 {
+    private readonly HashSet<string> _prepared = [];
+
     // These lines are for psql and for administrators. The simulated server has the database and the user already.
     [GeneratedRegex(
         @"^\s*(\\.*|((CREATE|DROP|ALTER) (DATABASE|USER|ROLE)|GRANT)\b[^;]*;|ALTER .* OWNER TO .*;)",
         RegexOptions.Multiline | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Administration { get; }
 
-    [GeneratedRegex(@"(^|;)\s*((?<server>Host|Server)|Data ?Source|Filename)\s*=", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex ConnectionString { get; }
-
-    /// <param name="setup">Has the files.</param>
-    /// <param name="settings">Has the connection string.</param>
-    /// <param name="hasTables">Whether migrations have run, so that only the files with rows and functions are needed.</param>
-    public static void Run(ApplicationSetup setup, IConfiguration settings, bool hasTables)
+    /// <summary>Runs the scripts, unless this database has had them. The connection ends in the state in which it began.</summary>
+    /// <param name="connection">A connection of the application.</param>
+    /// <param name="isMigrated">Whether migrations have run, so that only the files with rows and functions are needed.</param>
+    public void RunOnce(DbConnection connection, bool isMigrated)
     {
-        foreach (string file in setup.SqlScripts)
+        if (setup.SqlScripts is [])
         {
-            string sql = Administration.Replace(File.ReadAllText(file), string.Empty);
-            using DbConnection? connection = Connect(settings);
-            if (connection is null || (hasTables && sql.Contains("CREATE TABLE", StringComparison.OrdinalIgnoreCase)))
-            {
-                continue;
-            }
+            return;
+        }
 
-            connection.Open();
-            using DbCommand command = connection.CreateCommand();
-            command.CommandText = sql;
-            try
+        // Other threads wait here until the tables exist.
+        lock (_prepared)
+        {
+            if (_prepared.Add(DatabaseOf(connection)))
             {
-                command.ExecuteNonQuery();
-                setup.Replaced($"the set-up of the database, by {Path.GetFileName(file)}");
-            }
-            catch (DbException failure)
-            {
-                // The file may be outdated, or be meant for another kind of server.
-                setup.Replaced($"{Path.GetFileName(file)} is left out ({failure.Message.Split('\n')[0]})");
+                using var unenlisted = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
+                setup.PrepareDatabase(() => Array.ForEach(setup.SqlScripts, file => Run(file, connection, isMigrated)));
             }
         }
     }
 
-    private static DbConnection? Connect(IConfiguration settings)
+    // SQLite calls every database "main". The DataSource of a server may be empty until the connection is open.
+    private static string DatabaseOf(DbConnection connection) =>
+        connection.GetType().Name.StartsWith("sqlite", StringComparison.OrdinalIgnoreCase)
+            ? Path.GetFileName($"{connection.DataSource}")
+            : connection.Database;
+
+    private static void Execute(string sql, DbConnection connection)
     {
-        string text = settings.GetSection("ConnectionStrings").GetChildren().Select(static one => one.Value)
-            .Concat(settings.AsEnumerable().Select(static one => one.Value))
-                .FirstOrDefault(static value => ConnectionString.IsMatch($"{value}"))
-            ?? $"{settings.GetConnectionString("Default")}";
-        Type? type = ConnectionString.Match(text).Groups["server"].Success
-            ? Type.GetType("Npgsql.NpgsqlConnection, Npgsql")
-            : Type.GetType("Microsoft.Data.Sqlite.SqliteConnection, Microsoft.Data.Sqlite");
-        return type is null ? null : (DbConnection?)Activator.CreateInstance(type, text);
+        bool wasClosed = connection.State == ConnectionState.Closed;
+        try
+        {
+            if (wasClosed)
+            {
+                connection.Open();
+            }
+
+            using DbCommand command = connection.CreateCommand();
+            command.CommandText = sql;
+            command.ExecuteNonQuery();
+        }
+        finally
+        {
+            if (wasClosed)
+            {
+                connection.Close();
+            }
+        }
+    }
+
+    private void Run(string file, DbConnection connection, bool isMigrated)
+    {
+        string name = Path.GetFileName(file), sql = Administration.Replace(File.ReadAllText(file), string.Empty);
+        if (string.IsNullOrWhiteSpace(sql))
+        {
+            setup.Replaced($"{name} is left out (it has no statement about tables or rows)");
+            return;
+        }
+
+        if (isMigrated && sql.Contains("CREATE TABLE", StringComparison.OrdinalIgnoreCase))
+        {
+            setup.Replaced($"{name} is left out (the migrations create the tables)");
+            return;
+        }
+
+        try
+        {
+            Execute(sql, connection);
+            setup.Replaced($"the set-up of the database, by {name}");
+        }
+        catch (DbException failure)
+        {
+            // The file may be outdated, or be meant for another kind of server.
+            setup.Replaced($"{name} is left out on {DatabaseOf(connection)} ({failure.Message.Split('\n')[0]})");
+        }
     }
 }

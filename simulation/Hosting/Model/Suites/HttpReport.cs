@@ -29,6 +29,9 @@ internal sealed record HttpReport
     /// <summary>The keys that the application has read without getting a value, the latest first.</summary>
     public IReadOnlyList<string> MissingSettings { get; init; } = [];
 
+    /// <summary>The keys of the supplied connection strings, if the start has failed or their database was never opened.</summary>
+    public IReadOnlyList<string> SuspectSettings { get; init; } = [];
+
     /// <summary>Null unless the run is the <see cref="HttpSuite.Search"/>, and the application has started.</summary>
     public GeneratedRequests? Generated { get; init; }
 }

@@ -22,11 +22,18 @@ internal sealed record HttpSuite
     /// <summary>The value of <c>--http-env</c>, if any.</summary>
     public string? Environment { get; init; }
 
-    /// <summary>Whether the application's code may create its tables without the migrations of EF Core.</summary>
+    /// <summary>Whether the application's code may create its tables, and must do that before SimGraph does.</summary>
     public bool CreatesOwnSchema { get; init; }
 
     /// <summary>The files that a developer would run on a new database, in their order and relative to the project.</summary>
     public IReadOnlyList<string> SqlScripts { get; init; } = [];
+
+    /// <summary>Sentences for the summary, which name all other SQL files of the repository.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> ScriptOmissions { get; init; } = [];
+
+    /// <summary>The keys of missing settings for which SimGraph supplies no value, because the application works without them.</summary>
+    public IReadOnlyList<string> WithheldSettings { get; init; } = [];
 
     /// <summary>Whether the user has named the Compose files. Of those that SimGraph has found, only the servers run.</summary>
     public bool UsesAllServices { get; init; }

@@ -139,7 +139,11 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
 
     private HttpReport Started(TestAssembly assembly, TestMethod test, CancellationToken cancellation)
     {
-        TestRunResult result = assembly.Run(new TestRun([test], TestRun.QuietSeed), cancellation);
+        HttpSuite suite = assembly.Plan.Http!;
+        TestAssembly Without(string[] keys) => assembly.With(suite with { WithheldSettings = [.. suite.WithheldSettings, .. keys] });
+        (string[] withheld, TestRunResult result) =
+            SuppliedSettings.Choose(keys => Without(keys).Run(new TestRun([test], TestRun.QuietSeed), cancellation));
+        Without(withheld);
         string[] lines = result.Message.Replace("The test needs", "It needs", StringComparison.Ordinal).Split('\n');
         if (result.Http is { HasStarted: true } report && (test != HttpSuite.Search || report.Generated is not null))
         {
@@ -152,6 +156,8 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
         [
             result.Http is { HasStarted: false } ? $"{Name} does not start:" : $"{Name} cannot be tested:",
             .. lines.Take(8),
+            result.Http?.Replaced is [_, ..] replaced ? $"Replaced: {string.Join("; ", replaced)}" : null,
+            .. suite.ScriptOmissions,
             result.Verdict == TestVerdict.Failed ? DescribeMissing(result.Http?.MissingSettings ?? []) : null,
         ];
         throw new UsageException(string.Join("\n  ", message.OfType<string>()));

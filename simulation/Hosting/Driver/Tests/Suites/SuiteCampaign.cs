@@ -100,7 +100,7 @@ internal sealed class SuiteCampaign(
             Counters = RunGaps.Add(explored.CountersAndFaults(), gaps),
             Search = _options.InjectsFaults ? source.Searches.Totals() : null,
             RequestNotes = [.. tests.Where(static one => !HttpSuite.IsGenerated(one.Test))
-                .SelectMany(static one => one.Quiet?.Http?.Problems ?? []).Distinct()],
+                .SelectMany(static one => one.Quiet?.Http?.Problems ?? []).Distinct(), .. assembly.Plan.Http?.ScriptOmissions ?? []],
             CallsDatabase = tests.Any(static test => test.Quiet is { CallsDatabase: true }),
             Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],
         };

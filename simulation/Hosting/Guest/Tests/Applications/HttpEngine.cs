@@ -76,6 +76,7 @@ internal sealed class HttpEngine
         }
 
         ApplicationControl control = Create(application);
+        _run.Opening = control.OnOpening;
         if (!TryStart(control))
         {
             return;
@@ -110,7 +111,8 @@ internal sealed class HttpEngine
         var create = Caller.Unsimulated(() => Load(Runner[0]).GetType("SimGraph.WebRunner.EntryPoint", throwOnError: true)!
             .GetMethod("Create")!.CreateDelegate<Func<ApplicationSetup, ApplicationControl>>());
         own = [application, .. own.Where(one => one != application)];
-        return create((own, _suite.CreatesOwnSchema, [.. _suite.SqlScripts], OnReplaced, (name, text) => _mail.Add((name, text))));
+        return create((own, _suite.CreatesOwnSchema, [.. _suite.SqlScripts], OnReplaced, (name, text) => _mail.Add((name, text)),
+            [.. _suite.WithheldSettings], _run.Rows.Prepare));
 
         Assembly Load(string name) => process.Assemblies.LoadFromAssemblyName(new AssemblyName { Name = name });
     }
@@ -142,9 +144,15 @@ internal sealed class HttpEngine
                 : failure);
         }
 
-        _report = _report with { MissingSettings = control.MissingSettings() };
+        ReportSettings(control);
         return _report.HasStarted;
     }
+
+    private void ReportSettings(ApplicationControl control) => _report = _report with
+    {
+        MissingSettings = control.MissingSettings(),
+        SuspectSettings = control.SuspectSettings(_report.HasStarted),
+    };
 
     private void Search(ApplicationControl control, TestMethod test)
     {
@@ -157,7 +165,7 @@ internal sealed class HttpEngine
             _search.Run(_suite.Kept.Except(_suite.Omitted));
             return _search;
         });
-        _report = _report with { MissingSettings = control.MissingSettings() };
+        ReportSettings(control);
         _session.Abandon();
     }
 
@@ -171,7 +179,7 @@ internal sealed class HttpEngine
             List<Exchange> sent = player.Play(generated is null ? test.Method : $"{generated.Name}.http", generated?.Text);
             return [.. player.Problems, .. from one in sent where !one.IsSuccess select $"{one.Place}: {one.Route} {one.Describe()}"];
         });
-        _report = _report with { Subject = generated?.Route, Problems = problems };
+        _report = _report with { Subject = generated?.Route, Problems = problems, SuspectSettings = [] };
         bool hasSent = _answers is not [];
         _session.Report(hasSent ? TestVerdict.Passed : TestVerdict.Skipped, string.Empty, hasSent ? string.Empty : "It sends no request.");
     }

@@ -110,6 +110,9 @@ internal sealed class RequestRun
 
     public bool HasTestContinued { get; set; }
 
+    /// <summary>Receives each <c>DbConnection</c> before the application opens it.</summary>
+    public Action<object>? Opening { get; set; }
+
     /// <summary>Call before the process of the tests starts.</summary>
     public static RequestRun Attach(
         TestSession session, RequestPlan plan, CallInjector faults, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
@@ -132,7 +135,7 @@ internal sealed class RequestRun
             ThreadCall.SaveContext => run.SharedContexts.OnSave(subject!),
             ThreadCall.BeginHost or ThreadCall.EndHost => starts.OnCall(call, subject),
             ThreadCall.StopServer => run.Hosts.OnCall(call, subject),
-            ThreadCall.OpenConnection => plan is { Target: not null, IsDirect: false } && run.OnOpening(subject!),
+            ThreadCall.OpenConnection => run.OnOpening(subject!),
             ThreadCall.ChooseHashCost => !hasTestCode,
             ThreadCall.CallFake => run._fakes.Note(subject!),
             ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => run.Calls.Memory.OnCall(call, subject),
@@ -221,6 +224,12 @@ internal sealed class RequestRun
 
     private bool OnOpening(object connection)
     {
+        Opening?.Invoke(connection);
+        if (Plan is not { Target: not null, IsDirect: false })
+        {
+            return false;
+        }
+
         Calls.Origins.OnOpening();
         return Resources.OnOpening(connection);
     }

@@ -20,7 +20,7 @@ internal sealed class CommittedRows
     private readonly UsedDatabases _used;
     private readonly string _program;
     private RowBudget _budget;
-    private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables;
+    private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables, _isPreparing;
 
     public CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
     {
@@ -41,9 +41,26 @@ internal sealed class CommittedRows
     public void Mark()
     {
         _sqlite.Writes.Restart(_sqlite);
-        _calls.OpeningDatabase = () => _used.MarkNew(Add);
+        _calls.OpeningDatabase = MarkNew;
         _calls.Sending = call => _databases.ForEach(database => database.OnSending(call));
-        _used.MarkNew(Add);
+        MarkNew();
+    }
+
+    /// <summary>Sets up a database that is not yet marked. The calls are not observed, and their rows become part of the mark.</summary>
+    public void Prepare(Action setUp)
+    {
+        int owner = _calls.Owner.Value;
+        (_calls.Owner.Value, _isPreparing) = (CallWatch.Unobserved, true);
+        try
+        {
+            setUp();
+        }
+        finally
+        {
+            (_calls.Owner.Value, _isPreparing) = (owner, false);
+        }
+
+        _calls.OpeningDatabase?.Invoke();
     }
 
     /// <summary>Makes the current rows the mark.</summary>
@@ -131,6 +148,14 @@ internal sealed class CommittedRows
         _databases.ForEach(static database => database.Close());
         _databases.Clear();
         _used.Forget();
+    }
+
+    private void MarkNew()
+    {
+        if (!_isPreparing)
+        {
+            _used.MarkNew(Add);
+        }
     }
 
     /// <summary>Returns false if the database does not exist.</summary>

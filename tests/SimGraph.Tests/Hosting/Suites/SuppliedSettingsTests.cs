@@ -1,0 +1,35 @@
+using SimGraph.Hosting.Driver.Tests.Applications;
+using SimGraph.Hosting.Model.Suites;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting.Suites;
+
+public sealed class SuppliedSettingsTests
+{
+    [Fact]
+    public void A_value_that_breaks_the_start_is_withheld_and_a_required_one_is_supplied()
+    {
+        string[] missing = ["Database", "AppConfig"];
+
+        (string[] withheld, _) = SuppliedSettings.Choose(keys => keys is ["AppConfig"] ? Run(true) : Run(false, [.. missing.Except(keys)]));
+
+        Assert.Equal(["AppConfig"], withheld);
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public void An_unused_value_is_withheld_if_the_application_starts_without_it(bool startsWithout, int expected) =>
+        Assert.Equal(expected, SuppliedSettings.Choose(keys => keys is [] ? Run(true, "Audit") : Run(startsWithout)).Withheld.Length);
+
+    [Fact]
+    public void If_no_attempt_starts_the_first_failure_is_reported()
+    {
+        TestRunResult first = Run(false, "Database");
+
+        Assert.Same(first, SuppliedSettings.Choose(keys => keys is [] ? first : Run(false)).Result);
+    }
+
+    private static TestRunResult Run(bool hasStarted, params string[] suspects) =>
+        new() { Http = new() { HasStarted = hasStarted, SuspectSettings = suspects } };
+}
