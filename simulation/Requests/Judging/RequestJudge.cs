@@ -77,7 +77,7 @@ internal sealed class RequestJudge(RequestPlan plan, params string[] filledInTri
         return hasFailed && CountIn(trial.First) <= CountIn(Expected.Alone);
 
         int CountIn(RequestOutcome outcome) =>
-            outcome.Calls.Where(static call => call.Owner == CallOwners.Request).Count(call => call.Name == trial.Trial.Call);
+            outcome.Calls.Count(call => call.Owner == CallOwners.Request && CallNames.AreSame(call.Name, trial.Trial.Call));
     }
 
     /// <summary>Whether an answer with a successful status may report a failure, so that a client would repeat the request.</summary>

@@ -46,6 +46,7 @@ public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
         Assert.Contains("5 of 6 routes reached", report, StringComparison.Ordinal);
         Assert.Matches("not reached: POST /notes/publish. The best request got 500.* because it connects to localhost", report);
         Assert.Contains("Notes.http:2: DELETE /notes got 302", report, StringComparison.Ordinal);
+        Assert.Contains("got 400: \"?q=*** is not ***\"", report, StringComparison.Ordinal);
         Assert.False(server.Pending(), "the real server has received a connection");
         Assert.Equal([database], Directory.GetFileSystemEntries(real));
         Assert.Equal(rows, await File.ReadAllBytesAsync(database, TestContext.Current.CancellationToken));

@@ -50,7 +50,7 @@ internal sealed partial class PlanSecrets
         if (plan.Test is { Requests: { } requests } run)
         {
             requests = requests with { Partners = [.. requests.Partners.Select(static partner => partner.WithoutContent())] };
-            plan = plan with { Test = run with { Requests = requests } };
+            plan = plan with { Test = Values.Hide(run with { Requests = requests }) };
         }
 
         return plan with { System = plan.System with { Notes = [.. plan.System.Notes.Select(note => Secrets.Hide(Values.Hide(note)))] } };

@@ -55,7 +55,8 @@ internal static class TestRecording
     /// <summary>Returns the recording of a finding. The plan and its seed determine the run, so it has no choices.</summary>
     public static RunArtifact ArtifactOf(TestFinding finding, ITestAssembly assembly, BuildIdentity build)
     {
-        FailingCase failing = TestPlan.CaseOf(assembly.Plan with { Context = finding.Context }, finding.Smallest ?? finding.Run);
+        TestRun run = SecretValues.None.WithFiles(finding.Result.SecretFiles).Hide(finding.Smallest ?? finding.Run);
+        FailingCase failing = TestPlan.CaseOf(assembly.Plan with { Context = finding.Context }, run);
         RunResult world = finding.Result.World!;
         return new RunArtifact
         {

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
@@ -92,7 +93,7 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
     private TrialResult? LeaveToOwnRun(TrialResult trial)
     {
         RequestOutcome first = run.References[0].First;
-        bool isOfWorker = first.Calls.Where(call => call.Name == trial.Trial.Call)
+        bool isOfWorker = first.Calls.Where(call => CallNames.AreSame(call.Name, trial.Trial.Call))
             .Any(call => LaterWork.IsLater(call, first) || (first.HasUnawaitedWork && call.Handler is null));
         FurtherRequest way = isOfWorker && trial.Trial.Kind is CallFailureTrial ? Work.ChooseRequestAfter(trial) : FurtherRequest.None;
         return way == FurtherRequest.None ? null : trial with { Trial = trial.Trial with { FurtherRequest = way } };

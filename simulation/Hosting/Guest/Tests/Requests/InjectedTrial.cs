@@ -41,7 +41,8 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public bool IsAnswered => Leader.IsCompleted;
 
-    public bool IsSentAgain => run.Calls.Latest is { Fault: null } latest && latest.Name == trial.Call && latest.Owner == Call.Owner;
+    public bool IsSentAgain =>
+        run.Calls.Latest is { Fault: null } latest && CallNames.AreSame(latest.Name, trial.Call) && latest.Owner == Call.Owner;
 
     public bool IsSecondHeld => _secondSwitch is { IsInjected: true };
 
