@@ -11,6 +11,7 @@ internal static class RouteText
 {
     private const int RoutesMax = 40;
     private const int GapsMax = 20;
+    private const int ReasonsMax = 5;
     private const int ColumnsMax = 120;
 
     public static List<string> Lines(SuiteReport report)
@@ -32,6 +33,7 @@ internal static class RouteText
             $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
                 + $"{states[RouteState.NotReached].Count()} not reached{unselected}{elsewhere}.",
             .. unchanged is [] ? [] : Listed("Unchanged, so their results are reused unless you pass --no-cache", unchanged),
+            .. Reruns(routes),
             .. Gaps(routes),
         ];
         if (search.SimultaneousRoutes is [_, ..] copied)
@@ -77,6 +79,29 @@ internal static class RouteText
 
     private static Route[] AllRoutes(RouteTotals search) =>
         [.. search.Coverage.Select(static one => one.Route), .. search.Unselected, .. search.OfOtherShards];
+
+    private static List<string> Reruns(IReadOnlyList<RouteCoverage> routes)
+    {
+        IGrouping<string, Route>[] reasons =
+        [
+            .. from route in routes
+               where route.RerunReason is not null
+               group route.Route by TestText.Line(route.RerunReason!.Text) into alike
+               orderby alike.Count() descending
+               select alike,
+        ];
+        if (reasons is [var only] && !routes.Any(static route => route.IsUnchanged))
+        {
+            return [$"No route was reused, because {only.Key}."];
+        }
+
+        Route[] others = [.. reasons.Skip(ReasonsMax).SelectMany(static alike => alike)];
+        return
+        [
+            .. reasons.Take(ReasonsMax).SelectMany(static alike => Listed($"Not reused, because {alike.Key}", alike)),
+            .. others is [] ? [] : Listed("Not reused, because of other changes", others),
+        ];
+    }
 
     private static List<string> Gaps(IReadOnlyList<RouteCoverage> routes)
     {

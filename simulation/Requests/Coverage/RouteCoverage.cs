@@ -14,6 +14,9 @@ internal sealed record RouteCoverage(Route Route)
     /// <summary>Whether this command has executed one of its runs, instead of taking the result from an earlier one.</summary>
     public bool HasNewRun { get; init; }
 
+    /// <summary>Why it has a new run; null if it has none, or if no result was to be reused.</summary>
+    public RerunReason? RerunReason { get; init; }
+
     /// <summary>Whether all of its trials have the results of an earlier command, because nothing that they use has changed.</summary>
     public bool IsUnchanged => Trials > 0 && !HasNewRun && !Gaps.Contains(RequestGaps.Unfinished);
 
@@ -51,6 +54,7 @@ internal sealed record RouteCoverage(Route Route)
            {
                IsReached = route.Any(static one => one.IsReached),
                HasNewRun = route.Any(static one => one.HasNewRun),
+               RerunReason = RerunReason.Of(route.Select(static one => one.RerunReason)),
                Trials = route.Sum(static one => one.Trials),
                Scope = [.. route.SelectMany(static one => one.Scope).Distinct()],
                Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],

@@ -25,8 +25,14 @@ internal sealed class CodeHashes
             [.. methods.SelectMany(static one => one.Body.Instructions).Select(static one => one.Operand).OfType<MethodDefinition>()];
         _bodies = methods.ToLookup(MethodNumber.Of, BodyOf);
         Sources = [.. _bodies.SelectMany(static same => same).Select(static body => body.Source).OfType<string>().Distinct()];
-        Declarations = Hash(modules.SelectMany(DeclarationText.Of).Concat(types.Where(static type => !IsGenerated(type)).SelectMany(
-            type => DeclarationText.Of(type).Concat(type.Methods.Where(MayBeDiscovered).Select(DeclarationText.Of)))));
+        Declarations =
+        [
+            .. modules.SelectMany(DeclarationText.Of),
+            .. from type in types
+               where !IsGenerated(type)
+               let lines = DeclarationText.Of(type).Concat(type.Methods.Where(MayBeDiscovered).Select(DeclarationText.Of))
+               select new NamedInput($"the declaration of {SourceNameOf(type)}", Hash(lines)),
+        ];
 
         bool MayBeDiscovered(MethodDefinition method)
         {
@@ -37,17 +43,24 @@ internal sealed class CodeHashes
         }
     }
 
-    /// <summary>The hash of all that reflection can find.</summary>
-    public string Declarations { get; }
+    /// <summary>All that reflection can find.</summary>
+    public IReadOnlyList<NamedInput> Declarations { get; }
 
     /// <summary>The names of all source files, without their folders.</summary>
     public IReadOnlyList<string> Sources { get; }
 
-    /// <summary>Hashes the methods that a run has executed, and the lines of those that its result may show.</summary>
-    public string Of(RunInputs inputs) => Hash(
-        from number in inputs.Methods
-        from body in _bodies[number]
-        select inputs.Sources.Contains(body.Source) ? body.Code + body.Lines : body.Code);
+    /// <summary>Returns the methods that a run has executed, and the lines of those that its result may show.</summary>
+    public IEnumerable<NamedInput> Of(RunInputs inputs)
+    {
+        Body[] executed = [.. inputs.Methods.SelectMany(number => _bodies[number])];
+        return
+        [
+            .. executed.Select(static body => new NamedInput($"the code of {body.Name}", body.Code)),
+            .. from body in executed
+               where inputs.Sources.Contains(body.Source)
+               select new NamedInput($"a line number in {body.Source}", body.Lines),
+        ];
+    }
 
     private static string Hash(IEnumerable<string> lines) => ContentCache.KeyOf([], lines);
 
@@ -56,15 +69,33 @@ internal sealed class CodeHashes
         ? type.Name.StartsWith('<') || IsGenerated(outer)
         : type.Name is ['<', '>', ..] or "<PrivateImplementationDetails>";
 
+    private static string SourceNameOf(TypeDefinition type) =>
+        type.DeclaringType is { } outer && IsGenerated(type) ? SourceNameOf(outer) : type.FullName.Replace('/', '.');
+
+    // A lambda or a state machine has the name of its method in brackets, as in <Map>b__3_1 and <PayAsync>d__3.
+    private static string SourceNameOf(MethodDefinition method)
+    {
+        TypeDefinition type = method.DeclaringType;
+        if (!type.IsNested && IsGenerated(type))
+        {
+            return "a type that the compiler generates";
+        }
+
+        string name = type is { IsNested: true, Name: ['<', not '>', ..] } ? type.Name : method.Name;
+        name = name.StartsWith('<') ? name.TrimStart('<').Split('>')[0] : name;
+        return name.StartsWith('.') ? $"a constructor of {SourceNameOf(type)}" : $"{SourceNameOf(type)}.{name}";
+    }
+
     private static Body BodyOf(MethodDefinition method)
     {
         MethodBody body = method.Body;
         IEnumerable<string> handlers = body.ExceptionHandlers.Select(static one => $"{one.HandlerType} {one.CatchType} "
             + $"{one.TryStart?.Offset} {one.TryEnd?.Offset} {one.FilterStart?.Offset} {one.HandlerStart?.Offset} {one.HandlerEnd?.Offset}");
-        IEnumerable<string> variables = body.Variables.Select(static one => MethodNumber.WithoutPositions(one.VariableType.FullName));
+        IEnumerable<string> variables = body.Variables.Select(static one => MethodNumber.StableNameOf(one.VariableType));
         SequencePoint[] points = [.. method.DebugInformation.SequencePoints.Where(static point => !point.IsHidden)];
         string? path = points.FirstOrDefault()?.Document.Url;
         return new Body(
+            SourceNameOf(method),
             Hash([DeclarationText.Of(method), .. variables, .. handlers, .. body.Instructions.Select(TextOf)]),
             Hash([$"{path}", .. points.Select(static point => $"{point.StartLine}")]),
             path?.Split('/', '\\')[^1]);
@@ -74,12 +105,12 @@ internal sealed class CodeHashes
     private static string TextOf(Instruction instruction) => $"{instruction.OpCode.Name} " + instruction.Operand switch
     {
         MethodDefinition target when instruction.OpCode == OpCodes.Ldftn => DeclarationText.Of(target),
-        MemberReference member => MethodNumber.WithoutPositions(member.FullName),
+        MemberReference member => MethodNumber.StableNameOf(member),
         ParameterDefinition parameter => $"{parameter.Index}",
         Instruction target => $"{target.Offset}",
         Instruction[] targets => string.Join(' ', targets.Select(static target => target.Offset)),
         var value => Convert.ToString(value, CultureInfo.InvariantCulture),
     };
 
-    private sealed record Body(string Code, string Lines, string? Source);
+    private sealed record Body(string Name, string Code, string Lines, string? Source);
 }

@@ -9,14 +9,21 @@ namespace SimGraph.Hosting.Driver.Results;
 internal static class DeclarationText
 {
     // A build puts its commit or its number into the versions of an assembly, so those are left out.
-    public static IEnumerable<string> Of(ModuleDefinition module) =>
-    [
-        module.Name,
-        .. module.AssemblyReferences.Select(static used => used.Name).Where(static name => !IsOfFramework(name))
-            .Order(StringComparer.Ordinal),
-        .. module.Assembly.CustomAttributes.Concat(module.CustomAttributes).Where(static one => !IsVersion(one)).Select(Of),
-        .. module.Resources.OfType<EmbeddedResource>().Select(static one => ContentCache.KeyOf(one.GetResourceData(), one.Name)),
-    ];
+    public static IEnumerable<NamedInput> Of(ModuleDefinition module)
+    {
+        IEnumerable<string> references =
+            module.AssemblyReferences.Select(static used => used.Name).Where(static name => !IsOfFramework(name));
+        IEnumerable<CustomAttribute> attributes = module.Assembly.CustomAttributes.Concat(module.CustomAttributes);
+        return
+        [
+            new($"a reference of {module.Name}", string.Join(' ', references.Order(StringComparer.Ordinal))),
+            .. from attribute in attributes
+               where !IsVersion(attribute)
+               select new NamedInput($"the {attribute.AttributeType.Name} of {module.Name}", Of(attribute)),
+            .. from resource in module.Resources.OfType<EmbeddedResource>()
+               select new NamedInput($"the resource {resource.Name}", ContentCache.KeyOf(resource.GetResourceData())),
+        ];
+    }
 
     /// <summary>Leaves out its methods.</summary>
     public static IEnumerable<string> Of(TypeDefinition type) =>
@@ -31,7 +38,7 @@ internal static class DeclarationText
 
     public static string Of(MethodDefinition method) => string.Join(' ', (string[])
     [
-        MethodNumber.WithoutPositions(method.FullName),
+        MethodNumber.StableNameOf(method),
         $"{method.Attributes:D} {method.ImplAttributes:D} {method.PInvokeInfo?.Module} {method.PInvokeInfo?.EntryPoint}",
         $"{AttributesOf(method)} {AttributesOf(method.MethodReturnType)} {ConstraintsOf(method)}",
         .. method.Overrides.Select(static one => one.FullName),
@@ -48,7 +55,8 @@ internal static class DeclarationText
     private static bool IsVersion(CustomAttribute attribute) =>
         attribute.AttributeType.Name is "AssemblyInformationalVersionAttribute" or "AssemblyFileVersionAttribute";
 
-    private static string Of(CustomAttribute attribute) => $"{attribute.Constructor.FullName} {Convert.ToHexString(attribute.GetBlob())}";
+    private static string Of(CustomAttribute attribute) =>
+        $"{attribute.Constructor.FullName} {AssemblyVersions.RemoveFromAttribute(attribute.GetBlob())}";
 
     // The attribute of a state machine has a position, and the body of its method names the same type.
     private static string AttributesOf(ICustomAttributeProvider owner) => string.Join(

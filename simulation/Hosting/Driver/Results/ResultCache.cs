@@ -3,7 +3,9 @@ using System.Text;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Results;
@@ -15,13 +17,15 @@ namespace SimGraph.Hosting.Driver.Results;
 // headers, which may be secret. So it is encrypted with a hash of all inputs, and a changed input shows as a key that does not fit.
 //
 // Inputs are observed, because a static call graph would miss dependency injection and mediators. Environment variables count even if the
-// code does not use them, because the configuration of a host reads all of them.
+// code does not use them, because the configuration of a host reads all of them. FreshCalls guards against an input that is missed.
 /// <summary>Keeps the results of the runs that try requests, for later commands. Thread-safe.</summary>
 /// <param name="folder">The folder of the entries. A missing or damaged entry only costs its run.</param>
 /// <param name="inputs">The inputs as they are now.</param>
 internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
 {
     private readonly ContentCache _entries = new(folder, CacheLimits.Results);
+    private readonly Lazy<EarlierInputs> _earlier = new(() => new(new ContentCache(folder, CacheLimits.Results), inputs.Value));
+    private readonly FreshCalls _calls = new();
 
     // A command repeats a run only in order to check that it is deterministic, so it must not get its own result back.
     private readonly ConcurrentDictionary<string, bool> _executed = [];
@@ -39,15 +43,26 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
     /// <param name="execute">Executes it.</param>
     public RunResult Run(HostedRequest request, string runtime, Func<ContainerRequest, PreparedContainer> prepare, Execution execute)
     {
-        bool triesRequest = request is { SendsEvents: false, AsksForChoices: false, Plan.Test.Requests.Target: not null };
-        bool mayLeaveSimulation = request.Plan.AllowedCalls is not [];
-        if (!triesRequest || mayLeaveSimulation)
+        if (request is not { SendsEvents: false, AsksForChoices: false, Plan.Test: { Requests.Target: not null } run })
         {
-            return execute(request, prepare).Result;
+            RunResult other = execute(request, prepare).Result;
+            if (other is { Stopped: false, Workload: TestRunResult tests })
+            {
+                _calls.Observe(TestPlan.RunOf(request.Plan), tests);
+            }
+
+            return other;
         }
 
-        string before = runtime + inputs.Value.Before(request);
-        if (Find(before, prepare) is { } known)
+        if (request.Plan.AllowedCalls is not [])
+        {
+            return Explained(execute(request, prepare).Result, new("some calls are allowed to leave the simulation"));
+        }
+
+        string before = runtime + inputs.Value.Before(request), calls = _calls.Of(run);
+        RerunReason whyMissing = _earlier.Value.Exchange(run.Requests.Route, CurrentInputs.SetupOf(request.Plan, runtime));
+        (RunResult? known, string? change) = Find(before, calls, prepare);
+        if (known is not null)
         {
             return known;
         }
@@ -60,33 +75,46 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
         });
         if (mayBeKept)
         {
-            Add(before, result, containers);
+            Add(before, calls, result, containers);
         }
 
-        return result.Workload is TestRunResult tests ? result with { Workload = tests with { Inputs = null } } : result;
+        return Explained(result, change is null ? whyMissing : new(change));
     }
 
-    private RunResult? Find(string before, Func<ContainerRequest, PreparedContainer> prepare)
+    private RunResult Explained(RunResult result, RerunReason reason) => result.Workload is TestRunResult tests
+        ? result with { Workload = tests with { Inputs = null, RerunReason = Reuses ? reason : null } }
+        : result;
+
+    /// <summary>Returns the result of an entry, or the change that has made it stale. Both are null without an entry.</summary>
+    private (RunResult? Result, string? Change) Find(string before, string calls, Func<ContainerRequest, PreparedContainer> prepare)
     {
         using FileStream? file = Reuses && !_executed.ContainsKey(before) ? _entries.Open(NameOf(before)) : null;
-        if (file is null)
+        using BinaryReader? reader = file is null ? null : new BinaryReader(file);
+        if (reader is null || EncryptedRecord.Read<Header>(reader, before) is not { } header)
         {
-            return null;
+            return default;
         }
 
-        using var reader = new BinaryReader(file);
-        if (EncryptedRecord.Read<RunInputs>(reader, before) is not { } used
-            || EncryptedRecord.Read<Entry>(reader, before + inputs.Value.Of(used)) is not { } entry)
+        NamedInput[] current = inputs.Value.Of(header.Used);
+        if (EncryptedRecord.Read<Entry>(reader, before + NamedInput.HashOf(current)) is not { } entry)
         {
-            return null;
+            return (null, header.Digests.DescribeChangesTo(InputDigests.Of(current)) ?? "a method or a file has changed");
         }
 
-        bool hasSameServers = entry.Containers.All(one => RecordCodec.Encode(prepare(one.Request)) == RecordCodec.Encode(one.Answer));
-        return hasSameServers ? entry.World with { Workload = entry.Tests with { IsReused = true } } : null;
+        if (entry.Containers.FirstOrDefault(HasChanged) is { } container)
+        {
+            return (null, $"the server {container.Request.Image} or its initial data has changed");
+        }
+
+        return entry.Calls == calls
+            ? (entry.World with { Workload = entry.Tests with { IsReused = true } }, null)
+            : (null, "the requests now make other calls");
+
+        bool HasChanged(StartedContainer one) => RecordCodec.Encode(prepare(one.Request)) != RecordCodec.Encode(one.Answer);
     }
 
     /// <summary>Keeps a result, unless the real machine may have caused it, for example by its speed or its memory.</summary>
-    private void Add(string before, RunResult result, List<StartedContainer> containers)
+    private void Add(string before, string calls, RunResult result, List<StartedContainer> containers)
     {
         bool isComplete = result is { Stopped: false, Violation: null or { Name: HostedChecks.CollectionRace } };
         if (!isComplete || result.Workload is not TestRunResult { Inputs: { } used, Verdict: not TestVerdict.NotSimulated } tests)
@@ -94,18 +122,23 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
             return;
         }
 
-        byte[] entry = RecordCodec.ToBytes(new Entry(result with { Workload = null }, tests with { Inputs = null }, containers));
+        byte[] entry = RecordCodec.ToBytes(new Entry(result with { Workload = null }, tests with { Inputs = null }, containers, calls));
         bool IsInResult(string source) => entry.AsSpan().IndexOf(Encoding.UTF8.GetBytes(source)) >= 0;
-        used = used with { Sources = [.. inputs.Value.Code.Sources.Where(IsInResult)] };
+
+        // This process has read the files with secrets, and they decide what the result hides.
+        used = used with { Paths = [.. used.Paths.Union(tests.SecretFiles)], Sources = [.. inputs.Value.Code.Sources.Where(IsInResult)] };
         _executed[before] = true;
+        NamedInput[] current = inputs.Value.Of(used);
+        byte[] header = RecordCodec.ToBytes(new Header(used, InputDigests.Of(current)));
         _entries.Add(
-            NameOf(before),
-            [.. EncryptedRecord.Of(RecordCodec.ToBytes(used), before), .. EncryptedRecord.Of(entry, before + inputs.Value.Of(used))]);
+            NameOf(before), [.. EncryptedRecord.Of(header, before), .. EncryptedRecord.Of(entry, before + NamedInput.HashOf(current))]);
     }
 
     private static string NameOf(string before) => ContentCache.KeyOf([], "name", before);
 
     private sealed record StartedContainer(ContainerRequest Request, PreparedContainer Answer);
 
-    private sealed record Entry(RunResult World, TestRunResult Tests, IReadOnlyList<StartedContainer> Containers);
+    private sealed record Header(RunInputs Used, InputDigests Digests);
+
+    private sealed record Entry(RunResult World, TestRunResult Tests, IReadOnlyList<StartedContainer> Containers, string Calls);
 }

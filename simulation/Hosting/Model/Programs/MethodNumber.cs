@@ -14,8 +14,18 @@ internal static partial class MethodNumber
     [GeneratedRegex(@"(?<=>d__|>c__DisplayClass)\d+|(?<=>[b9]__|\|)\d+(?=_)", RegexOptions.CultureInvariant)]
     private static partial Regex Position { get; }
 
+    // The compiler numbers these across the assembly, as the 4 in <>f__AnonymousType4`2.
+    [GeneratedRegex(@"<>f__AnonymousType\d+(`\d+)?", RegexOptions.CultureInvariant)]
+    private static partial Regex AnonymousType { get; }
+
     public static int Of(MethodDefinition method) =>
-        (int)(StableHash.Of(WithoutPositions($"{method.DeclaringType.FullName}.{method.Name}")) % Count);
+        (int)(StableHash.Of($"{StableNameOf(method.DeclaringType)}.{WithoutPositions(method.Name)}") % Count);
+
+    /// <summary>Returns the full name without positions. An anonymous type is named by its assembly and its properties.</summary>
+    public static string StableNameOf(MemberReference member) => AnonymousType.Replace(WithoutPositions(member.FullName), found =>
+        member.Module?.GetType(found.Value) is { } type
+            ? $"{type.Module.Name}{{{string.Join(',', type.Properties.Select(static property => property.Name))}}}"
+            : found.Value);
 
     /// <summary>Removes from the names that the compiler generates what changes if a method is added above them.</summary>
     public static string WithoutPositions(string name) => Position.Replace(name, string.Empty);

@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 
@@ -42,6 +43,7 @@ internal static unsafe class CallerPaths
         real = Caller.Process is null;
         if (Caller.Process is not { } process)
         {
+            UsedInputs.Current?.AddPath(Marshal.PtrToStringUTF8((nint)path)!);
             return false;
         }
 

@@ -1,6 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Files;
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 
@@ -65,6 +66,11 @@ internal static unsafe class FileNameHandlers
 
     public static nint OpenDir(byte* path, ref bool real)
     {
+        if (Caller.Process is null)
+        {
+            UsedInputs.Current?.AddListing(Marshal.PtrToStringUTF8((nint)path)!);
+        }
+
         if (!CallerPaths.TryResolve(path, followsLast: true, ref real, out string place))
         {
             return 0;

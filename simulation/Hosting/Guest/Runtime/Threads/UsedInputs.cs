@@ -7,6 +7,9 @@ namespace SimGraph.Hosting.Guest.Runtime.Threads;
 
 // Patched code passes no context, and a guest executes one run at a time, so the current instance is static. Any thread may add to it,
 // also that of a hosted program. It takes no lock, which would order those threads for the race detector.
+//
+// The simulated file system reports the real files that programs use. The system calls of the simulator itself report those that it reads
+// on their behalf, such as a launch profile. So only code that keeps the content of a file for later runs has to add its path.
 /// <summary>Collects the <see cref="RunInputs"/> of a run, until it is disposed.</summary>
 internal sealed class UsedInputs : IDisposable
 {
@@ -18,6 +21,7 @@ internal sealed class UsedInputs : IDisposable
     private readonly string?[] _paths = new string?[PathCapacity];
     private readonly string?[] _recent = new string?[RecentPaths];
     private readonly string[] _ignoredFolders;
+    private string[] _programFolders = [];
     private int _pathCount;
 
     /// <param name="cache">The cache of SimGraph. The names of its files are hashes of their content, and the plan has them.</param>
@@ -30,6 +34,23 @@ internal sealed class UsedInputs : IDisposable
     public static UsedInputs? Current { get; private set; }
 
     public void AddMethod(int number) => _methods[number] = true;
+
+    /// <summary>Adds the files that the runtime reads itself, and only once in a warm process.</summary>
+    public void AddProgram(string program)
+    {
+        _programFolders = [.. _programFolders, $"{Path.GetDirectoryName(program)}/"];
+        Array.ForEach(RunInputs.RuntimeFilesOf(program), AddPath);
+    }
+
+    /// <summary>Adds a folder that the simulator lists. In that of a program it only looks for assemblies, which count anyway.</summary>
+    public void AddListing(string folder)
+    {
+        string path = $"{folder.TrimEnd('/')}/";
+        if (!Array.Exists(_programFolders, program => path.StartsWith(program, StringComparison.Ordinal)))
+        {
+            AddPath(path);
+        }
+    }
 
     public void AddPath(string path)
     {

@@ -170,7 +170,7 @@ internal sealed class RequestSearches
         Coverage = RouteCoverage.Merge(
             _targets.Coverage().Where(one => IsSearched(one.Route)).Concat(Logs.Select(static log => log.Coverage))
                 .Concat(_copies.Omissions())
-                .Concat(_copies.ExecutedRoutes.Select(static route => new RouteCoverage(route) { HasNewRun = true }))),
+                .Concat(_copies.ExecutedRoutes)),
         Unselected = [.. AllRoutes().Where(route => _options.Owns(route) && !_options.IsSelected(route))],
         OfOtherShards = [.. AllRoutes().Where(route => !_options.Owns(route))],
         SimultaneousRoutes = _copies.TriedRoutes,

@@ -19,14 +19,14 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
     private readonly List<TestRun> _runs = [];
     private readonly List<(TestRun Run, TestRunResult Result)> _failed = [];
     private readonly List<Route> _tried = [];
-    private readonly List<Route> _executed = [];
+    private readonly List<RouteCoverage> _executed = [];
     private readonly Dictionary<string, List<Route>> _routesOfRaces = new(StringComparer.Ordinal);
     private readonly List<RouteCoverage> _omissions = [];
 
     public IReadOnlyList<Route> TriedRoutes => _tried;
 
     /// <summary>The routes with a run whose result is not that of an earlier command.</summary>
-    public IReadOnlyList<Route> ExecutedRoutes => _executed;
+    public IReadOnlyList<RouteCoverage> ExecutedRoutes => _executed;
 
     public int FailedRuns => _failed.Count;
 
@@ -72,7 +72,7 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
 
     protected override void Count(TestRun run, TestRunResult result)
     {
-        _executed.AddRange(result.IsReused ? [] : [RouteOf(run)]);
+        _executed.AddRange(result.IsReused ? [] : [new(RouteOf(run)) { HasNewRun = true, RerunReason = result.RerunReason }]);
         if (result.IsFailure)
         {
             _failed.Add((run, result with { ReadFields = [], WrittenFields = [] }));

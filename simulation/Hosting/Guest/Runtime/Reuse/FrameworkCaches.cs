@@ -1,0 +1,25 @@
+using System.Reflection;
+using System.Reflection.Metadata;
+using SimGraph.Hosting.Guest.Runtime.Rewriting;
+
+namespace SimGraph.Hosting.Guest.Runtime.Reuse;
+
+// A few assemblies of the framework keep their static fields between runs, and their caches may hold what the user's code has computed.
+// System.Text.Json, for example, creates each converter once. A later run would depend on its constructor without executing it, and
+// so would not list it as an input. Hot reload has the same problem, so an assembly declares a method that clears such caches.
+/// <summary>Makes the assemblies that are not reset forget the results of the user's code.</summary>
+internal static class FrameworkCaches
+{
+    private const BindingFlags AnyStatic = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
+
+    /// <param name="assemblies">Those of a process that has not started.</param>
+    public static void Clear(IEnumerable<Assembly> assemblies)
+    {
+        IEnumerable<Assembly> kept = assemblies.Where(static one => !StaticsRewriter.Applies(one.GetName().Name!));
+        foreach (var handler in kept.SelectMany(static one => one.GetCustomAttributes<MetadataUpdateHandlerAttribute>()))
+        {
+            // Null stands for all types.
+            handler.HandlerType.GetMethod("ClearCache", AnyStatic, [typeof(Type[])])?.Invoke(null, [null]);
+        }
+    }
+}
