@@ -66,8 +66,7 @@ internal static class Witness
             return null;
         }
 
-        // A further row with other values may be a record of the failed attempt.
-        Effect repeated = fault.Doubled.Plus(fault.Duplicates.Where(evidence.Expected.Known.Contains));
+        Effect repeated = fault.Doubled.Plus(fault.Duplicates);
         return changes.Has(repeated.Contains) ? "One request commits a change twice that it otherwise commits once." : null;
     }
 

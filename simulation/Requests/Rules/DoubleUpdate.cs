@@ -14,8 +14,6 @@ internal sealed class DoubleUpdate : RequestRule
 
     public override string Claim => "A change that is meant once is applied once.";
 
-    public override string Assumption => "The further change is no intended record of a second attempt.";
-
     public override string Predicate => "applies an update twice";
 
     public override string Repair =>

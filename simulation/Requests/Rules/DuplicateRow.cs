@@ -14,8 +14,6 @@ internal sealed class DuplicateRow : RequestRule
 
     public override string Claim => "A row that is meant once is inserted once.";
 
-    public override string Assumption => "The further row is no intended record of a second attempt.";
-
     public override string Predicate => "inserts a duplicate row";
 
     public override string Repair => "Add a unique index, on a key that is chosen before the first attempt, and handle its violation.";

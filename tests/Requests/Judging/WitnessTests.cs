@@ -26,11 +26,12 @@ public sealed class WitnessTests
     }
 
     [Fact]
-    public void A_further_row_is_witnessed_only_if_it_is_a_copy()
+    public void A_repetition_is_witnessed_only_if_the_application_makes_it()
     {
-        RequestJudge judge = new JudgedRequest("201 +orders:sum=30").Judge;
+        const string Charge = "/charges:30>202", Twice = $"200 {Charge} {Charge} {Sale}";
+        RequestJudge judge = new JudgedRequest($"200 {Charge} {Sale}").Judge;
 
-        AssertDiffer(judge.Judge(Trial("201 +orders:sum=30 +orders:sum=30")), judge.Judge(Trial("201 +orders:sum=30 +orders:sum=-30")));
+        AssertDiffer(judge.Judge(Trial(Twice)), judge.Judge(Trial($"500 {Charge}", Twice)));
     }
 
     [Fact]
