@@ -84,7 +84,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 
     public TestAssembly Open(string path, CancellationToken cancellation) => Checked(
         () => Find(path) is { KeptFolder: not null } application
-            ? ProjectOf(application, cancellation).OpenKept(cancellation)
+            ? ProjectOf(application, timeLeft: null, cancellation).OpenKept(cancellation)
             : Open(Find(path), setup.Compose, application: null, cancellation),
         cancellation);
 
@@ -131,8 +131,6 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
                 cancellation.ThrowIfCancellationRequested();
                 GeneratedSuite? generated = null;
                 Route[] covered = IsApplication(path) ? coveredByTests ??= CoveredIn(all) : [];
-                TestAssembly OpenWithRequests() => Generate(Find(path), covered, out generated, cancellation) ?? Open(path, cancellation);
-                using TestAssembly assembly = deadline?.Open(OpenWithRequests) ?? OpenWithRequests();
                 deadline?.Share = ShareOfFirst(paths[index..]);
                 SuiteOptions part = options with
                 {
@@ -141,6 +139,8 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
                     Time = options.Time / paths.Length,
                     CpuTime = options.CpuTime / paths.Length,
                 };
+                TestAssembly OpenWithRequests() => Generate(Find(path), ref part, out generated, cancellation) ?? Open(path, cancellation);
+                using TestAssembly assembly = deadline?.Open(OpenWithRequests) ?? OpenWithRequests();
                 var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
                 all = all.Plus(WithCommands(generated?.AddTo(one, options.IsSelected) ?? one, path));
@@ -192,15 +192,17 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         return assembly.In(setup.Region).From(tests);
     }
 
-    private WebProject ProjectOf(BuiltTests tests, CancellationToken cancellation) =>
+    private WebProject ProjectOf(BuiltTests tests, Func<SearchLimit>? timeLeft, CancellationToken cancellation) =>
         new(tests, (compose, application) => Open(tests, compose, application, cancellation), Note)
         {
             Compose = setup.Compose,
             Environment = setup.HttpEnvironment,
+            TimeLeft = timeLeft,
         };
 
-    /// <summary>Returns null unless the assembly gets generated requests.</summary>
-    private TestAssembly? Generate(BuiltTests tests, Route[] covered, out GeneratedSuite? generated, CancellationToken cancellation)
+    /// <summary>Returns null unless the assembly gets generated requests. The options then become those for their trials.</summary>
+    private TestAssembly? Generate(
+        BuiltTests tests, ref SuiteOptions options, out GeneratedSuite? generated, CancellationToken cancellation)
     {
         generated = null;
         if (tests.KeptFolder is null || setup.GeneratedFolder is not { } folder)
@@ -208,13 +210,23 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             return null;
         }
 
-        (TestAssembly assembly, HttpReport search) = Checked(() => ProjectOf(tests, cancellation).Generate(cancellation), cancellation);
+        // The search may take half of a limit. The trials get the other half, and what the search has left. A deadline counts by itself.
+        var half = new SearchLimit((options.Deadline?.Exploration(TimeSpan.Zero) ?? options.Time) / 2, options.CpuTime / 2);
+        Func<SearchLimit>? timeLeft = options is { OnlyTrials: false, Limit: not null } ? half.Start() : null;
+        WebProject project = ProjectOf(tests, timeLeft, cancellation);
+        (TestAssembly assembly, HttpReport search) = Checked(() => project.Generate(cancellation), cancellation);
+        options = options with { InPackages = search.Generated!.InPackages };
+        if (timeLeft?.Invoke().CpuTime is { } unused)
+        {
+            options = options with { CpuTime = unused > TimeSpan.Zero ? half.CpuTime + unused : half.CpuTime };
+        }
+
         int applications = Assemblies.Count(IsApplication);
         folder = applications == 1 ? folder : Path.Join(folder, Path.GetFileNameWithoutExtension(tests.Source));
         bool hasTests = applications < built.Count || search.Generated!.HasWorkingFile;
-        generated = new GeneratedSuite(search, covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests = hasTests };
+        generated = new GeneratedSuite(search, options.Covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests = hasTests };
         Note(generated.Heading);
-        return assembly.With(assembly.Plan.Http! with { Generated = generated.Tests });
+        return assembly.With(assembly.Plan.Http! with { Generated = generated.Tests, Limit = null });
     }
 
     // Half of the time is divided equally, and half by size, which estimates the number of tests before they are listed.

@@ -70,7 +70,9 @@ internal sealed class GeneratedSuite
             where finding.Result.Verdict != TestVerdict.ServerError || finding.Routes.Intersect(_routes).Any(isSelected.Invoke)
             select finding with { RequestFile = PathOf(finding.Run.Tests[^1]) },
         ],
-        Search = report.Search is { } totals ? totals with { Coverage = [.. totals.Coverage.Select(WithoutRefused)] } : null,
+        Search = report.Search is { } totals
+            ? totals with { Coverage = [.. totals.Coverage.Select(WithoutRefused).Select(WithCut)] }
+            : null,
     };
 
     // A route that the tests have covered counts as reached, because the verdict rests on their trials too.
@@ -88,14 +90,26 @@ internal sealed class GeneratedSuite
     private RouteCoverage WithoutRefused(RouteCoverage route) =>
         route.Gaps.Contains(RequestGaps.NoSuccess) && Unreached.Contains(route.Route) ? new RouteCoverage(route.Route) : route;
 
+    // A search that has not ended might have reached any route, or further branches of one that writes.
+    private RouteCoverage WithCut(RouteCoverage route) =>
+        _search.Generated!.IsCutShort && (!route.IsReached || SearchedRoute.MayWrite(route.Route))
+            ? route with { Gaps = [.. route.Gaps.Union([RequestGaps.Unfinished])] }
+            : route;
+
     private string[] DescribeReplaced() => _search.Replaced is [] ? [] : [$"Replaced: {string.Join("; ", _search.Replaced)}"];
 
     private string? PathOf(TestMethod test) => HttpSuite.IsGenerated(test) ? _paths.GetValueOrDefault(test.Method) : InProject(test.Method);
 
     private string InProject(string path) => Path.GetRelativePath(".", Path.Join(_project, path));
 
-    private IEnumerable<string> DescribeUnreached(Route[] routes)
+    private IEnumerable<string> DescribeUnreached(Route[] unreached)
     {
+        if (_search.Generated!.IsCutShort)
+        {
+            yield return "The search for requests has ended at half of the time limit, so that the trials get the rest.";
+        }
+
+        Route[] routes = [.. unreached.OrderBy(route => (_search.Generated.InPackages.Contains(route), !SearchedRoute.MayWrite(route)))];
         foreach (Route route in routes.Take(RoutesShown))
         {
             GeneratedFile? best = _search.Generated!.BestAttemptAt(route);

@@ -8,13 +8,13 @@ internal enum AnswerKind
     /// <summary>It has other numbers or fewer members, or too much of it is generated to say.</summary>
     OtherData,
 
-    /// <summary>It has another text, redirection or successful status, which may report a failure.</summary>
+    /// <summary>It has another text or successful status, which may report a failure.</summary>
     OtherText,
 
     /// <summary>Only a flag differs, as in <c>{"success": false}</c>.</summary>
     OtherFlag,
 
-    /// <summary>It has another flag and other members, or it is a page in place of a redirection.</summary>
+    /// <summary>It has another flag and other members. Or, after a form, it leads to another page or has another message.</summary>
     Refusal,
 
     /// <summary>Its status is that of an error, or it is missing.</summary>

@@ -5,7 +5,8 @@ namespace SimGraph.Hosting.Requests.Effects;
 /// <summary>Learns from executions without faults what a successful answer to a request looks like.</summary>
 internal sealed class AnswerReader
 {
-    private const string Body = "body";
+    private const string Body = "body", Location = "location";
+    private const int WordLengthMax = 32;
 
     private readonly Masks _masks = new();
     private readonly int _status;
@@ -34,6 +35,11 @@ internal sealed class AnswerReader
         }
 
         Cell[] cells = Read(answer);
+        if (HasNewMessage(cells, Statuses.IsRedirection(status)))
+        {
+            return AnswerKind.Refusal;
+        }
+
         AnswerKind kind = _usual.Min(usual => Compare(cells, usual));
         return status != _status && kind < AnswerKind.OtherText ? AnswerKind.OtherText : kind;
     }
@@ -67,7 +73,11 @@ internal sealed class AnswerReader
     public static bool IsIssued(Cell cell) => cell.Mask != Mask.None && Values.TimeOf(cell.New) is null;
 
     private static IEnumerable<Cell> CellsOf(AnswerContent answer) =>
-        Documents.Compare("location", null, answer.Location).Concat(Documents.Compare(Body, null, answer.Body));
+    [
+        .. Documents.Compare(Location, null, answer.Location),
+        .. from line in answer.Messages?.Split('\n') ?? [] let parts = line.Split('=', 2) select new Cell(parts[0], null, parts[1]),
+        .. Documents.Compare(Body, null, answer.Body),
+    ];
 
     private static Cell[] Except(Cell[] cells, Cell[] others) =>
         [.. cells.ExceptBy(others.Select(static cell => (cell.Name, cell.Compared)), static cell => (cell.Name, cell.Compared))];
@@ -87,6 +97,23 @@ internal sealed class AnswerReader
 
         bool isOpaque = Array.Exists(cells, static cell => cell is { Name: Body, Mask: Mask.All });
         return added is [] && missing is [] && !isOpaque ? AnswerKind.Usual : AnswerKind.OtherData;
+    }
+
+    // A form reports a failure by another page, or by another message on the usual one. /Orders/8 in place of /Orders/7 is neither.
+    private bool HasNewMessage(Cell[] cells, bool isRedirection)
+    {
+        return Array.TrueForAll(_usual, usual => Except(MessagesIn(cells), MessagesIn(usual)) is not []);
+
+        Cell[] MessagesIn(Cell[] all) =>
+        [
+            .. from cell in all
+               where cell.Name == Location ? isRedirection : !cell.Name.StartsWith(Body, StringComparison.Ordinal)
+               select new Cell(cell.Name, null, cell.Mask == Mask.All ? null : string.Join(' ', WordsOf(cell.New!))),
+        ];
+
+        // Keys, amounts and tokens have digits, or are long.
+        static IEnumerable<string> WordsOf(string text) =>
+            text.Split(' ', '/', '?', '&', '=').Where(static word => word.Length < WordLengthMax && !word.Any(char.IsAsciiDigit));
     }
 
     private Cell[] Read(AnswerContent answer) =>

@@ -26,22 +26,37 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
 
     /// <summary>The tables that it has used, the latest first.</summary>
     public string[] Tables => field ??=
-        [.. exchange.Calls.Reverse().SelectMany(static call => TableNames.ReadBy(call).Concat(TableNames.WrittenBy(call))).Distinct()];
+    [
+        .. exchange.Calls.Reverse().SelectMany(static call => TableNames.ReadBy(call).Concat(TableNames.WrittenBy(call))).Distinct(),
+        .. exchange.Page.SessionReads.Reverse().Select(SessionKeys.TableOf),
+    ];
 
     /// <summary>The inputs that the refusal names.</summary>
     public RouteInput[] Blamed => field ??= [.. step.Route!.Inputs.Where(input => InputNames.IsMentioned(input.Name, Refusal))];
 
     /// <summary>Whether it has succeeded, and has had an effect if its method promises one.</summary>
-    public bool Reaches => IsAccepted && (!step.Route!.Writes || HasEffect);
+    public bool Reaches => IsAccepted && (step.Route!.Writes ? HasEffect : !IsTurnedAway);
+
+    /// <summary>Whether the handler has only looked at the session, and has then refused or redirected the request.</summary>
+    public bool IsTurnedAway =>
+        exchange is { Calls: [], Page.HasPage: false, Status: >= 300 } && exchange.Page.SessionReads.Any() && !HasEffect;
 
     public bool IsAccepted => exchange.IsSuccess;
 
+    public bool HasEffect => exchange.Rows.Count + exchange.Mail.Count > 0 || exchange.StateCookies.Any()
+        || exchange.Calls.Any(static call => call.Effect is not null) || KnownValue.In(this).Any(static value => value.IsToken);
+
+    /// <summary>A page or a redirect says nothing about success.</summary>
+    public bool MayBeRefusedForm => (exchange.Page.HasPage || exchange.RedirectPath is not null) && !Reaches;
+
     /// <summary>A larger value is closer to reaching the route.</summary>
-    public (bool, int, int, int) Progress => (IsAccepted, Statements.Length, Stage, -Blamed.Length);
+    public (bool, int, int, int) Progress => (IsAccepted && !MayBeRefusedForm, Statements.Length, Stage, -Blamed.Length);
 
     /// <summary>Is equal for attempts that are refused for the same reason.</summary>
     public string Signature =>
-        $"{exchange.Status} {Statements.Length} {exchange.Error?.Frames.ElementAtOrDefault(0)?.Place} {Values.Replace(Refusal, "_")}";
+        $"{exchange.Status} {Statements.Length} {exchange.Error?.Frames.ElementAtOrDefault(0)?.Place} {Values.Replace(Refusal, "_")} "
+        + Values.Replace($"{exchange.RedirectPath}", "_")
+        + (IsTurnedAway ? $" {step.HasLogin} {string.Join(' ', exchange.Page.SessionReads)}" : null);
 
     /// <summary>Why it has not reached its route, in words that are the same for other routes with that obstacle.</summary>
     public string Cause => exchange switch
@@ -52,8 +67,9 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
         { Status: Statuses.NotFound } => "the request names nothing that exists (status 404)",
         { Status: RequestOutcome.Hung } => "the request gets no response",
         { Error.Types: [.., var type], Status: >= RequestOutcome.Threw } => $"the application throws {type}",
+        _ when IsTurnedAway => "the session lacks a value",
         _ when IsAccepted => "the request changes no row or server",
-        _ when Blamed is not [] => "the application refuses the generated values",
+        _ when Blamed is not [] || exchange.Page.HasPage => "the application refuses the generated values",
         _ => $"the request gets status {exchange.Status}",
     };
 
@@ -63,9 +79,6 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
 
     [GeneratedRegex(@"\S*(\d|anna|bert)\S*")]
     private static partial Regex Values { get; }
-
-    private bool HasEffect => exchange.Rows.Count + exchange.Mail.Count > 0 || exchange.Response.Cookies.Any()
-        || exchange.Calls.Any(static call => call.Effect is not null) || KnownValue.In(this).Any(static value => value.IsToken);
 
     // The order in which ASP.NET Core checks a request. A handler that has found its rows comes last.
     private int Stage => exchange.Status switch

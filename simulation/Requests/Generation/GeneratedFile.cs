@@ -24,7 +24,7 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
     [JsonIgnore]
     public string? Cause { get; init; }
 
-    /// <summary>Whether it runs as a test. A request that has merely changed nothing does.</summary>
+    /// <summary>Whether it runs as a test. A request that has merely changed nothing does, unless it is a form.</summary>
     internal bool IsTest => Refusal is null || Statuses.IsSuccess(RefusalStatus);
 
     /// <summary>Returns a name that is not yet taken, and takes it.</summary>
@@ -48,7 +48,8 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
         // A successful answer may have the rows of a real database.
         string shown = best.IsAccepted ? "changed no row or server" : refusal;
         GeneratedFile file = Of(best.Step, string.Empty, $"is not reached: the best request {shown}");
-        return file with { Refusal = refusal, RefusalStatus = best.Exchange.Status, Cause = best.Cause };
+        int status = best is { IsAccepted: true, MayBeRefusedForm: true } ? Statuses.BadRequest : best.Exchange.Status;
+        return file with { Refusal = refusal, RefusalStatus = status, Cause = best.Cause };
     }
 
     private static GeneratedFile Of(RequestStep step, string suffix, string outcome) => new(

@@ -43,7 +43,8 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
         IEnumerable<KnownValue> mailed =
             from value in MailValues.Of(attempt.Exchange.Mail)
             select new KnownValue(attempt, $"mail.{value.Name}", string.Empty, value.Name, value.Value);
-        return [.. mailed, .. attempt.Exchange.Cells().Select(cell => OfCell(cell.Part, cell.Row, cell.Column)), .. answered];
+        IEnumerable<KnownValue> written = attempt.Exchange.Cells().Select(cell => OfCell(cell.Part, cell.Row, cell.Column));
+        return [.. mailed, .. written, .. answered, .. InPage(attempt)];
 
         // The editors can read an answer, but no row. So a value that is in both is taken from the answer.
         KnownValue OfCell(string part, RowChange row, ColumnChange column)
@@ -59,6 +60,14 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
 
     /// <summary>Returns the last segment of a path that is not a parameter.</summary>
     public static string NounOf(string? path) => $"{path}".Split('/').LastOrDefault(static part => part is [not '{', ..], string.Empty);
+
+    private static IEnumerable<KnownValue> InPage(Attempt attempt) =>
+        from found in PageValues.Of(attempt.Exchange.Response)
+        let name = found.Part.Split('.')[^1]
+        where InputNames.StemOf(name) != "id"
+        select found.Part.StartsWith("link", StringComparison.Ordinal)
+            ? new KnownValue(attempt, found.Part, name, "id", found.Value) { IsKey = true }
+            : new KnownValue(attempt, found.Part, NounOf(attempt.Exchange.Route.Pattern), name, found.Value);
 
     private static IEnumerable<KnownValue> InAnswer(Attempt attempt)
     {

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Generation;
@@ -9,7 +10,10 @@ namespace SimGraph.Hosting.Requests.Generation;
 //
 // The routes take turns in rounds, because each success can supply a login, a key or a precondition for the others. When no route makes
 // progress, logins are invented, and then the successful requests are varied in search of other statements. There are no random choices,
-// and all limits count requests, so the result is the same on every machine.
+// and all limits count requests, so the result is the same on every machine, unless the user limits the time.
+//
+// A team cannot repair the routes of a package, such as the dozens of pages of Identity. So these come last and get only short turns,
+// except those that are needed for a first login.
 //
 // OpenAPI is not read, because many services do not publish it, and it lacks policies. Responses of other services are not invented,
 // because findings would then depend on guesses.
@@ -33,6 +37,7 @@ internal sealed class RouteSearch
     private readonly Dictionary<Route, int> _spent = [];
     private readonly Dictionary<string, RequestStep> _withRivals = [];
     private readonly HashSet<Route> _reachedByFiles = [];
+    private bool _includesPackages;
 
     /// <param name="shapes">The routes.</param>
     /// <param name="omitted">Those that get no request, because one has ended an earlier search.</param>
@@ -53,8 +58,9 @@ internal sealed class RouteSearch
         [
             .. from file in files.Select(static path => new RequestStep(path, Route: null))
                from exchange in _runner.Run(file)
-               where exchange.IsSuccess
-               select new Attempt(file, exchange),
+               let attempt = new Attempt(file, exchange)
+               where exchange.IsSuccess && !IsSentToLogin(attempt)
+               select attempt,
         ];
         _reachedByFiles.UnionWith(kept.Select(static attempt => attempt.Exchange.Route));
         ReachRoutes();
@@ -70,10 +76,16 @@ internal sealed class RouteSearch
         // Invented users, and then the rows of further branches, each give the remaining routes another chance.
         _catalog.InventsUsers = _searched.All(static route => !route.Successes.Exists(static one => one.Step.HasLogin));
         ReachRoutes();
-        SearchedRoute[] writers = Array.FindAll(_searched, static route => route is { Writes: true, Successes: not [] });
+        SearchedRoute[] writers =
+            Array.FindAll(_searched, static route => route is { Writes: true, Successes: not [], Shape.IsInPackage: false });
         Array.ForEach(writers, FindBranches);
         ReachRoutes();
         Array.ForEach(writers, AddRival);
+        if (_searched.Any(static route => route.Shape.IsInPackage))
+        {
+            _includesPackages = true;
+            ReachRoutes();
+        }
     }
 
     /// <summary>Returns what has been found so far.</summary>
@@ -81,19 +93,22 @@ internal sealed class RouteSearch
     {
         Routes = [.. _routes.Select(static route => route.Route)],
         Reached = [.. from route in _routes where route.Successes is not [] || _reachedByFiles.Contains(route.Route) select route.Route],
-        Files = [.. _routes.SelectMany(FilesOf)],
+        Files = [.. _routes.OrderBy(static route => route.Shape.IsInPackage).SelectMany(FilesOf)],
+        InPackages = [.. from route in _routes where route.Shape.IsInPackage select route.Route],
+        IsCutShort = _runner.IsCutShort,
         HasWorkingFile = _reachedByFiles.Count > 0,
         Current = _runner.Current,
     };
 
     // Registrations and logins come first, and a route that needs keys follows those that may create them.
-    private static (bool, int, int, int) OrderOf(RouteShape shape)
+    private static (bool, bool, int, int, int) OrderOf(RouteShape shape)
     {
         RouteInput[] inputs = [.. shape.Inputs.SelectMany(static input => input.WithDescendants())];
         int keys = inputs.Count(static input => input.Place == InputPlace.Path || (InputNames.IsKey(input) && !input.IsOptional));
-        bool isEntrance = !shape.NeedsLogin && inputs.Any(static input => InputNames.Has(input.Name, "^password"));
+        bool isEntrance = SearchedRoute.IsEntranceOf(shape);
         int stage = shape.Method switch { "POST" => keys == 0 ? 0 : 2, "GET" => keys == 0 ? 1 : 3, "DELETE" => 5, _ => 4 };
-        return (!isEntrance, stage, keys, isEntrance && InputNames.Has(shape.Template, "regist|sign ?up") ? 0 : shape.Template.Length);
+        bool registers = isEntrance && InputNames.Has(shape.Template, "regist|sign ?up");
+        return (!isEntrance, shape.IsInPackage, stage, keys, registers ? 0 : shape.Template.Length);
     }
 
     private static int CostAfter(Attempt attempt, Attempt? previous)
@@ -126,21 +141,28 @@ internal sealed class RouteSearch
     private void ReachRoutes()
     {
         int turn = QuickTurn;
-        while (turn > 0)
+        while (turn > 0 && !_runner.IsCutShort)
         {
             int known = _catalog.Count;
-            foreach (SearchedRoute route in _searched.Where(static route => route.Successes is []))
+            foreach (SearchedRoute route in _searched.Where(IsDue))
             {
                 int before = _runner.Attempts, spent = _spent.GetValueOrDefault(route.Route);
 
                 // A route that has used up its attempts still tries what the others have found since.
-                Search(route, spent < AttemptsPerRoute ? turn : 2);
+                int allowed = route.Shape.IsInPackage && _includesPackages ? QuickTurn : AttemptsPerRoute;
+                Search(route, spent < allowed ? Math.Min(turn, allowed) : 2);
                 _spent[route.Route] = spent + _runner.Attempts - before;
             }
 
             int afterStall = turn == QuickTurn ? FullTurn : 0;
             turn = _catalog.Count > known ? QuickTurn : afterStall;
         }
+    }
+
+    private bool IsDue(SearchedRoute route)
+    {
+        bool mayGiveFirstLogin = route.IsEntrance && !_catalog.Logins.Any(static login => login.Source?.Route is { IsEntrance: true });
+        return route.Successes is [] && (!route.Shape.IsInPackage || _includesPackages || mayGiveFirstLogin);
     }
 
     private void Search(SearchedRoute route, int attempts)
@@ -163,7 +185,7 @@ internal sealed class RouteSearch
             }
 
             // The application may keep its data in memory. The key in the answer is useful all the same.
-            if (attempt.IsAccepted && route is { Best: not { IsAccepted: true }, Shape.Method: "POST" })
+            if (attempt.IsAccepted && !attempt.MayBeRefusedForm && route is { Best: not { IsAccepted: true }, Shape.Method: "POST" })
             {
                 _catalog.Add(new Attempt(attempt.Step with { Name = $"{attempt.Step.Name}_accepted" }, attempt.Exchange));
             }
@@ -172,7 +194,8 @@ internal sealed class RouteSearch
             if (refusals.Add(attempt.Signature))
             {
                 int level = next.Level + CostAfter(attempt, next.Previous);
-                foreach ((RequestStep changed, int cost) in _proposals.After(attempt))
+                IEnumerable<(RequestStep, int)> grants = SessionKeys.GrantsAfter(attempt, _catalog).Select(static step => (step, 1));
+                foreach ((RequestStep changed, int cost) in _proposals.After(attempt).Concat(grants))
                 {
                     queue.Enqueue((changed, attempt, level), (level + cost, ++number));
                 }
@@ -189,9 +212,27 @@ internal sealed class RouteSearch
         }
 
         var attempt = new Attempt(step, exchange);
-        bool hasInventedUser = step[step.Route!.Login].Text.StartsWith(GrantHeaders.User, StringComparison.Ordinal);
+        if (IsSentToLogin(attempt))
+        {
+            attempt = new Attempt(step, exchange with { Status = step.HasLogin ? Statuses.Forbidden : Statuses.Unauthorized });
+        }
+
+        bool hasInventedUser =
+            step[step.Route!.Login].Text.StartsWith(GrantHeaders.User, StringComparison.Ordinal) || SessionKeys.AreGranted(step);
         step.Route.Crash ??= exchange.IsServerError && !hasInventedUser ? attempt : null;
         return attempt;
+    }
+
+    // A handler that checks the login itself redirects to a page that asks for a password. Such a page does so after a wrong one.
+    private bool IsSentToLogin(Attempt attempt)
+    {
+        if (attempt is not { IsAccepted: true, Exchange.RedirectPath: { } path, HasEffect: false, Step.Route: not { IsEntrance: true } })
+        {
+            return false;
+        }
+
+        return _routes.Where(static route => route.IsEntrance)
+            .Any(route => path.Equals(route.Shape.Template.Split("/{")[0], StringComparison.OrdinalIgnoreCase));
     }
 
     private void Accept(Attempt success)
@@ -213,7 +254,10 @@ internal sealed class RouteSearch
         // A route that admits guests may treat a member differently.
         bool mayAdmitGuest = shortest.Step.HasLogin && !route.Shape.NeedsLogin;
         Attempt? asGuest = mayAdmitGuest ? Try(shortest.Step.With([route.Login, route.Grant], InputValue.Omitted)) : null;
-        return asGuest is { Reaches: true } && asGuest.Statements.SequenceEqual(shortest.Statements) ? asGuest : shortest;
+
+        // The cookie jar may have the login of an earlier step.
+        bool admitsGuest = asGuest is { Reaches: true } && !asGuest.Exchange.Request.ValuesOf("Cookie").Any();
+        return admitsGuest && asGuest!.Statements.SequenceEqual(shortest.Statements) ? asGuest : shortest;
     }
 
     private void FindBranches(SearchedRoute route)

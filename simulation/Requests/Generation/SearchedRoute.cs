@@ -27,6 +27,9 @@ internal sealed class SearchedRoute(RouteShape shape, int number, string name)
 
     public bool Writes => MayWrite(Route);
 
+    /// <summary>Whether it may register a user, or log one in.</summary>
+    public bool IsEntrance { get; } = IsEntranceOf(shape);
+
     /// <summary>The requests that have reached it. Each executes a statement that the earlier ones do not.</summary>
     public List<Attempt> Successes { get; } = [];
 
@@ -35,6 +38,9 @@ internal sealed class SearchedRoute(RouteShape shape, int number, string name)
 
     /// <summary>The first request that has got status 500.</summary>
     public Attempt? Crash { get; set; }
+
+    public static bool IsEntranceOf(RouteShape shape) => !shape.NeedsLogin && shape.Inputs
+        .SelectMany(static input => input.WithDescendants()).Any(static input => InputNames.Has(input.Name.Split('.')[^1], "^password"));
 
     public static bool MayWrite(Route route) => route.HttpMethod is not ("GET" or "HEAD" or "OPTIONS");
 }

@@ -9,6 +9,9 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
     // Stands for a refused step that has changed something. No sequence has this text, so the next one restores the rows.
     private const string RefusedChange = "refused";
 
+    // The start of the application may use up a short limit. These few steps cost less than that, and give the trials something to try.
+    private const int AttemptsMin = 10;
+
     private readonly Dictionary<string, List<Exchange>> _results = [];
     private readonly List<string> _sent = [];
     private HttpPlayer _player = new(application, environment);
@@ -19,9 +22,15 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
     /// <summary>The route or the user's file whose request is under way; null between requests.</summary>
     public string? Current { get; private set; }
 
+    /// <summary>Once this returns true, no further step is sent.</summary>
+    public Func<bool> IsOutOfTime { get; init; } = static () => false;
+
+    /// <summary>Whether a step has not been sent for that reason.</summary>
+    public bool IsCutShort { get; private set; }
+
     public static string TextOf(RequestStep step) => string.Concat(step.Sequence().Select(StepText.Of));
 
-    /// <summary>Returns the exchanges of the step itself; none if a step before it has been refused.</summary>
+    /// <summary>Returns the exchanges of the step itself; none if a step before it has been refused, or if the time is up.</summary>
     public List<Exchange> Run(RequestStep step)
     {
         RequestStep[] sequence = step.Sequence();
@@ -29,6 +38,12 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
         string key = string.Concat(texts);
         if (!_results.TryGetValue(key, out List<Exchange>? result))
         {
+            IsCutShort = IsCutShort || (Attempts >= AttemptsMin && IsOutOfTime());
+            if (IsCutShort)
+            {
+                return [];
+            }
+
             Attempts++;
             _results[key] = result = Send(sequence, texts);
         }

@@ -25,7 +25,8 @@ internal sealed class StepCatalog
     /// <summary>A generated login comes first, because the second user can have one too.</summary>
     public IEnumerable<InputValue> Logins =>
     [
-        .. _logins.Where(static login => login.Source!.Route is not null).Take(Suggestions),
+        .. _logins.Where(static login => login.Source!.Route is not null)
+            .OrderBy(static login => !login.Source!.Route!.IsEntrance).Take(Suggestions),
         .. _logins.Where(static login => login.Source!.Route is null).Take(Suggestions),
         .. InventsUsers ? InventedLogins() : [],
     ];
@@ -39,7 +40,7 @@ internal sealed class StepCatalog
 
         List<string> headers =
             [.. values.Where(static one => one.IsToken).Take(1).Select(static one => $"Authorization: Bearer {one.Reference}")];
-        if (attempt.Exchange.Response.Cookies.Any(static cookie => cookie.Split('=', 2) is [_, not []]))
+        if (attempt.Exchange.StateCookies.Any(static cookie => cookie.Split('=', 2) is [_, not []]))
         {
             headers.Add($"Cookie: {KnownValue.ReferenceTo(attempt, "response.headers.Set-Cookie")}");
         }

@@ -63,9 +63,18 @@ internal sealed class ValueRanking(SearchedRoute route, RouteInput input, string
         return known.IsStored ? ForStored + (isRead ? ForReadTable : 0) : 0;
     }
 
-    // From 0 to 3. In /orders/{orderId}/items/{id}, "items" counts more than "orders".
-    private int ClosenessOf(KnownValue known) => Subject.Split('/').Where(static part => part is [not '{', ..]).Reverse()
-        .Select((noun, distance) => InputNames.Similarity(noun, known.Subject) - (distance == 0 ? 0 : 2)).Append(0).Max();
+    // The model of a form often has a name such as "Input". Its path then says what Input.Id identifies.
+    private int ClosenessOf(KnownValue known)
+    {
+        bool isKeyOfForm = input.Place == InputPlace.Form && InputNames.WordsOf(input.Name) == "id";
+        return Math.Max(ClosenessOf(known, Subject), isKeyOfForm ? ClosenessOf(known, route.Shape.Template) : 0);
+    }
+
+    // From 0 to 3. In /orders/{orderId}/items/{id}, "items" counts more than "orders". In /Books/Edit/{id}, only an action is between.
+    private static int ClosenessOf(KnownValue known, string path) => path.Split('/', StringSplitOptions.RemoveEmptyEntries).Reverse()
+        .SkipWhile(static part => part is ['{', ..])
+        .Select((noun, distance) => noun is ['{', ..] ? 0 : InputNames.Similarity(noun, known.Subject) - Math.Min(distance, 2))
+        .Append(0).Max();
 
     private int ScoreAsKey(KnownValue known)
     {

@@ -10,7 +10,7 @@ namespace SimGraph.Hosting.Requests.HttpFiles;
 
 /// <summary>A request that has been sent, with its answer and its effects.</summary>
 /// <param name="Request">The request.</param>
-/// <param name="Status">See <see cref="RequestOutcome.Status"/>.</param>
+/// <param name="Status">See <see cref="RequestOutcome.Status"/>. A refused form has 400, and a redirect to the login 401.</param>
 /// <param name="Response">The answer.</param>
 internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMessage Response)
 {
@@ -18,6 +18,11 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
 
     // These members of RFC 9457 and of error pages say nothing about the request.
     private static readonly string[] Boilerplate = ["type", "instance", "traceid", "requestid", "timestamp", "stacktrace"];
+
+    /// <summary>The status as the application has sent it.</summary>
+    public int SentStatus { get; init; } = Status;
+
+    public PageNotes Page { get; init; } = new([]);
 
     public Route Route { get; init; } = Route.None;
 
@@ -44,11 +49,18 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
     /// <summary>Masks the secret settings of the application, which a refusal may quote.</summary>
     public Func<string, string> HideSecrets { get; init; } = static text => text;
 
-    public bool IsSuccess => Statuses.IsSuccess(Status) && !AsksForLogin;
+    public bool IsSuccess => Statuses.IsSuccess(Status);
 
-    /// <summary>An application with cookies redirects to its login page.</summary>
-    public bool AsksForLogin => Status == Statuses.Unauthorized
-        || Response.ValuesOf("Location").Any(static url => url.Contains("ReturnUrl=", StringComparison.OrdinalIgnoreCase));
+    public bool AsksForLogin => Status == Statuses.Unauthorized;
+
+    /// <summary>The path to which it redirects; null if it does not.</summary>
+    public string? RedirectPath => Statuses.IsRedirection(SentStatus) && Response.ValuesOf("Location").FirstOrDefault() is { } url
+        ? OriginAndQuery.Replace(url, string.Empty)
+        : null;
+
+    /// <summary>The cookies that it sets, without those of TempData, which also carry the message of a refusal.</summary>
+    public IEnumerable<string> StateCookies =>
+        Response.Cookies.Where(static cookie => !cookie.StartsWith(".AspNetCore.Mvc.CookieTempDataProvider", StringComparison.Ordinal));
 
     /// <summary>Whether the application itself has failed, and not a service that the simulation lacks.</summary>
     public bool IsServerError => Status == RequestOutcome.Threw && Lack is null;
@@ -59,7 +71,8 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
         get
         {
             string thrown = Error?.Text.Split("\n   at ")[0] ?? string.Empty;
-            string said = JsonValues.Parse(Response.Text) is { } json ? MessagesIn(json) : Response.Text.Split("   at ")[0];
+            string body = PageValues.IsPage(Response) ? string.Empty : Response.Text;
+            string said = $"{Page.Text} {(JsonValues.Parse(body) is { } json ? MessagesIn(json) : body.Split("   at ")[0])}".Trim();
             bool showsException = thrown is not [] && (Statuses.IsServerError(Status) || said is []);
             string text = Blanks.Replace(HideSecrets(showsException ? thrown : said), " ").Trim();
             return text[..Math.Min(text.Length, RefusalLengthMax)];
@@ -69,13 +82,23 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
     [GeneratedRegex(@"\s+")]
     private static partial Regex Blanks { get; }
 
+    [GeneratedRegex(@"^\w+://[^/]*|[?#].*")]
+    private static partial Regex OriginAndQuery { get; }
+
     /// <summary>Returns a phrase such as <c>got 400: "the name is missing"</c>.</summary>
     public string Describe()
     {
         const int LengthMax = 240;
         string refusal = SafeText.Of(Refusal);
         string? quote = refusal is [] ? null : $": \"{(refusal.Length > LengthMax ? $"{refusal[..LengthMax]}…" : refusal)}\"";
-        return $"got {(Status == RequestOutcome.Hung ? "no answer" : Status)}{quote}{(Lack is null ? null : $", because {Lack}")}";
+        string response = this switch
+        {
+            { Status: RequestOutcome.Hung } => "no answer",
+            { RedirectPath: { } path } => $"{SentStatus} to {SafeText.Of(HideSecrets(path))}",
+            { Page.HasPage: true, Status: Statuses.BadRequest } => $"{SentStatus} with errors in the form",
+            _ => $"{Status}",
+        };
+        return $"got {response}{quote}{(Lack is null ? null : $", because {Lack}")}";
     }
 
     /// <summary>Returns the value of a part such as <c>response.body.$.id</c>; null if it has none.</summary>
@@ -85,6 +108,7 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
         ["request" or "response", "headers", var name] => MessageOf(part).ValuesOf(name).FirstOrDefault(),
         ["request" or "response", "body"] => MessageOf(part).Text,
         ["request" or "response", "body", var path] => JsonValues.Find(MessageOf(part).Text, path),
+        ["link" or "field", ..] => PageValues.Of(Response).FirstOrDefault(one => one.Part == part).Value,
         ["mail", var name] => MailValues.Of(Mail).FirstOrDefault(one => one.Name == name).Value,
         _ => Cells().FirstOrDefault(cell => cell.Part == part).Column?.New,
     };

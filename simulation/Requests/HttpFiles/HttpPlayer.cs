@@ -124,13 +124,20 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
             throw new UsageException($"{Instruction.Match(header).Value.Split(':')[1]} is not supported");
         }
 
-        string cookies = string.Join("; ", _cookies.Values.Where(static cookie => cookie.Split('=', 2) is [_, not []]));
-        if (cookies is not [] && entry.KeepsCookies && !request.ValuesOf("Cookie").Any())
-        {
-            request = request with { Headers = [.. request.Headers, $"Cookie:{cookies}"] };
-        }
-
+        request = entry.KeepsCookies ? WithJar(request) : request;
         return request with { Body = BodyOf(file, entry, request.ValuesOf("Content-Type").FirstOrDefault(string.Empty)) };
+    }
+
+    // A request that names its login still needs the cookie of its session.
+    private HttpMessage WithJar(HttpMessage request)
+    {
+        string[] own = [.. request.ValuesOf("Cookie").SelectMany(static line => line.Split(';', StringSplitOptions.TrimEntries))];
+        string[] added =
+            [.. _cookies.Values.Where(static cookie => cookie.Split('=', 2) is [_, not []]).ExceptBy(own.Select(NameOf), NameOf)];
+        IEnumerable<string> others = request.Headers.Where(static line => !line.StartsWith("Cookie:", StringComparison.OrdinalIgnoreCase));
+        return added is [] ? request : request with { Headers = [.. others, $"Cookie:{string.Join("; ", own.Concat(added))}"] };
+
+        static string NameOf(string cookie) => cookie.Split('=')[0];
     }
 
     private string HeaderOf(string line) => PlainLogin.Replace(

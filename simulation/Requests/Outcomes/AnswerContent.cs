@@ -7,4 +7,7 @@ internal readonly record struct AnswerContent(string? Location, string? Body)
 {
     /// <summary>Whether the body is only the beginning of a larger one.</summary>
     public bool IsCut { get; init; }
+
+    /// <summary>See <see cref="PageNotes.Messages"/>.</summary>
+    public string? Messages { get; init; }
 }

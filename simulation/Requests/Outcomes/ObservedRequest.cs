@@ -26,6 +26,9 @@ internal sealed record ObservedRequest(int Number, Route Route)
     /// <summary>See <see cref="RequestOutcome.Status"/>.</summary>
     public int Status { get; init; }
 
+    /// <summary>The lines of its <see cref="PageNotes"/>.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     /// <summary>Null for a direct request, and for a stream.</summary>
     public RequestMessage? Message { get; init; }
 

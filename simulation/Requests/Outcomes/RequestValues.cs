@@ -116,7 +116,7 @@ internal static class RequestValues
 
     private static string ReplaceFields(string fields, string part, Func<string, string, string> replace) => string.Join(
         '&',
-        fields.Split('&').Select(field => field.Split('=', 2) is [var name, var value]
+        fields.Split('&').Select(field => field.Split('=', 2) is [var name, var value] && !FormTokens.IsToken(value)
             ? $"{name}={ReplaceEscaped(value.Replace("+", "%20", StringComparison.Ordinal), $"{part} {name}", replace)}"
             : field));
 

@@ -3,6 +3,7 @@ namespace SimGraph.Hosting.Requests.Outcomes;
 /// <summary>What an HTTP status means to a client.</summary>
 internal static class Statuses
 {
+    public const int BadRequest = 400;
     public const int Unauthorized = 401;
     public const int Forbidden = 403;
     public const int NotFound = 404;

@@ -17,13 +17,14 @@ internal sealed class RequestInterceptor(
 
     private readonly CancellationToken _stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
     private readonly List<RequestDelegate> _copies = [];
+    private readonly PageWatch? _pages = services.GetService<PageWatch>();
 
     public Action<WebRoute>? AddRoute { get; set; }
 
     public WebHostParts Parts => (
         services, _stopping, (message, enter, cancellation) => SendAsync(original: null, message, enter, cancellation),
         new HostControl(services).StopAsync, new HostControl(services).Workers,
-        () => services.GetService<ClockServices>()?.Read(services) ?? []);
+        () => services.GetService<ClockServices>()?.Read(services) ?? [], () => _pages?.Sessions?.Save(_stopping));
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -80,17 +81,18 @@ internal sealed class RequestInterceptor(
         }
     }
 
-    private async Task ContinueAsync(HttpContext context, Action<WebRoute, int> report)
+    private async Task ContinueAsync(HttpContext context, Action<WebRoute, int, string[]> report)
     {
         int status = StatusCodes.Status500InternalServerError;
+        List<string> notes = _pages?.Begin() ?? [];
         try
         {
             await application(context);
-            status = GrpcCalls.StatusOf(context.Response);
+            status = LoginRedirects.StatusOf(context) ?? GrpcCalls.StatusOf(context.Response);
         }
         finally
         {
-            report(RouteNames.Of(context), status);
+            report(RouteNames.Of(context), status, [.. notes]);
         }
     }
 
@@ -108,6 +110,8 @@ internal sealed class RequestInterceptor(
 
         request.Headers.Add(CopyHeader, _copies.Count.ToString(CultureInfo.InvariantCulture));
         bool isAnonymous = false;
+        int? denial = null;
+        List<string> notes = [];
         _copies.Add(async context =>
         {
             context.Request.Headers.Clear();
@@ -118,7 +122,9 @@ internal sealed class RequestInterceptor(
 
             context.RequestAborted = cancellation;
             enter();
+            notes = _pages?.Begin() ?? [];
             await application(context);
+            denial = LoginRedirects.StatusOf(context);
             isAnonymous = context.Features.Get<IAuthenticationFeature>() is not null && context.User.Identity?.IsAuthenticated != true;
         });
         try
@@ -127,14 +133,14 @@ internal sealed class RequestInterceptor(
             using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
             byte[] body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
             string? location = response.Headers.NonValidated.TryGetValues("Location", out var values) ? values.ToString() : null;
-            return (GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body, isAnonymous,
+            return (denial ?? GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body, isAnonymous, [.. notes],
                 () => RelayAsync(original!, response, body));
         }
 #pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers 500.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            return (StatusCodes.Status500InternalServerError, null, [], IsAnonymous: false, () => Task.FromException(exception));
+            return (StatusCodes.Status500InternalServerError, null, [], IsAnonymous: false, Notes: [], () => Task.FromException(exception));
         }
     }
 }

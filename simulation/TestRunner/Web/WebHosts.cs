@@ -41,6 +41,7 @@ internal sealed class WebHosts(
                 services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this));
                 services.Insert(0, ServiceDescriptor.Singleton<IHttpMessageHandlerBuilderFilter>(clients));
                 services.Insert(0, ServiceDescriptor.Singleton(new ClockServices(services)));
+                PageWatch.AddTo(services);
             });
         }
     }

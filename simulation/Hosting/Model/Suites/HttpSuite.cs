@@ -42,6 +42,10 @@ internal sealed record HttpSuite
     [JsonIgnore]
     public IReadOnlyList<string> Omitted { get; init; } = [];
 
+    /// <summary>Ends the <see cref="Search"/> early; null in all other runs.</summary>
+    [JsonIgnore]
+    public SearchLimit? Limit { get; init; }
+
     public static bool IsGenerated(TestMethod test) => test.Class == GeneratedClass;
 
     public IEnumerable<TestMethod> Tests() =>

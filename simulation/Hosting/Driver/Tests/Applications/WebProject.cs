@@ -26,6 +26,9 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
     /// <summary>See <see cref="HttpSuite.Environment"/>.</summary>
     public string? Environment { get; init; }
 
+    /// <summary>Tells how much time is left for all searches; null without a limit.</summary>
+    public Func<SearchLimit>? TimeLeft { get; init; }
+
     private string Name => Path.GetFileNameWithoutExtension(built.Source);
 
     /// <summary>Opens it with only the user's files.</summary>
@@ -57,7 +60,7 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
     };
 
     private static bool Works(HttpReport report) =>
-        report.Generated is not { } found || found.Reached.Count == found.Routes.Count
+        report.Generated is not { IsCutShort: false } found || found.Reached.Count == found.Routes.Count
             || found.Reached.Any(static route => route.HttpMethod != "GET");
 
     /// <summary>Lists the nearest folder with a Compose file, an AppHost that references the project, and then nothing.</summary>
@@ -126,9 +129,10 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
         List<string> problems = [];
         while (true)
         {
+            assembly.With(assembly.Plan.Http! with { Limit = TimeLeft?.Invoke() });
             HttpReport report = Started(assembly, HttpSuite.Search, cancellation);
             problems.AddRange(report.Problems);
-            if (report.Generated!.Current is not { } fatal || problems.Count == SearchesMax)
+            if (report.Generated!.Current is not { } fatal || problems.Count == SearchesMax || TimeLeft?.Invoke().IsUsedUp == true)
             {
                 return report with { Problems = problems };
             }

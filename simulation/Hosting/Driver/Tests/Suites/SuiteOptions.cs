@@ -60,6 +60,9 @@ internal sealed record SuiteOptions
     /// <summary>The routes that other tests have searched already. Generated files may use them, but they get no trials.</summary>
     public IReadOnlyList<Route> Covered { get; init; } = [];
 
+    /// <summary>The routes that are known to lie wholly in a package. They get their trials last.</summary>
+    public IReadOnlyList<Route> InPackages { get; init; } = [];
+
     /// <summary>Whether the baseline lists a finding, which is then neither announced nor remembered.</summary>
     public Func<TestFinding, bool> Accepts { get; init; } = static _ => false;
 

@@ -2,6 +2,7 @@ using SimGraph;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Tests.Requests;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
@@ -57,7 +58,7 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         {
             HideSecrets = Hide,
             Error = exchange.Error is { } error ? error with { Text = Hide(error.Text) } : null,
-            Rows = mayHaveWritten ? NewChanges() : [],
+            Rows = [.. mayHaveWritten ? NewChanges() : [], .. exchange.Page.SessionWrites.Select(SessionKeys.RowOf)],
             Lack = run.Session.Process.Observer!.Outside.TakeLack($"{exchange.Error?.Text}"),
         };
         Answered?.Invoke(exchange);
@@ -146,12 +147,18 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         (int status, string[] headers, byte[] body) = answer.Result;
         run.Sleep(Statuses.IsSuccess(status) && request.Method != "GET" ? Pause : TimeSpan.FromMilliseconds(1));
         (int owner, ObservedRequest? observed) = run.Latest.Owner == previous ? default : run.Latest;
-        return new Exchange(request, status, new(headers, body))
+        int meaning = Statuses.IsSuccess(status) ? observed?.Status ?? status : status;
+
+        // The handler of a form may catch an exception, and show a page or redirect.
+        bool mayHaveFailed = !Statuses.IsSuccess(meaning) || Statuses.IsRedirection(meaning) || observed is { Notes: not [] };
+        return new Exchange(request, meaning, new(headers, body))
         {
+            SentStatus = status,
+            Page = new PageNotes(observed?.Notes ?? []),
             Route = observed?.Route ?? Route.None,
             Calls = Array.FindAll(run.Calls.Calls, call => call.Owner == owner),
             Mail = [.. mail],
-            Error = Statuses.IsSuccess(status) ? null : run.Errors.Of(owner),
+            Error = mayHaveFailed ? run.Errors.Of(owner) : null,
         };
     }
 #pragma warning restore VSTHRD002

@@ -12,7 +12,6 @@ using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Guest.Tests.Applications;
@@ -30,6 +29,7 @@ internal sealed class HttpEngine
     private readonly List<string> _replaced = [];
     private readonly List<Route> _sequence = [];
     private readonly List<(Route, int)> _answers = [];
+    private readonly Func<SearchLimit>? _timeLeft;
     private HttpReport _report = new();
     private RequestRun _run = null!;
     private RouteSearch? _search;
@@ -40,6 +40,7 @@ internal sealed class HttpEngine
     public HttpEngine(TestSession session, HttpSuite suite, string toolFolder)
     {
         (_session, _suite) = (session, suite);
+        _timeLeft = suite.Limit?.Start();
         session.Engine = Execute;
         session.Process.Assemblies.Added = Array.ConvertAll(Runner, name => Path.Join(toolFolder, $"{name}.dll"));
         session.Process.Observer!.Outside.RedirectsNames = true;
@@ -161,7 +162,8 @@ internal sealed class HttpEngine
         Caller.Unsimulated(() =>
         {
             RouteShape[] shapes = JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!;
-            _search = new RouteSearch(shapes, _suite.Omitted, new SequenceRunner(application, _suite.Environment));
+            var runner = new SequenceRunner(application, _suite.Environment) { IsOutOfTime = () => _timeLeft?.Invoke().IsUsedUp == true };
+            _search = new RouteSearch(shapes, _suite.Omitted, runner);
             _search.Run(_suite.Kept.Except(_suite.Omitted));
             return _search;
         });
@@ -186,7 +188,7 @@ internal sealed class HttpEngine
 
     private void OnAnswer(Exchange exchange)
     {
-        _answers.Add((exchange.Route, exchange.AsksForLogin ? Statuses.Unauthorized : exchange.Status));
+        _answers.Add((exchange.Route, exchange.Status));
         if (_report.Crashed is not null)
         {
             return;

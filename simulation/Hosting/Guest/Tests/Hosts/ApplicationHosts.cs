@@ -49,6 +49,9 @@ internal sealed class ApplicationHosts(CallWatch calls, Func<Type, bool> isOfApp
 
     public void OnPipeline(WebHostParts parts) => (OfCaller ?? Add()).Parts = parts;
 
+    /// <summary>Returns the actions that restore the sessions which the hosts now have in memory.</summary>
+    public Action[] SaveSessions() => [.. _hosts.Select(static host => host.Parts?.SaveSessions()).OfType<Action>()];
+
     public bool OnCall(ThreadCall call, object? subject)
     {
         switch (call)

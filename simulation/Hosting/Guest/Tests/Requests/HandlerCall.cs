@@ -62,7 +62,7 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
     }
 
     public static WebAnswer AnswerOf(int status, string text) =>
-        (status, null, System.Text.Encoding.UTF8.GetBytes(text), IsAnonymous: false, static () => Task.CompletedTask);
+        (status, null, System.Text.Encoding.UTF8.GetBytes(text), IsAnonymous: false, Notes: [], static () => Task.CompletedTask);
 
     private static object? Await(object? result)
     {

@@ -42,8 +42,9 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     {
         byte[] body = answer?.Body ?? [];
         int kept = Math.Min(body.Length, CheckLimits.AnswerBytes.Max);
-        string? text = kept == 0 ? null : Encoding.UTF8.GetString(body, 0, kept);
-        return new AnswerContent(answer?.Location, text) { IsCut = kept < body.Length };
+        string? text = kept == 0 ? null : FormTokens.RemoveFrom(Encoding.UTF8.GetString(body, 0, kept));
+        string? messages = answer is { Notes: [_, ..] notes } ? Caller.Unsimulated(() => new PageNotes(notes).Messages) : null;
+        return new AnswerContent(answer?.Location, text) { IsCut = kept < body.Length, Messages = messages };
     }
 
     public RequestOutcome Retry(RequestTrial trial, int owner) => Complete(trial, owner, RetryPauses);

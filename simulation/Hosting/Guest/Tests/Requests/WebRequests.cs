@@ -20,6 +20,7 @@ internal sealed class WebRequests(RequestRun run)
 
         var watch = Caller.Unsimulated(() => runner.GetType("SimGraph.TestRunner.Web.WebHosts", throwOnError: true)!.GetMethod("Watch")!
             .CreateDelegate<Action<Func<WebArrival, Task>, Action<WebRoute>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
+        run.Rows.SaveSessions = run.Hosts.SaveSessions;
         watch(HandleAsync, run.Plan.Target is null ? AddRoute : null, run.Hosts.OnPipeline, new StubCalls(run.Calls).Begin);
     }
 
@@ -50,7 +51,7 @@ internal sealed class WebRequests(RequestRun run)
         run.Calls.Host.Value = run.Hosts.Find(arrival.HostStopping)?.Life;
         if (run.IsHolding || !run.Session.IsInTest)
         {
-            return arrival.Continue(static (_, _) => { });
+            return arrival.Continue(static (_, _, _) => { });
         }
 
         ObservedRequest request = run.Begin(Route.None, isDirect: false);
@@ -59,8 +60,13 @@ internal sealed class WebRequests(RequestRun run)
             return HoldAsync(arrival);
         }
 
-        return arrival.Continue((route, status) =>
-            run.List(owner, WithMessage(request with { Route = RouteOf(route), Status = status }, arrival.Message)));
+        return arrival.Continue((route, status, notes) =>
+        {
+            int meaning = notes is [] ? status : Caller.Unsimulated(() => new PageNotes(notes).MeaningOf(status, HasWritten));
+            run.List(owner, WithMessage(request with { Route = RouteOf(route), Status = meaning, Notes = notes }, arrival.Message));
+        });
+
+        bool HasWritten() => run.Calls.Calls.Any(call => call.Owner == owner && call.Writes);
     }
 
     // The thread ends with its trials or with the process. It has no execution context, so the copies inherit nothing from the original.

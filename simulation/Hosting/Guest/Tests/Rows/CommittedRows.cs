@@ -21,6 +21,7 @@ internal sealed class CommittedRows
     private readonly string _program;
     private RowBudget _budget;
     private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables, _isPreparing;
+    private Action[] _restoreSessions = [];
 
     public CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
     {
@@ -34,12 +35,16 @@ internal sealed class CommittedRows
 
     public IReadOnlyList<CoverageGap> Gaps => _gaps.All;
 
+    /// <summary>Returns the actions that restore the sessions in memory. They are restored with the rows, but not compared.</summary>
+    public Func<Action[]> SaveSessions { get; set; } = static () => [];
+
     /// <summary>Grows if the process opens another database. A cache does not count, because it is marked only at its first use.</summary>
     public int Databases => _databases.Count(static database => !database.MayBeCache) + _calls.Memory.Stores.Count;
 
     /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
     public void Mark()
     {
+        _restoreSessions = SaveSessions();
         _sqlite.Writes.Restart(_sqlite);
         _calls.OpeningDatabase = MarkNew;
         _calls.Sending = call => _databases.ForEach(database => database.OnSending(call));
@@ -66,6 +71,7 @@ internal sealed class CommittedRows
     /// <summary>Makes the current rows the mark.</summary>
     public void MarkAgain()
     {
+        _restoreSessions = SaveSessions();
         _sqlite.Writes.Restart(_sqlite);
         foreach (IMarkedDatabase database in _databases.ToArray())
         {
@@ -210,6 +216,7 @@ internal sealed class CommittedRows
     private bool Restore(out bool hasDropped)
     {
         hasDropped = false;
+        Array.ForEach(_restoreSessions, static restore => restore());
         foreach (IMarkedDatabase database in _databases.ToArray())
         {
             try

@@ -205,6 +205,7 @@ internal sealed class RequestSearches
         [
             .. from target in _targets.Distinct(chosen.Contains)
                where !chosen.Contains(target) && IsWanted(target.Request.Route) && !(isEarly && target.IsPreparation)
+               orderby _options.InPackages.Contains(target.Request.Route)
                select new RequestSearch(target, _targets.PartnersOf(target), settings),
         ];
 

@@ -104,18 +104,22 @@ internal sealed class RouteSchedule(SimultaneousSeries copies, RouteHistory hist
     }
 
     // Without a limit, one route is finished after the other, which keeps few results in memory.
-    private (int Depth, RouteUrgency Urgency) RankOf((RequestSearch Search, int Depth) open) =>
-        (_isTimed ? open.Depth + open.Search.Depth : 0, history.UrgencyOf(open.Search.Log.Route));
+    private (bool IsInPackage, int Depth, RouteUrgency Urgency) RankOf((RequestSearch Search, int Depth) open) =>
+        (IsInPackage(open.Search), _isTimed ? open.Depth + open.Search.Depth : 0, history.UrgencyOf(open.Search.Log.Route));
+
+    // Compiled tests do not describe their routes, but a call from the application's own code has a source line.
+    private bool IsInPackage(RequestSearch search) => options.InPackages.Contains(search.Log.Route)
+        || (search.Target.Request is { IsHttp: true, Calls: [_, ..] calls } && calls.All(static call => call.Source is null));
 
     // The copies are one series, because the first route with a race confirms it.
-    private (int Depth, RouteUrgency Urgency) RankOfCopies()
+    private (bool IsInPackage, int Depth, RouteUrgency Urgency) RankOfCopies()
     {
         if (history.HasRaced)
         {
-            return (0, RouteUrgency.Raced);
+            return (false, 0, RouteUrgency.Raced);
         }
 
-        return (_isTimed ? DepthOfCopies : 0, RouteUrgency.Usual);
+        return (false, _isTimed ? DepthOfCopies : 0, RouteUrgency.Usual);
     }
 
     private bool CanRun(RequestSearch search) => !_begun.TryGetValue(search, out RequestSeries? series) || series.HasMore;
