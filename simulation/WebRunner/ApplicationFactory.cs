@@ -11,6 +11,7 @@ using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using SimGraph.WebRunner.Metadata;
+using SimGraph.WebRunner.Observation;
 
 namespace SimGraph.WebRunner;
 
@@ -24,13 +25,17 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
     private CancellationToken _stopping;
 
     public ApplicationControl Control =>
-        (Start, SendAsync, DescribeRoutes, _settings.Missing, Settings, () => _stopping.IsCancellationRequested, ClearCaches, Dispose,
+        (Start, ObserveAsync, DescribeRoutes, _settings.Missing, Settings,
+            () => _stopping.IsCancellationRequested, ClearCaches, Dispose,
             OnOpening, _settings.Suspects);
+
+    private InputWatch Inputs => field ??= new(setup.Own, _json);
 
     protected override IEnumerable<Assembly> GetTestAssemblies() => [];
 
     protected override void ConfigureWebHost(IWebHostBuilder builder) => builder
         .UseEnvironment(Environment.GetEnvironmentVariable("ASPNETCORE_ENVIRONMENT") ?? Environments.Development)
+        .ConfigureServices(setup.IsSearch ? Inputs.Register : static (IServiceCollection _) => { })
         .ConfigureServices(new Replacements(setup).Apply)
         .ConfigureServices(_schema.Register);
 
@@ -43,7 +48,7 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
         _stopping = Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
     }
 
-    private string DescribeRoutes() => JsonSerializer.Serialize(new RouteReader(Services, setup.Own).Read(), _json);
+    private string DescribeRoutes() => JsonSerializer.Serialize(Inputs.Shapes = new RouteReader(Services, setup.Own).Read(), _json);
 
     private KeyValuePair<string, string?>[] Settings() => _settings.Given();
 
@@ -54,6 +59,10 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
     }
 
     private void ClearCaches() => (Services.GetService<IMemoryCache>() as MemoryCache)?.Clear();
+
+    private Task<(int, string[], byte[])> ObserveAsync(string method, string path, string[] headers, byte[] body) => setup.IsSearch
+        ? Inputs.ObserveAsync(() => SendAsync(method, path, headers, body))
+        : SendAsync(method, path, headers, body);
 
     private async Task<(int, string[], byte[])> SendAsync(string method, string path, string[] headers, byte[] body)
     {

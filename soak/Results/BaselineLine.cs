@@ -107,7 +107,9 @@ internal sealed partial record BaselineLine(string Text)
     private static string Field(string text) => SafeText.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
 
     private bool Includes(string route) =>
-        Route is null || WithUpperMethod(Route) == WithUpperMethod(string.Join(' ', WordsOf(Field(route))));
+        Route is null || HasRoute(route) || HasRoute(Hosting.Requests.Routes.Route.WithoutSelectors(route));
+
+    private bool HasRoute(string route) => WithUpperMethod(Route!) == WithUpperMethod(string.Join(' ', WordsOf(Field(route))));
 
     private bool ListsAs(Finding finding, FindingRank rank) => finding.Signatures.Any(signature => Is(FieldsOf(finding, rank, signature)));
 

@@ -71,7 +71,7 @@ internal sealed class GeneratedSuite
             select finding with { RequestFile = PathOf(finding.Run.Tests[^1]) },
         ],
         Search = report.Search is { } totals
-            ? totals with { Coverage = [.. totals.Coverage.Select(WithoutRefused).Select(WithCut)] }
+            ? totals with { Coverage = [.. totals.Coverage.Select(WithoutRefused).Select(WithMissingInputs).Select(WithCut)] }
             : null,
     };
 
@@ -95,6 +95,12 @@ internal sealed class GeneratedSuite
         _search.Generated!.IsCutShort && (!route.IsReached || SearchedRoute.MayWrite(route.Route))
             ? route with { Gaps = [.. route.Gaps.Union([RequestGaps.Unfinished])] }
             : route;
+
+    private RouteCoverage WithMissingInputs(RouteCoverage route)
+    {
+        string[] names = [.. from input in _search.Generated!.MissingInputs where input.Route == route.Route select input.Name];
+        return names is [] || !route.IsReached ? route : route with { Gaps = [RequestGaps.MissingInputs(names), .. route.Gaps] };
+    }
 
     private string[] DescribeReplaced() => _search.Replaced is [] ? [] : [$"Replaced: {string.Join("; ", _search.Replaced)}"];
 

@@ -29,6 +29,9 @@ internal sealed class RouteInput
     /// <summary>Whether it identifies the object around it, as <c>MovieId</c> does in a <c>Movie</c>.</summary>
     public bool IsKeyOfParent { get; init; }
 
+    /// <summary>Whether it has members that its <see cref="Children"/> do not describe, as an object that is nested too deeply.</summary>
+    public bool IsTruncated { get; set; }
+
     public bool IsContainer => Kind is InputKind.Object or InputKind.List or InputKind.Patch;
 
     public InputPlace Place { get; init; }

@@ -12,7 +12,7 @@ internal sealed record RouteShape(string Method, string Pattern, string Template
 
     public List<RouteInput> Inputs { get; init; } = [];
 
-    /// <summary>The members that the application binds with <c>BindAsync</c>, each like <see cref="RouteInput.Member"/>.</summary>
+    /// <summary>The members that the application binds itself, as with <c>BindAsync</c>. See <see cref="RouteInput.Member"/>.</summary>
     public List<string> CustomBound { get; init; } = [];
 
     /// <summary>The parts of the query that select its handler, such as <c>handler=Delete</c> or <c>api-version=2.0</c>.</summary>

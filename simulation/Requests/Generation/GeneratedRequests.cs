@@ -16,6 +16,9 @@ internal sealed record GeneratedRequests
     /// <summary>Whether a time limit has ended the search.</summary>
     public bool IsCutShort { get; init; }
 
+    /// <summary>The inputs of reached routes that have never arrived at their handlers.</summary>
+    public IReadOnlyList<(Route Route, string Name)> MissingInputs { get; init; } = [];
+
     /// <summary>Whether a file of the user reaches a route. The one from the template of a project usually does not.</summary>
     public bool HasWorkingFile { get; init; }
 

@@ -32,6 +32,7 @@ internal sealed class RouteSearch
     private readonly StepCatalog _catalog = new();
     private readonly SequenceRunner _runner;
     private readonly StepProposals _proposals;
+    private readonly InputDelivery _delivery;
     private readonly SearchedRoute[] _routes;
     private readonly SearchedRoute[] _searched;
     private readonly Dictionary<Route, int> _spent = [];
@@ -49,6 +50,7 @@ internal sealed class RouteSearch
             [.. shapes.OrderBy(OrderOf).Select((shape, number) => new SearchedRoute(shape, number, GeneratedFile.NameOf(shape, names)))];
         _searched = Array.FindAll(_routes, route => !omitted.Contains($"{route.Route}"));
         (_runner, _proposals) = (runner, new StepProposals(_catalog));
+        _delivery = new InputDelivery(runner, new InputChoices(_catalog));
     }
 
     /// <param name="files">The paths of the user's files, which serve as beginnings.</param>
@@ -62,6 +64,7 @@ internal sealed class RouteSearch
                where exchange.IsSuccess && !IsSentToLogin(attempt)
                select attempt,
         ];
+        _delivery.OfUser.AddRange(kept.Select(static attempt => attempt.Exchange));
         _reachedByFiles.UnionWith(kept.Select(static attempt => attempt.Exchange.Route));
         ReachRoutes();
 
@@ -96,6 +99,7 @@ internal sealed class RouteSearch
         Files = [.. _routes.OrderBy(static route => route.Shape.IsInPackage).SelectMany(FilesOf)],
         InPackages = [.. from route in _routes where route.Shape.IsInPackage select route.Route],
         IsCutShort = _runner.IsCutShort,
+        MissingInputs = [.. from route in _routes from name in _delivery.MissingOf(route) select (route.Route, name)],
         HasWorkingFile = _reachedByFiles.Count > 0,
         Current = _runner.Current,
     };
@@ -180,7 +184,7 @@ internal sealed class RouteSearch
 
             if (attempt.Reaches)
             {
-                Accept(Shrink(attempt));
+                Accept(_delivery.Completed(Shrink(attempt), _proposals.First(route)));
                 return;
             }
 
@@ -211,15 +215,16 @@ internal sealed class RouteSearch
             return null;
         }
 
-        var attempt = new Attempt(step, exchange);
+        Attempt attempt = _delivery.WithMissedInputs(new Attempt(step, exchange));
         if (IsSentToLogin(attempt))
         {
-            attempt = new Attempt(step, exchange with { Status = step.HasLogin ? Statuses.Forbidden : Statuses.Unauthorized });
+            int status = step.HasLogin ? Statuses.Forbidden : Statuses.Unauthorized;
+            attempt = new Attempt(attempt.Step, attempt.Exchange with { Status = status });
         }
 
         bool hasInventedUser =
             step[step.Route!.Login].Text.StartsWith(GrantHeaders.User, StringComparison.Ordinal) || SessionKeys.AreGranted(step);
-        step.Route.Crash ??= exchange.IsServerError && !hasInventedUser ? attempt : null;
+        step.Route.Crash ??= attempt.Exchange.IsServerError && !hasInventedUser ? attempt : null;
         return attempt;
     }
 

@@ -71,9 +71,7 @@ internal static class StepText
             ? Multipart(step, fields)
             : [$"Content-Type: {RouteShape.UrlEncoded}", string.Empty, string.Join("\n&", fields.Select(Encoded))];
 
-        // {{%name}} escapes the value of a variable.
-        string Encoded(RouteInput field) =>
-            $"{field.Field}={(InUrl(step, field) is ['{', '{', not '$', ..] text ? text.Insert(2, "%") : InUrl(step, field))}";
+        string Encoded(RouteInput field) => $"{field.Field}={InUrl(step, field)}";
     }
 
     private static IEnumerable<string> Multipart(RequestStep step, RouteInput[] fields) =>

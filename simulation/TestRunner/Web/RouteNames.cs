@@ -134,7 +134,7 @@ internal static class RouteNames
 
         /// <summary>Its own API versions, or else those of its controller or group.</summary>
         public string[] Versions => field ??= (
-            from list in new[] { "DeclaredApiVersions", "ImplementedApiVersions" }
+            from list in (string[])["DeclaredApiVersions", "ImplementedApiVersions"]
             from model in VersionModels()
             let versions = model.GetType().GetProperty(list)?.GetValue(model) as IEnumerable<object>
             where versions?.Any() == true

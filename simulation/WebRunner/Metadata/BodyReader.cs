@@ -30,6 +30,7 @@ internal sealed class BodyReader(IJsonContracts json, TypeReader types)
         RouteInput patch = ReadValue(new Declaration(declared.Name, target, []));
         patch.Kind = InputKind.Patch;
         patch.Children.RemoveAll(static member => member.Name.Equals("id", StringComparison.OrdinalIgnoreCase));
+        patch.IsTruncated = patch.Children is [];
         return patch;
     }
 

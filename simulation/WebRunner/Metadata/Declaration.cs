@@ -80,6 +80,10 @@ internal sealed record Declaration(string Name, Type Type, object[] Attributes)
         Parents = [.. owner.Parents, owner.PlainType],
     };
 
+    /// <summary>Lists the members that a custom binder should set. A flag may well be false.</summary>
+    public IEnumerable<string> RequiredMembers() =>
+        Members().Where(static one => !one.IsOptional && one.Type != typeof(bool)).DefaultIfEmpty(this).Select(static one => one.Member!);
+
     /// <summary>Lists the properties that have a public setter, or a parameter in a constructor.</summary>
     public IEnumerable<Declaration> Members() =>
         from member in PlainType.GetProperties(BindingFlags.Public | BindingFlags.Instance)

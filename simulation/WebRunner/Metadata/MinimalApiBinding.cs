@@ -30,7 +30,7 @@ internal sealed class MinimalApiBinding(IServiceProvider services, TypeReader ty
         {
             if (declared.Source is null && BindsItself(declared.PlainType))
             {
-                shape.CustomBound.AddRange(declared.Members().Where(NeedsValue).DefaultIfEmpty(declared).Select(static one => one.Member!));
+                shape.CustomBound.AddRange(declared.RequiredMembers());
             }
             else if (declared.Source is not null || !IsSuppliedByServer(declared))
             {
@@ -53,8 +53,6 @@ internal sealed class MinimalApiBinding(IServiceProvider services, TypeReader ty
             request.Members().ToList().ForEach(one => fields.Add(WithSource(one), isForm ? InputPlace.Form : InputPlace.Query, true));
         }
     }
-
-    private static bool NeedsValue(Declaration member) => !member.IsOptional && member.Type != typeof(bool);
 
     private static bool BindsItself(Type type) => type.GetInterfaces().Append(type)
         .SelectMany(static one => one.GetMethods(BindingFlags.Public | BindingFlags.Static | BindingFlags.FlattenHierarchy))

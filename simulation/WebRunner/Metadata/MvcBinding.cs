@@ -43,6 +43,13 @@ internal sealed class MvcBinding(IServiceProvider services, TypeReader types)
                 .Any(member => member.Name.Equals(declared.Name, StringComparison.OrdinalIgnoreCase));
             bool isNamed = parameter is IPropertyInfoParameterDescriptor || parameter.BindingInfo?.BinderModelName is not null;
             fields.Add(declared, hasForm ? InputPlace.Form : InputPlace.Query, hasPrefix: isNamed || isKeyOfMember);
+
+            // Only a custom binder can fill an object in which MVC finds nothing to set.
+            if (shape.Inputs is [.., { Kind: InputKind.Object, Place: not InputPlace.Body }]
+                && declared.Model is { IsComplexType: true, IsEnumerableType: false } && !MembersOf(declared).Any())
+            {
+                shape.CustomBound.AddRange(declared.RequiredMembers());
+            }
         }
     }
 

@@ -108,15 +108,7 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
             _versioning.AddTo(shape, version);
         }
 
-        if (handler.Action is null)
-        {
-            MinimalApis.AddInputs(shape, handler.Endpoint.Metadata);
-        }
-        else
-        {
-            Mvc.AddInputs(shape, handler);
-        }
-
+        AddInputs(shape, handler);
         return WithUnboundParameters(shape, pattern, isMvc: handler.Action is not null);
 
         // With conventional routing, the names of the controller and the action are parameters too.
@@ -125,6 +117,28 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
             { Name: "handler" } when page is not null => pageHandler ?? (part.IsOptional ? string.Empty : null),
             _ => IsVersion(part) ? version : pattern.RequiredValues.GetValueOrDefault(part.Name) as string,
         };
+    }
+
+    private void AddInputs(RouteShape shape, RouteNames.Handler handler)
+    {
+        try
+        {
+            if (handler.Action is null)
+            {
+                MinimalApis.AddInputs(shape, handler.Endpoint.Metadata);
+            }
+            else
+            {
+                Mvc.AddInputs(shape, handler);
+            }
+        }
+#pragma warning disable CA1031 // The application's attributes and validators may throw anything, which must not cost the other routes.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            // No argument has this name, so it becomes a gap of the route.
+            shape.CustomBound.Add($"the inputs whose metadata throws {exception.GetType().Name}");
+        }
     }
 
     // A framework such as gRPC or FastEndpoints has a delegate of its own, and names the application's class in the metadata.

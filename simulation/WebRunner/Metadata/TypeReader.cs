@@ -54,6 +54,7 @@ internal sealed class TypeReader(NamedConstants constants, IServiceProvider serv
         input.IsUnusual |= parents is [.., var parent] && (isRecursive || (IsEntity(parent) && IsEntity(item)));
         if (parents.Length == DepthMax || isRecursive || parents.Count(IsEntity) > 1)
         {
+            input.IsTruncated = true;
             return;
         }
 

@@ -52,6 +52,23 @@ public sealed class RouteTests
         Assert.Throws<JsonException>(static () => JsonSerializer.Deserialize<RequestPlan>("""{"Route":7}"""));
 
     [Theory]
+    [InlineData("/cart/7", true)]
+    [InlineData("POST /Cart/{id?}?handler=Remove", true)]
+    [InlineData("*Remove", true)]
+    [InlineData("/Cart/7?handler=Add", false)]
+    public void A_pattern_selects_one_handler_of_a_path_or_all(string pattern, bool matches) =>
+        Assert.Equal(matches, RoutePattern.Matches(pattern, Route.Parse("POST /Cart/{id?}?handler=Remove")));
+
+    [Fact]
+    public void A_name_without_a_selector_includes_all_handlers_of_its_pattern()
+    {
+        Route all = Route.Parse("POST /a/{id?}"), one = Route.Parse("POST /a/{id?}?area=B&version=2.0");
+
+        Assert.Equal((true, false), (all.Includes(one), one.Includes(all)));
+        Assert.Equal($"overlap {all} and {all}", Route.WithoutSelectors($"overlap {one} and {one}"));
+    }
+
+    [Theory]
     [InlineData("GET /files/a/b", true)]
     [InlineData("GET /folders/a/b", false)]
     public void A_catch_all_parameter_takes_several_segments(string pattern, bool matches) =>

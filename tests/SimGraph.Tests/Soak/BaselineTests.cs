@@ -54,6 +54,13 @@ public sealed class BaselineTests
         Assert.True(Parse("route POST /a\nrule lost-update POST /b").Accepts(shared));
     }
 
+    [Theory]
+    [InlineData("route POST /a", true)]
+    [InlineData("route POST /a?area=B", true)]
+    [InlineData("route POST /a?area=C", false)]
+    public void A_route_without_a_selector_stands_for_all_its_handlers(string line, bool accepts) =>
+        Assert.Equal(accepts, Parse(line).Accepts(Overlap with { Routes = ["POST /a?area=B"] }));
+
     [Fact]
     public void A_finding_of_two_rules_needs_both()
     {

@@ -32,6 +32,7 @@ internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, Fi
         finding.Signatures.Any(signature => signature == Name || ViolationSignature.Join(finding.Test, signature) == Name);
 
     /// <summary>The routes that a check must cover. Older soak state has them only as a part of the name.</summary>
-    public IReadOnlyList<Route> RoutesAmong(IEnumerable<Route> all) =>
-        Context.Routes is [] ? [.. all.Where(route => $"{Name} ".Contains($" {route} ", StringComparison.Ordinal))] : Context.Routes;
+    public IReadOnlyList<Route> RoutesAmong(IEnumerable<Route> all) => Context.Routes is []
+        ? [.. all.Where(route => $"{Name} ".Contains($" {route} ", StringComparison.Ordinal))]
+        : [.. Context.Routes.SelectMany(known => all.Where(known.Includes).DefaultIfEmpty(known)).Distinct()];
 }

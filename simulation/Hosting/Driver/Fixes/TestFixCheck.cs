@@ -52,8 +52,9 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
     // A request that is refused for a missing login, or after a refused preparation, has not come as far as the one that got status 500.
     private static FixAnswer JudgeStatus(Route route, HttpReport sent)
     {
-        int[] statuses = [.. from answer in sent.Answers where answer.Route == route select answer.Status];
-        bool isPrepared = sent.Subject is null || sent.Answers.All(answer => answer.Route == route || Statuses.IsSuccess(answer.Status));
+        int[] statuses = [.. from answer in sent.Answers where route.Includes(answer.Route) select answer.Status];
+        bool isPrepared =
+            sent.Subject is null || sent.Answers.All(answer => route.Includes(answer.Route) || Statuses.IsSuccess(answer.Status));
         bool isHandled = statuses is not []
             && statuses.All(static status => status is not (Statuses.Unauthorized or Statuses.Forbidden or >= RequestOutcome.Threw));
         return isPrepared && isHandled && sent.Answers.All(static answer => answer.Status != RequestOutcome.Hung)
@@ -84,7 +85,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         }
 
         IReadOnlyList<RouteCoverage> coverage = report.Search!.Coverage;
-        IReadOnlyList<Route> routes = known.RoutesAmong(coverage.Select(static route => route.Route));
+        IReadOnlyList<Route> routes = known.RoutesAmong(from route in coverage where route.IsReached select route.Route);
         TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
         FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains))
             ?? (_before.IsSimultaneous ? JudgeCopies(routes, report.Search) : JudgeCoverage(routes, coverage));
@@ -102,7 +103,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         string name = Path.GetFileNameWithoutExtension(assembly.Path);
         var found = new TestFinding(FindingRank.Error, name, run, assembly.Run(run, cancellation));
         if (run is { Seed: TestRun.QuietSeed, NeedsRecording: false } && (_before.Routes, found.Result.Http) is ([var route], { } sent)
-            && sent.Crashed != route)
+            && !route.Includes(sent.Crashed ?? Route.None))
         {
             return JudgeStatus(route, sent);
         }

@@ -5,7 +5,7 @@
 // the application that has been replaced and used, and Mailed the name and the value of each text that a sender of mail receives.
 // PrepareDatabase executes calls that belong to no request, and whose rows are there when each trial begins.
 global using ApplicationSetup = (
-    System.Reflection.Assembly[] Own, bool CreatesOwnSchema, string[] SqlScripts,
+    System.Reflection.Assembly[] Own, bool IsSearch, bool CreatesOwnSchema, string[] SqlScripts,
     System.Action<string> Replaced, System.Action<string, string> Mailed,
     string[] WithheldSettings, System.Action<System.Action> PrepareDatabase);
 

@@ -14,6 +14,9 @@ internal sealed record HttpReport
     /// <summary>The status of each request that has been sent.</summary>
     public IReadOnlyList<(Route Route, int Status)> Answers { get; init; } = [];
 
+    /// <summary>How many columns each of those requests has changed.</summary>
+    public IReadOnlyList<int> ChangedColumns { get; init; } = [];
+
     /// <summary>The route for which the file was generated; null for a file of the user.</summary>
     public Route? Subject { get; init; }
 

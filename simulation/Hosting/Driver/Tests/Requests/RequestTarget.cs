@@ -14,6 +14,9 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     /// <summary>Whether a generated file sends it only in order to reach another route.</summary>
     public bool IsPreparation { get; init; }
 
+    /// <summary>How many columns it has changed. That is known only for the requests of <c>.http</c> files.</summary>
+    public int ChangedColumns { get; init; }
+
     /// <summary>Whether it may write. Its executions decide whether it does.</summary>
     public bool Writes { get; } = Request.Calls.Any(static call => call.Writes);
 

@@ -42,6 +42,7 @@ internal sealed class RequestTargets
             {
                 Predecessors = predecessors,
                 IsPreparation = subject != request.Route,
+                ChangedColumns = result.Http?.ChangedColumns.ElementAtOrDefault(request.Number) ?? 0,
             });
     }
 
@@ -53,7 +54,7 @@ internal sealed class RequestTargets
     public IEnumerable<RequestTarget> Distinct(Func<RequestTarget, bool> isChosen) =>
         _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
         .GroupBy(static one => one.Request.Route)
-        .SelectMany(route => WithNewCalls(route.OrderBy(one => (one.Request.Message is null, !isChosen(one), OrderOf(one)))).Index())
+        .SelectMany(route => ToSearch(route.OrderBy(one => (one.Request.Message is null, !isChosen(one), OrderOf(one)))).Index())
         .OrderBy(static one => (one.Item.Request.IsStart, !one.Item.Writes, one.Index, one.Item.Request.IsDirect))
         .Select(static one => one.Item);
 
@@ -110,8 +111,16 @@ internal sealed class RequestTargets
     }
 
     // An early request has cheaper runs. But of the generated files, the first has the second user, and so the longest beginning.
-    private static (bool, int, int) OrderOf(RequestTarget one) =>
-        (one.IsPreparation, -one.Shape.Length, HttpSuite.IsGenerated(one.Test) ? 0 : one.Request.Number);
+    private static (bool, int, int, int) OrderOf(RequestTarget one) =>
+        (one.IsPreparation, -one.Shape.Length, -one.ChangedColumns, HttpSuite.IsGenerated(one.Test) ? 0 : one.Request.Number);
+
+    // Neither kind stands for the other: the user knows which values matter, and only a generated file has a rival user.
+    private static IEnumerable<RequestTarget> ToSearch(IEnumerable<RequestTarget> route)
+    {
+        ILookup<bool, RequestTarget> byOrigin = route.ToLookup(static one => HttpSuite.IsGenerated(one.Test));
+        RequestTarget[] ofUser = [.. WithNewCalls(byOrigin[false])];
+        return ofUser.Concat(WithNewCalls(byOrigin[true].Where(one => ofUser is [] || !one.IsPreparation)));
+    }
 
     private static IEnumerable<RequestTarget> WithNewCalls(IEnumerable<RequestTarget> route)
     {

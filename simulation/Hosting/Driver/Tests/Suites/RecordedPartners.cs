@@ -34,7 +34,7 @@ internal static class RecordedPartners
         TestMethod[] tests = [.. origin.Tests.SelectMany(name => listed.Where(test => test.Name == name).Take(1))];
         var run = new TestRun(tests, TestRun.QuietSeed) { Requests = new RequestPlan(), IsShared = tests.Length > 1 };
         RequestMessage? sent = assembly.Run(run, cancellation).Requests?.Requests
-            .Where(request => request.Test == origin.Tests[^1] && request.Route == recorded.Route && !request.OmitsBody)
+            .Where(request => request.Test == origin.Tests[^1] && recorded.Route.Includes(request.Route) && !request.OmitsBody)
             .MinBy(request => Math.Abs(request.Number - origin.Number))?.Message;
         return sent is null ? recorded : recorded with { Url = sent.Url, Headers = sent.Headers, Body = sent.Body };
     }

@@ -106,7 +106,10 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>Its signature, followed by those that count as the same finding.</summary>
     public IReadOnlyList<string> Signatures =>
-        [Result.Signature, .. Request?.Verdict.OtherCauses ?? Result.Stop?.OtherSignatures ?? []];
+    [
+        .. (Request?.Verdict.OtherCauses ?? Result.Stop?.OtherSignatures ?? []).Prepend(Result.Signature)
+            .SelectMany(static signature => new[] { signature, Route.WithoutSelectors(signature) }.Distinct()),
+    ];
 
     /// <summary>Whether it is about a route, whichever test has sent the request.</summary>
     public bool IsOfRequest => Result.Verdict == TestVerdict.Request || Run.IsSimultaneous;

@@ -112,7 +112,8 @@ internal sealed class HttpEngine
         var create = Caller.Unsimulated(() => Load(Runner[0]).GetType("SimGraph.WebRunner.EntryPoint", throwOnError: true)!
             .GetMethod("Create")!.CreateDelegate<Func<ApplicationSetup, ApplicationControl>>());
         own = [application, .. own.Where(one => one != application)];
-        return create((own, _suite.CreatesOwnSchema, [.. _suite.SqlScripts], OnReplaced, (name, text) => _mail.Add((name, text)),
+        return create((
+            own, IsSearch, _suite.CreatesOwnSchema, [.. _suite.SqlScripts], OnReplaced, (name, text) => _mail.Add((name, text)),
             [.. _suite.WithheldSettings], _run.Rows.Prepare));
 
         Assembly Load(string name) => process.Assemblies.LoadFromAssemblyName(new AssemblyName { Name = name });
@@ -189,6 +190,10 @@ internal sealed class HttpEngine
     private void OnAnswer(Exchange exchange)
     {
         _answers.Add((exchange.Route, exchange.Status));
+        int changed = exchange.Rows
+            .SelectMany(static row => from column in row.Columns where column.New != column.Old select (row.Table, column.Name))
+            .Distinct().Count();
+        _report = _report with { ChangedColumns = [.. _report.ChangedColumns, changed] };
         if (_report.Crashed is not null)
         {
             return;

@@ -1,0 +1,23 @@
+using System.Text.RegularExpressions;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+/// <summary>Generates requests for an application in which each route binds its inputs in another way.</summary>
+public sealed class InputBindingTests(PatchingFixture fixture)
+{
+    [Fact]
+    public async Task Each_input_arrives_or_is_a_gap()
+    {
+        using var tool = new HostedTool(fixture);
+        string project = RepositoryFiles.Find("tests/Programs/HandlerTests/Bindings");
+
+        string report = await tool.RunAsync(0, ["test", project, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form"]);
+
+        Assert.Contains("22 of 22 routes reached", report, StringComparison.Ordinal);
+        Assert.Equal(
+            ["ItemCount", "count.Value", "itemCount", "the body"],
+            Regex.Matches(report, @"never received a value for (.*)\.").Select(static gap => gap.Groups[1].Value)
+                .Order(StringComparer.Ordinal));
+    }
+}
