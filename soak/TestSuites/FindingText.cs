@@ -157,20 +157,19 @@ internal static class FindingText
     private static string[] BasisOf(TestFinding finding) => finding.Basis is { } basis ? [basis.ToString()] : [];
 
     private static IEnumerable<string> OriginOf(TestFinding finding) =>
-        finding.Result.Http is null ? TestText.Lines($"Test: {finding.Test}", 1) : SequenceOf(finding);
+        finding.Result.Http is null ? [.. TestText.Lines($"Test: {finding.Test}", 1), .. SequenceOf(finding)] : SequenceOf(finding);
 
     private static IEnumerable<string> SequenceOf(TestFinding finding)
     {
-        if (finding.Result.Http is not { } sent)
+        if (finding.Result.Http is { } sent)
         {
-            yield break;
+            string earlier = sent.Sequence is [] ? "the start" : List(sent.Sequence, RequestsMax);
+            yield return TestText.Line($"After: {earlier}    {finding.RequestFile ?? finding.Test}");
         }
 
-        string earlier = sent.Sequence is [] ? "the start" : List(sent.Sequence, RequestsMax);
-        yield return TestText.Line($"After: {earlier}    {finding.RequestFile ?? finding.Test}");
-        if (sent.Replaced is not [])
+        if ((finding.Result.Http?.Replaced ?? finding.Result.Substitution?.Replaced) is [_, ..] replaced)
         {
-            yield return TestText.Line($"Replaced: {string.Join("; ", sent.Replaced)}");
+            yield return TestText.Line($"Replaced: {string.Join("; ", replaced)}");
         }
     }
 

@@ -41,6 +41,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     private readonly TestPaths _testPaths = new();
     private readonly ExpectedServers _expected = new();
+    private readonly SubstitutionReview _substitution = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
     private ContainerServices? _containers;
@@ -176,7 +177,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     {
         var standIns = new StandInEvidence();
         ScenarioOutcome outcome = TestResults.Collect(request, plan, (view, given) => Execute(view, given, warm, print, standIns, setupOf));
-        return outcome with { Result = standIns.Judge(outcome.Result, TestPlan.RunOf(plan)) };
+        return outcome with { Result = standIns.Judge(_substitution.Review(outcome.Result), TestPlan.RunOf(plan)) };
     }
 
     private ScenarioOutcome Execute(
@@ -337,6 +338,11 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 _containers = new ContainerServices(_images, _presets);
                 _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };
                 PresetServices.RemoveUnfinished(_launcher);
+                foreach (string command in plans[0].Test is null ? [] : commands)
+                {
+                    var provider = new PostgresProvider(HostedCommandText.Parse(command).Program, _launcher.Cache);
+                    provider.Ensure(Console.Error.WriteLine, cancellation);
+                }
             }
 
             return _launcher;

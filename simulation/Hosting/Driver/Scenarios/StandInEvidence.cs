@@ -51,7 +51,8 @@ internal sealed class StandInEvidence
     /// <summary>Turns the failure of a test into <see cref="TestVerdict.NotSimulated"/> if a difference explains it.</summary>
     public RunResult Judge(RunResult result, TestRun run)
     {
-        if (result.Workload is not TestRunResult { HasFaults: false } tests
+        // No other version of PostgreSQL would accept the T-SQL that this one has refused.
+        if (result.Workload is not TestRunResult { HasFaults: false, Substitution: null or { Refused: [] } } tests
             || tests.Verdict is not (TestVerdict.Failed or TestVerdict.Hung or TestVerdict.UnobservedException or TestVerdict.NotSimulated))
         {
             return result;

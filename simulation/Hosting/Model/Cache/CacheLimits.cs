@@ -9,6 +9,7 @@ internal static class CacheLimits
     public const long DataFolders = 1024 * MiB;
     public const long Results = 256 * MiB;
     public const long Bundles = 512 * MiB;
+    public const long Providers = 64 * MiB;
     public const long Images = 8192 * MiB;
     public const long ImageArchives = 8192 * MiB;
     public const long ImageListings = 16 * MiB;

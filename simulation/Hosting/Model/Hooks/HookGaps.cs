@@ -20,7 +20,7 @@ internal static class HookGaps
     private static readonly Type[] Tables =
     [
         typeof(CoreHooks), typeof(NetworkHooks), typeof(HostHooks), typeof(WebHooks), typeof(DataHooks), typeof(TestHooks),
-        typeof(AspireHooks),
+        typeof(AspireHooks), typeof(SqlServerHooks),
     ];
 
     /// <summary>The hooks in the public fields of all tables.</summary>

@@ -6,7 +6,7 @@ internal enum HookKind
     /// <summary>The type itself is recognized or created.</summary>
     Type,
 
-    /// <summary>Code is inserted into an instance method with a body, which the type itself declares.</summary>
+    /// <summary>Code is inserted into a method with a body, which the type itself declares.</summary>
     Rewritten,
 
     /// <summary>A method or a local function of the type itself is recognized in stacks.</summary>

@@ -31,6 +31,9 @@ internal sealed record LibraryHook(string Assembly, HookScope Scope, string Loss
     /// <summary>The numbers of parameters that a method may have.</summary>
     public (int Min, int Max) Parameters { get; init; } = (0, int.MaxValue);
 
+    /// <summary>Whether a rewritten method is static.</summary>
+    public bool IsStatic { get; init; }
+
     /// <summary>The first version that needs the hook. An earlier one lacks the whole feature, so nothing is lost.</summary>
     public Version? Since { get; init; }
 

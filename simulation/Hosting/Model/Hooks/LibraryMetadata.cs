@@ -66,7 +66,8 @@ internal sealed class LibraryMetadata(MetadataReader metadata)
             }
 
             int parameters = CountParameters(method);
-            bool canBeRewritten = method.RelativeVirtualAddress != 0 && (method.Attributes & MethodAttributes.Static) == 0;
+            bool canBeRewritten = method.RelativeVirtualAddress != 0
+                && method.Attributes.HasFlag(MethodAttributes.Static) == hook.IsStatic;
             if (parameters >= hook.Parameters.Min && parameters <= hook.Parameters.Max
                 && (canBeRewritten || hook.Kind != HookKind.Rewritten))
             {

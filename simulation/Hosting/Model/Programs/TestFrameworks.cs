@@ -7,7 +7,7 @@ internal static class TestFrameworks
     private static readonly HashSet<string> Names = new(StringComparer.OrdinalIgnoreCase)
     {
         "SimGraph.TestRunner", "SimGraph.WebRunner", "xunit.abstractions", "xunit.assert", "xunit.core", "xunit.execution.dotnet",
-        "testhost",
+        "SimGraph.SqlServerStandIn", "testhost",
         "nunit.framework", "nunit.framework.legacy", "nunit.engine", "nunit.engine.api", "nunit.engine.core", "NUnit3.TestAdapter",
         "TUnit", "TUnit.Assertions", "TUnit.Core", "TUnit.Engine", "EnumerableAsyncProcessor",
         "AwesomeAssertions", "FluentAssertions", "NFluent", "Shouldly",

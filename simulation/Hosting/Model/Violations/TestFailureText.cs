@@ -21,7 +21,7 @@ internal static class TestFailureText
     private static readonly string[] Libraries =
     [
         "System.", "Microsoft.", "Interop.", "InvokeStub_", "lambda_method", "SimGraph.Hosting.", "SimGraph.Simulation.",
-        "SimGraph.TestRunner.", "SimGraph.WebRunner.", .. TestLibraries,
+        "SimGraph.TestRunner.", "SimGraph.WebRunner.", "SimGraph.SqlServerStandIn.", .. TestLibraries,
     ];
 
     public static bool IsAssertion(Exception exception) =>

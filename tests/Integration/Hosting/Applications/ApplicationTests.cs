@@ -14,6 +14,8 @@ public sealed class ApplicationTests(ITestOutputHelper output)
         ["redis-keys"] = ("applications", FaultFindings.RedisAsync),
         ["wallet"] = ("applications", SystemFindings.WalletAsync),
         ["aspire"] = ("applications", SystemFindings.AspireAsync),
+        ["depot"] = ("applications", SqlServerFindings.DepotAsync),
+        ["sqlserver-models"] = ("applications", SqlServerFindings.ModelsAsync),
         ["mongo-documents"] = ("servers", FaultFindings.MongoAsync),
         ["jobs"] = ("servers", FaultFindings.JobsAsync),
         ["broker"] = ("images", FaultFindings.BrokerAsync),

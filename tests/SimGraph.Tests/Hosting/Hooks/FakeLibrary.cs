@@ -103,7 +103,8 @@ internal sealed class FakeLibrary : IDisposable
         }
         else if (hook.Kind != HookKind.Type)
         {
-            AddMethod(type, hook.Name, hook.Parameters.Min);
+            MethodDefinition method = AddMethod(type, hook.Name, hook.Parameters.Min);
+            (method.IsStatic, method.HasThis) = (hook.IsStatic, !hook.IsStatic);
         }
     }
 

@@ -38,7 +38,7 @@ public sealed class HookGapsTests : IDisposable
             static _ => { },
             static method => method.Name = $"Some.IInterface.{method.Name.TrimStart('.')}",
             static method => method.Name += "Core",
-            static method => (method.IsStatic, method.HasThis) = (true, false),
+            static method => (method.IsStatic, method.HasThis) = (method.HasThis, method.IsStatic),
             static method => method.IsAbstract = true,
             static method => method.Parameters.Clear(),
         ];

@@ -7,7 +7,8 @@ namespace SimGraph.Tests.Hosting.Hooks;
 /// <summary>Keeps the tables of hooks complete, also for the code that cannot use them because it runs inside a program.</summary>
 public sealed partial class HookedNamesTests
 {
-    private static readonly string[] Folders = ["Hosting/Guest", "Hosting/Driver/Systems/Aspire/Inspection", "TestRunner"];
+    private static readonly string[] Folders =
+        ["Hosting/Guest", "Hosting/Driver/Systems/Aspire/Inspection", "TestRunner", "SqlServerStandIn"];
 
     // The engine for containers reads JSON with similar calls.
     private static readonly string[] Skipped = ["obj", "Containers"];

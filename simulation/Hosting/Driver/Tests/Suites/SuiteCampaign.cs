@@ -99,11 +99,23 @@ internal sealed class SuiteCampaign(
             CombinedRuns = source.Further.Where(static series => series is not FaultSeries).Sum(static series => (long)series.Runs),
             Counters = RunGaps.Add(explored.CountersAndFaults(), gaps),
             Search = _options.InjectsFaults ? source.Searches.Totals() : null,
-            RequestNotes = [.. tests.Where(static one => !HttpSuite.IsGenerated(one.Test))
-                .SelectMany(static one => one.Quiet?.Http?.Problems ?? []).Distinct(), .. assembly.Plan.Http?.ScriptOmissions ?? []],
+            RequestNotes =
+            [
+                .. tests.Where(static one => !HttpSuite.IsGenerated(one.Test))
+                    .SelectMany(static one => one.Quiet?.Http?.Problems ?? []).Distinct(),
+                .. assembly.Plan.Http?.ScriptOmissions ?? [],
+                .. DescribeSubstitution(tests),
+            ],
             CallsDatabase = tests.Any(static test => test.Quiet is { CallsDatabase: true }),
             Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],
         };
+    }
+
+    // A suite of generated requests lists this together with its other replacements.
+    private static string[] DescribeSubstitution(SoloSeries[] tests)
+    {
+        string[] parts = [.. tests.SelectMany(static one => one.Quiet?.Substitution?.Replaced ?? []).Distinct()];
+        return parts is [] || tests.Any(static one => HttpSuite.IsGenerated(one.Test)) ? [] : [$"Replaced: {string.Join("; ", parts)}"];
     }
 
     private TestFinding[] FindingsOf(SoloSeries[] tests, SeriesSource source)

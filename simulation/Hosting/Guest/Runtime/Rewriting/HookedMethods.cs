@@ -12,7 +12,7 @@ internal static class HookedMethods
         .. from hook in hooks
            from name in hook.Types
            from method in module.GetType(name)?.Methods ?? []
-           where method is { HasBody: true, HasThis: true } && hook.IsNameOf(method.Name)
+           where method.HasBody && method.IsStatic == hook.IsStatic && hook.IsNameOf(method.Name)
            where method.Parameters.Count >= hook.Parameters.Min && method.Parameters.Count <= hook.Parameters.Max
            select method,
     ];

@@ -137,6 +137,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
             {
                 new FakePoints(module, Hook).Insert(isPackage);
                 new HostPoints(module, Hook).Insert();
+                new SqlServerPoints(module).Insert();
             }
 
             new NativeCallStubs(module, Hook).Insert();

@@ -24,6 +24,7 @@ internal sealed class SharedSeries(SoloSeries[] tests) : RunSeries(runsMax: 1)
                 Verdict = TestVerdict.Passed,
                 Usage = result.Usage | TestUsage.Threads,
                 CallsDatabase = result.CallsDatabase,
+                Substitution = result.Substitution,
                 Requests = result.Requests is { } all
                     ? all with { Requests = [.. all.Requests.Where(one => one.Test == test.Test.Name)] } : null,
             };

@@ -36,6 +36,9 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     /// <summary>Raised before such a socket sends. A handler may block.</summary>
     public event Action<TcpSocket, ReadOnlySpan<byte>>? SendingLocally;
 
+    /// <summary>Explains a connection to SQL Server.</summary>
+    public string SqlServerReason { get; set; } = SqlServerUse.Reason;
+
     public MissingResources Resources { get; } = new();
 
     /// <summary>The port of <c>localhost</c> that leads to the simulated container engine; null if the run has none.</summary>
@@ -138,7 +141,7 @@ internal sealed class OutsideCalls(Func<int, bool> isPublished)
     {
         if (_missesSqlServer)
         {
-            return ("SQL Server", SqlServerUse.Reason);
+            return ("SQL Server", SqlServerReason);
         }
 
         if (_first is not null)

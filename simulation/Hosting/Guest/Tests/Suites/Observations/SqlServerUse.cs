@@ -6,8 +6,8 @@ namespace SimGraph.Hosting.Guest.Tests.Suites.Observations;
 /// <summary>Recognizes a test that needs SQL Server, for which neither a Compose file nor an image is a known remedy.</summary>
 internal static class SqlServerUse
 {
-    public const string Reason = "it uses SQL Server or LocalDB, which SimGraph cannot run. Configure the tests for PostgreSQL, "
-        + "MySQL or SQLite, or leave them out with --filter";
+    public const string Reason = "it uses SQL Server or LocalDB outside EF Core, where PostgreSQL cannot stand in for it. "
+        + "Configure it for PostgreSQL, MySQL or SQLite, or leave the tests out with --filter";
 
     public static bool IsClient(Type? type) => type?.Namespace?.Contains(".Data.SqlClient", StringComparison.Ordinal) == true;
 

@@ -1,0 +1,97 @@
+using System.Text.RegularExpressions;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Requests.Substitution;
+
+// A doubt says that a design may be sound although the trial is possible. This class says that the trial itself may be impossible with
+// SQL Server. So it comes after the judge, and applies to every rule. An error stays one if another trial shows it without a difference.
+/// <summary>Lowers a verdict to a warning if its trial depends on a difference between PostgreSQL and SQL Server.</summary>
+/// <param name="report">What the run of the trial has met.</param>
+/// <param name="handlers">The application's uses of <c>SqlException</c>.</param>
+internal sealed partial class SqlServerDifferences(SubstitutionReport report, IReadOnlyList<SqlExceptionUse> handlers)
+{
+    [GeneratedRegex("ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ UNCOMMITTED)", RegexOptions.CultureInvariant)]
+    private static partial Regex OtherIsolation { get; }
+
+    public RequestVerdict Review(RequestVerdict verdict, TrialResult trial)
+    {
+        if (Find(trial) is not { } difference)
+        {
+            return verdict;
+        }
+
+        return verdict with
+        {
+            IsError = false,
+            MayRise = false,
+            Explanation = $"{verdict.Explanation}\nSQL Server may behave differently: {difference}.",
+        };
+    }
+
+    // SQL Server implements the stricter levels with locks, and PostgreSQL with snapshots. Only SQL Server has dirty reads.
+    private static string? FindIsolation(ObservedCall[] calls)
+    {
+        bool isConcurrent = calls.Any(static call => call.ReleaseStep is not null) && calls.DistinctBy(SessionOf).Count() > 1;
+        Match? level = calls.SelectMany(static call => call.Statements).Select(static sql => OtherIsolation.Match(sql))
+            .FirstOrDefault(static match => match.Success);
+        return isConcurrent && level is not null ? $"it takes other locks at the isolation level {level.Groups[1]}" : null;
+    }
+
+    // Which rows a query touches depends on its plan, so any read of the table counts.
+    private static string? FindPassingReader(ObservedCall[] calls, RequestTrial trial)
+    {
+        IEnumerable<string> tables =
+            from write in calls
+            where !write.IsError && write.Fault is not (MachineFaultKind.RequestLost or MachineFaultKind.TransientError)
+            from table in TableNames.WrittenBy(write)
+            let end = EndOfTransaction(write)
+            from read in calls
+            where SessionOf(read) != SessionOf(write) && TableNames.IsRead(table, read)
+            where ExecutionOf(write) <= ExecutionOf(read) && ExecutionOf(read) < end
+            select table;
+        return tables.FirstOrDefault() is not { } passed ? null
+            : $"a query of {passed} may wait there for the uncommitted write, unless READ_COMMITTED_SNAPSHOT is on";
+
+        long ExecutionOf(ObservedCall call) => trial.Part == CallPart.Request ? call.ReleaseStep ?? call.Step : call.Step;
+
+        long EndOfTransaction(ObservedCall write)
+        {
+            ObservedCall last = calls.SkipWhile(call => !ReferenceEquals(call, write)).Skip(1)
+                .Where(call => SessionOf(call) == SessionOf(write)).TakeWhile(static call => call.IsInTransaction).LastOrDefault(write);
+            return trial.Part == CallPart.Commit ? last.ReleaseStep ?? last.Step : ExecutionOf(last);
+        }
+    }
+
+    private static (int Owner, bool IsOfReplica) SessionOf(ObservedCall call) => (call.Owner, call.IsOfReplica);
+
+    private string? Find(TrialResult trial)
+    {
+        ObservedCall[] calls =
+            [.. trial.Outcomes().Concat(trial.Later).SelectMany(static one => one.Calls).Where(static one => one.Protocol.IsSql)];
+
+        // The poll of an idle worker plays no part in a trial of requests.
+        ObservedCall[] involved = Array.FindAll(
+            calls, call => trial.Trial.IsBackground || trial.Trial.Kind is not OverlapTrial || call.Owner != CallOwners.Background);
+        return FindRefusal(trial) ?? FindHandler(calls, trial.Trial) ?? FindOmission(involved) ?? FindIsolation(involved)
+            ?? FindPassingReader(involved, trial.Trial);
+    }
+
+    private string? FindRefusal(TrialResult trial) => report.Refused.FirstOrDefault(use => use.Step >= trial.First.Step) is { } refused
+        ? $"some code has failed on the stand-in ({refused.Error})" : null;
+
+    private string? FindHandler(ObservedCall[] calls, RequestTrial trial)
+    {
+        // An overlap only delays its call.
+        ObservedCall[] failed = Array.FindAll(calls, call => call.IsError || (call.Fault is not null && trial.Kind is not OverlapTrial));
+        return handlers.FirstOrDefault(one => failed.Any(one.Covers)) is { } handler
+            ? $"{handler.Place} looks for a SqlException, which the stand-in does not throw" : null;
+    }
+
+    private string? FindOmission(ObservedCall[] calls) => report.Omitted
+        .Where(part => part.Tables.Any(table => calls.Any(call => TableNames.IsWritten(table, call))))
+        .Select(static part => $"the stand-in lacks {part.Name}").FirstOrDefault();
+}

@@ -1,0 +1,7 @@
+namespace SimGraph.SqlServerStandIn;
+
+/// <summary>The guest calls this class by reflection, once for each simulated process.</summary>
+internal static class EntryPoint
+{
+    public static StandInCalls Create(StandInReports reports) => (StandIn.Begin, new StandIn(reports).End, StandIn.ConnectionStringFor);
+}

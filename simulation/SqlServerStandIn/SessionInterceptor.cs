@@ -1,0 +1,63 @@
+using System.Data.Common;
+using Microsoft.EntityFrameworkCore.Diagnostics;
+using Npgsql;
+using SimGraph.SqlServerStandIn.Schema;
+
+namespace SimGraph.SqlServerStandIn;
+
+/// <summary>Completes the work of <see cref="SchemaGenerator"/> and <see cref="IdentityInsert"/> when a context executes it.</summary>
+internal sealed class SessionInterceptor(StandInReports reports) : IDbConnectionInterceptor, IDbCommandInterceptor
+{
+    public InterceptionResult ConnectionOpening(DbConnection connection, ConnectionEventData eventData, InterceptionResult result)
+    {
+        if (connection.Database == ConnectionStrings.Unnamed)
+        {
+            reports.Replaced("a missing connection string");
+        }
+
+        if (connection is NpgsqlConnection postgres)
+        {
+            postgres.Notice -= OnNotice;
+            postgres.Notice += OnNotice;
+        }
+
+        return result;
+    }
+
+    public ValueTask<InterceptionResult> ConnectionOpeningAsync(
+        DbConnection connection, ConnectionEventData eventData, InterceptionResult result, CancellationToken cancellationToken) =>
+        new(ConnectionOpening(connection, eventData, result));
+
+    public DbCommand CommandInitialized(CommandEndEventData eventData, DbCommand result)
+    {
+        if (eventData is { CommandSource: CommandSource.ExecuteSqlRaw, Context: { } context })
+        {
+            result.CommandText = IdentityInsert.Translate(result.CommandText, context.Model);
+        }
+
+        return result;
+    }
+
+    // Npgsql reads the types of a database at its first connection, before citext exists.
+    public int NonQueryExecuted(DbCommand command, CommandExecutedEventData eventData, int result)
+    {
+        if (command.CommandText.Contains(SchemaGenerator.CreateTextType, StringComparison.Ordinal))
+        {
+            ((NpgsqlConnection)command.Connection!).ReloadTypes();
+        }
+
+        return result;
+    }
+
+    public ValueTask<int> NonQueryExecutedAsync(
+        DbCommand command, CommandExecutedEventData eventData, int result, CancellationToken cancellationToken) =>
+        new(NonQueryExecuted(command, eventData, result));
+
+    private void OnNotice(object sender, NpgsqlNoticeEventArgs sent)
+    {
+        if (sent.Notice.SqlState == SchemaGenerator.OmissionState)
+        {
+            reports.Omitted(sent.Notice.MessageText, sent.Notice.TableName is [_, ..] table ? [table] : []);
+        }
+    }
+}
