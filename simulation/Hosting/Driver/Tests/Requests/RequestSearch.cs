@@ -89,7 +89,7 @@ internal sealed class RequestSearch(RequestTarget target, PartnerChoice partners
             foreach (TrialRun run in ScreenState(_states[_screenedStates++]))
             {
                 yield return run;
-                Log.HasNewRun |= !run.Result.IsReused;
+                Log.NoteReuse(run.Result);
             }
         }
 

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
@@ -26,13 +27,12 @@ internal sealed class TrialLog(Route route)
     private readonly List<CoverageGap> _gaps = [];
     private readonly List<TriedScope> _scope = [];
     private readonly SortedSet<string> _generated = new(StringComparer.Ordinal);
+    private bool _hasNewRun;
+    private RerunReason? _rerunReason;
 
     public Route Route => route;
 
     public bool IsFinished { get; set; }
-
-    /// <summary>See <see cref="RouteCoverage.HasNewRun"/>.</summary>
-    public bool HasNewRun { get; set; }
 
     /// <summary>Whether trials were left out because they could only have shown a confirmed cause again.</summary>
     public bool OmitsKnownCause { get; set; }
@@ -49,7 +49,8 @@ internal sealed class TrialLog(Route route)
     {
         IsReached = true,
         Trials = _causes.Count,
-        HasNewRun = HasNewRun,
+        HasNewRun = _hasNewRun,
+        RerunReason = _rerunReason,
         Outcomes =
             [.. _causes.Select(static one => new TrialOutcome(TrialText.TitleOf(one.Key), one.Key.IsBackground, one.Value)).Distinct()],
         Gaps = !IsFinished ? [.. _gaps, RequestGaps.Unfinished] : _gaps is [] && !HasFaultedCall ? [RequestGaps.NoCalls] : _gaps,
@@ -68,6 +69,12 @@ internal sealed class TrialLog(Route route)
     public bool IsConfirmed(RequestVerdict verdict) => Confirmed.Exists(known => known.Finding?.Verdict.Covers(verdict) == true);
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
+
+    public void NoteReuse(TestRunResult result)
+    {
+        _hasNewRun |= !result.IsReused;
+        _rerunReason = RerunReason.Of(_rerunReason, result.RerunReason);
+    }
 
     /// <summary>Continues with further partners, of which one may be the writer that a cache has lacked.</summary>
     public void Reopen()
