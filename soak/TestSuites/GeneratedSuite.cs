@@ -13,7 +13,7 @@ namespace SimGraph.Soak.TestSuites;
 /// <summary>The generated requests of one web project: saves their files, and says what they reach.</summary>
 internal sealed class GeneratedSuite
 {
-    private const int RoutesShown = 20;
+    private const int RoutesShown = 20, PackageRoutesShown = 3;
 
     private readonly HttpReport _search;
     private readonly Route[] _routes;
@@ -116,17 +116,19 @@ internal sealed class GeneratedSuite
         }
 
         Route[] routes = [.. unreached.OrderBy(route => (_search.Generated.InPackages.Contains(route), !SearchedRoute.MayWrite(route)))];
-        foreach (Route route in routes.Take(RoutesShown))
+        int own = routes.Except(_search.Generated.InPackages).Count();
+        Route[] shown = [.. routes.Take(Math.Min(RoutesShown, own + PackageRoutesShown))];
+        foreach (Route route in shown)
         {
             GeneratedFile? best = _search.Generated!.BestAttemptAt(route);
             yield return best is null
-                ? $"not reached: {route}. No request for it has been answered."
+                ? $"not reached: {route}. No request for it has been {(_search.Generated.IsCutShort ? "sent in time" : "answered")}."
                 : $"not reached: {route}. The best request {best.Refusal}.    {_paths.GetValueOrDefault(best.Name)}";
         }
 
-        if (routes.Length > RoutesShown)
+        if (routes.Length > shown.Length)
         {
-            yield return $"not reached: {routes.Length - RoutesShown} more. The first line of each file has its refusal.";
+            yield return $"not reached: {routes.Length - shown.Length} more. The first line of each file has its refusal.";
         }
 
         if (_files.Any(file => !file.IsTest && routes.Contains(file.Route)))
@@ -134,7 +136,7 @@ internal sealed class GeneratedSuite
             yield return $"  Correct such a file and move it to {InProject("requests")}, and the routes after it are tried too.";
         }
 
-        bool failsOnServer = _files.Any(static file => Statuses.IsServerError(file.RefusalStatus));
+        bool failsOnServer = _files.Any(file => Statuses.IsServerError(file.RefusalStatus) && shown.Contains(file.Route));
         if (failsOnServer && WebProject.DescribeMissing(_search.MissingSettings) is { } advice)
         {
             yield return $"  {advice}";

@@ -96,7 +96,7 @@ internal sealed class RouteSearch
     {
         Routes = [.. _routes.Select(static route => route.Route)],
         Reached = [.. from route in _routes where route.Successes is not [] || _reachedByFiles.Contains(route.Route) select route.Route],
-        Files = [.. _routes.OrderBy(static route => route.Shape.IsInPackage).SelectMany(FilesOf)],
+        Files = [.. _routes.OrderBy(static route => (route.Shape.IsInPackage, !route.Writes)).SelectMany(FilesOf)],
         InPackages = [.. from route in _routes where route.Shape.IsInPackage select route.Route],
         IsCutShort = _runner.IsCutShort,
         MissingInputs = [.. from route in _routes from name in _delivery.MissingOf(route) select (route.Route, name)],
@@ -138,7 +138,7 @@ internal sealed class RouteSearch
         .. route is { Successes: [], Best: { } best } && !_reachedByFiles.Contains(route.Route)
             ? [GeneratedFile.OfRefusal(best)]
             : (GeneratedFile[])[],
-        .. route.Crash is { } crash ? [GeneratedFile.OfCrash(crash)] : (GeneratedFile[])[],
+        .. route is { Crash: { } crash, Shape.IsInPackage: false } ? [GeneratedFile.OfCrash(crash)] : (GeneratedFile[])[],
     ];
 
     // Most refusals only mean that another route must come first, so long turns wait until short ones make no progress.
@@ -172,7 +172,7 @@ internal sealed class RouteSearch
     private void Search(SearchedRoute route, int attempts)
     {
         var queue = new PriorityQueue<(RequestStep Step, Attempt? Previous, int Level), (int Cost, int Number)>();
-        queue.Enqueue((_proposals.First(route), null, 0), default);
+        queue.Enqueue((OfferedValues.AddTo(_proposals.First(route), _catalog.Values), null, 0), default);
         HashSet<string> refusals = [];
         int limit = _runner.Attempts + attempts, number = 0;
         while (_runner.Attempts < limit && queue.TryDequeue(out var next, out _))
@@ -236,8 +236,7 @@ internal sealed class RouteSearch
             return false;
         }
 
-        return _routes.Where(static route => route.IsEntrance)
-            .Any(route => path.Equals(route.Shape.Template.Split("/{")[0], StringComparison.OrdinalIgnoreCase));
+        return _routes.Any(route => route.IsEntrance && path.Equals(route.FixedPath, StringComparison.OrdinalIgnoreCase));
     }
 
     private void Accept(Attempt success)

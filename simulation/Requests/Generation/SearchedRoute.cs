@@ -27,6 +27,9 @@ internal sealed class SearchedRoute(RouteShape shape, int number, string name)
 
     public bool Writes => MayWrite(Route);
 
+    /// <summary>Its path up to the first parameter.</summary>
+    public string FixedPath => shape.Template.Split("/{")[0];
+
     /// <summary>Whether it may register a user, or log one in.</summary>
     public bool IsEntrance { get; } = IsEntranceOf(shape);
 

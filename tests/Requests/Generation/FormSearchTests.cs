@@ -45,6 +45,16 @@ public sealed class FormSearchTests
         Assert.Contains("time limit", new WriterReach(result, result.Routes).Shortcoming, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_mailed_link_is_followed_with_its_parameters()
+    {
+        RouteInput code = new() { Name = "code", Place = InputPlace.Query, Kind = InputKind.Text, IsOptional = true, IsUnusual = true };
+
+        Search([Post("/invite"), Post("/accept") with { Method = "GET", Inputs = [code] }]);
+
+        Assert.Equal("/accept?code=x7", _paths.Find(static path => path.StartsWith("/accept", StringComparison.Ordinal)));
+    }
+
     private static RouteShape Post(string path) => new("POST", path, path);
 
     private GeneratedRequests Search(RouteShape[] shapes, int requestsMax = int.MaxValue)
@@ -66,6 +76,7 @@ public sealed class FormSearchTests
         {
             "/login" => Redirect("/", "user=anna"),
             "/admin" => Redirect("/login", Message),
+            "/invite" => Redirect("/", Message) with { Mail = [("text", "Open https://localhost/accept?code=x7 today.")] },
             "/closed" => Redirect("/", Message),
             "/cart" => Redirect("/", "session=1") with { Rows = [SessionKeys.RowOf("Cart")] },
             "/checkout" when !cookies.Contains("user=anna") => Redirect("/login", Message),
@@ -76,7 +87,7 @@ public sealed class FormSearchTests
         Exchange Redirect(string path, string cookie) =>
             ScriptedApplication.Answer(request, 302, string.Empty, $"Location:{path}", $"Set-Cookie:{cookie}") with
             {
-                Route = Route.OfHttp("POST", request.Path),
+                Route = Route.OfHttp(request.Method, request.Path.Split('?')[0]),
             };
     }
 }
