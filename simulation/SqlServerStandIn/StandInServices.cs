@@ -21,7 +21,7 @@ internal sealed class StandInServices(DbContextOptions wanted, StandInReports re
 
     public void ApplyServices(IServiceCollection services)
     {
-        reports.Replaced("SQL Server, by PostgreSQL with a schema from the model");
+        reports.Replaced("SQL Server, by PostgreSQL");
         services.AddSingleton<IConventionSetPlugin>(new ModelTranslation(reports));
         services.AddSingleton<IRelationalTypeMappingSourcePlugin>(new RowVersionMapping());
         services.AddSingleton<IInterceptor>(new SessionInterceptor(reports));

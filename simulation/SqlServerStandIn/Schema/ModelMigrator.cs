@@ -66,6 +66,7 @@ internal sealed class ModelMigrator(DbContext context, StandInReports reports) :
             return false;
         }
 
+        reports.Replaced("the migrations, by a schema from the model");
         IModel model = context.GetService<IDesignTimeModel>().Model;
         IReadOnlyList<MigrationOperation> schema =
             context.GetService<IMigrationsModelDiffer>().GetDifferences(null, model.GetRelationalModel());

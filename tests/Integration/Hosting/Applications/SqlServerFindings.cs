@@ -13,7 +13,7 @@ internal static class SqlServerFindings
         tool.EnterCopyOf("tests/Programs/SqlServer");
         ToolReport report = await tool.SearchAsync(2, "Depot", "--time", "1h");
         report.Shows(
-            "^error: POST /parts/take loses an update",
+            "^error: POST /parts/take has a lost update",
             @"^warning: POST /parts/register.*(\n.+)*Program.cs:\d+ looks for a SqlException",
             @"^warning: POST /tills/open.*(\n.+)*a query of Till may wait",
             "^not reached: POST /parts/archive.*real SQL Server",
