@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Soak.Processes;
+using SimGraph.Tests.Simulation;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;
