@@ -23,7 +23,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     private IReadOnlyList<TestMethod> _listed = [];
 
     /// <param name="path">The test assembly, in the folder of its build.</param>
-    /// <param name="runtime">See <see cref="PrivateRuntime.Ensure"/>.</param>
+    /// <param name="runtime">See <see cref="PrivateRuntime"/>.</param>
     /// <param name="cancellation">Cancels the preparation.</param>
     /// <param name="settings">The run settings, if any.</param>
     /// <param name="compose">The Compose files of the services that the tests use.</param>
