@@ -38,9 +38,11 @@ internal sealed partial class HttpParser
     [GeneratedRegex(@"^(#+|//+)\s*@(?<name>[\w-]+)[\s=]*(?<value>.*)", Options)]
     private static partial Regex Directive { get; }
 
-    [GeneratedRegex(
-        @"^((?<method>GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE|QUERY|(?-i:run))\s+|(?=https?://|/|\{\{[^{}]+\}\}))(?<url>.+)",
-        Options)]
+    // Neither a title such as "Delete all users" nor the keyword `query` of GraphQL begins a request.
+    [GeneratedRegex("""
+        ^( (?<method>GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE|(?-i:QUERY|run))\s+(?![\w\s]+\s\w+$)
+         | (?=https?://|/|\{\{[^{}]+\}\}) )(?<url>\S.*)
+        """, Options | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex RequestLine { get; }
 
     [GeneratedRegex(@"(^|\s)HTTP/\d.*$", Options)]

@@ -75,6 +75,8 @@ public sealed class HttpPlayerTests
     [InlineData("GET /a||> {% client.test('x') %}", "3: scripts do not run")]
     [InlineData("< {%|a()|%}|GET /a", "1: scripts do not run")]
     [InlineData("|WEBSOCKET ws://a|more", "2: this is no HTTP request")]
+    [InlineData("GRAPHQL http://a||query {|a }", "1: this is no HTTP request")]
+    [InlineData("Delete all users|DELETE /users", "1: this is no HTTP request")]
     [InlineData("GET /a||GET /b", "3: this request counts as the body")]
     [InlineData("GET /{{missing}}", "1: {{missing}} is not defined, and is sent as it is")]
     [InlineData("GET /{{later.response.body.id}}", "1: not sent: no request with the name 'later'")]
