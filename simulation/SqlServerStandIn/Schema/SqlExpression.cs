@@ -32,16 +32,16 @@ internal sealed partial class SqlExpression
 
     private static Term Join(List<Term> terms) => new(
         string.Join(' ', terms.Select((term, i) => InContext(terms.ElementAtOrDefault(i - 1), term, terms.ElementAtOrDefault(i + 1)))),
-        terms.Exists(static term => term.IsText) && !terms.Exists(static term => term.Is("CASE")));
+        terms.Exists(static term => term.IsText) && !terms.Exists(static term => term.IsKeyword("CASE")));
 
     private static string InContext(Term? before, Term term, Term? after) => term switch
     {
         { Sql: "+" } when before?.IsText == true || after?.IsText == true => "||",
-        _ when term.Is("PERSISTED") => string.Empty,
+        _ when term.IsKeyword("PERSISTED") => string.Empty,
 
         // Only SIMILAR TO has classes of characters, such as [0-9].
-        _ when term.Is("LIKE") && after?.Sql is ['\'', ..] => "SIMILAR TO",
-        { Sql: ['\'', ..] } when before?.Is("LIKE") == true => PatternOperator.Replace(term.Sql, @"\$0"),
+        _ when term.IsKeyword("LIKE") && after?.Sql is ['\'', ..] => "SIMILAR TO",
+        { Sql: ['\'', ..] } when before?.IsKeyword("LIKE") == true => PatternOperator.Replace(term.Sql, @"\$0"),
         _ => term.Sql,
     };
 
@@ -60,7 +60,7 @@ internal sealed partial class SqlExpression
             ("YEAR" or "MONTH" or "DAY", _) => new($"extract({name} FROM {all})::integer"),
             ("DATEADD", [var unit, var count, var date]) when unit.Sql.Length > 2 =>
                 new($"({date.Sql} + ({count.Sql}) * interval {Quoted.Text($"1 {unit.Sql}")})"),
-            ("DATEDIFF", [var unit, var from, var to]) when unit.Is("day") => new($"(({to.Sql})::date - ({from.Sql})::date)"),
+            ("DATEDIFF", [var unit, var from, var to]) when unit.IsKeyword("day") => new($"(({to.Sql})::date - ({from.Sql})::date)"),
             ("CONVERT", [var type, var value]) => Cast(value, type),
             ("CAST", _) when list[0] is [.. var value, _, var type] => Cast(Join(value), type),
             ("UPPER" or "LOWER" or "LEFT" or "RIGHT" or "SUBSTRING" or "CONCAT" or "TRIM" or "LTRIM" or "RTRIM" or "REPLACE", _) =>
@@ -129,6 +129,6 @@ internal sealed partial class SqlExpression
 
     private sealed record Term(string Sql, bool IsText = false)
     {
-        public bool Is(string word) => Sql.Equals(word, StringComparison.OrdinalIgnoreCase);
+        public bool IsKeyword(string word) => Sql.Equals(word, StringComparison.OrdinalIgnoreCase);
     }
 }
