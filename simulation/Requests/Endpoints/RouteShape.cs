@@ -24,6 +24,9 @@ internal sealed record RouteShape(string Method, string Pattern, string Template
     /// <summary>Null unless it declares which types of body it accepts.</summary>
     public string? ContentType { get; init; }
 
+    /// <summary>A version that follows the type of a JSON body, such as <c>; v=2.0</c>.</summary>
+    public string? ContentTypeSuffix { get; set; }
+
     /// <summary>Whether its handler lies wholly in a package, as the pages of Identity UI do.</summary>
     public bool IsInPackage { get; init; }
 

@@ -30,7 +30,7 @@ internal static class StepText
             .. shape.FixedHeaders,
             .. given[InputPlace.Header].Select(input => input.Name is [] ? Json(step, input) : $"{input.Name}: {Bare(step, input)}"),
             .. given[InputPlace.Body].FirstOrDefault() is { } body
-                ? [$"Content-Type: {ContentTypeOf(body, shape)}", string.Empty, Json(step, body)]
+                ? [$"Content-Type: {ContentTypeOf(body, shape)}{shape.ContentTypeSuffix}", string.Empty, Json(step, body)]
                 : Form(step, [.. given[InputPlace.Form]]),
         ];
         return string.Concat(lines.Select(static line => $"{line}\n"));

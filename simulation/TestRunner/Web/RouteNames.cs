@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
 using Microsoft.AspNetCore.Mvc.Abstractions;
 using Microsoft.AspNetCore.Mvc.ActionConstraints;
+using Microsoft.AspNetCore.Mvc.ApplicationModels;
 using Microsoft.AspNetCore.Mvc.Controllers;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Mvc.RazorPages.Infrastructure;
@@ -159,7 +160,9 @@ internal static class RouteNames
             object? metadata = Endpoint.Metadata.LastOrDefault(static one => one.GetType().Name == "ApiVersionMetadata");
             if (metadata?.GetType().GetMethod("Map") is not { } map)
             {
-                return Action?.Properties.Values.OfType<object>().Where(static one => one.GetType().Name == "ApiVersionModel") ?? [];
+                IEnumerable<object?> own = Action?.Properties.Values ?? [];
+                return own.Concat(own.OfType<ControllerModel>().SelectMany(static controller => controller.Properties.Values))
+                    .OfType<object>().Where(static one => one.GetType().Name == "ApiVersionModel");
             }
 
             return [Map("Explicit"), Map("Implicit")];

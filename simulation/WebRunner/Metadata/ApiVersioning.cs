@@ -26,6 +26,7 @@ internal sealed class ApiVersioning(IServiceProvider services)
                 break;
             case (var name, "MediaTypeParameter"):
                 shape.FixedHeaders.Add($"Accept: application/json; {name}={version}");
+                shape.ContentTypeSuffix = $"; {name}={version}";
                 break;
         }
     }

@@ -1,5 +1,6 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
+using Microsoft.AspNetCore.Http;
 using SimGraph.Hosting.Requests.Endpoints;
 
 namespace SimGraph.WebRunner.Metadata;
@@ -22,7 +23,12 @@ internal sealed class FieldReader(
         bool isInPath = shape.HasInPath(declared.Name);
         bool isObject = !IsSimple(declared) && declared.ItemType == declared.PlainType;
         InputPlace place = declared.Source ?? (isInPath && IsSimple(declared) ? InputPlace.Path : usual);
-        if (place == InputPlace.Body)
+        if (declared.Type == typeof(IFormCollection))
+        {
+            // The lookups of the handler show its keys, once the request has a form.
+            shape.Inputs.Add(new RouteInput { Name = string.Empty, Place = InputPlace.Form, Kind = InputKind.Text, IsDiscovered = true });
+        }
+        else if (place == InputPlace.Body)
         {
             shape.Inputs.Add(readBody(declared));
         }

@@ -26,7 +26,7 @@ internal sealed class MinimalApiBinding(IServiceProvider services, TypeReader ty
             from parameter in metadata.GetMetadata<MethodInfo>()?.GetParameters().Select(Declaration.Of) ?? []
             from declared in parameter.Attributes.OfType<AsParametersAttribute>().Any() ? parameter.Members() : [parameter]
             select WithSource(declared);
-        foreach (Declaration declared in parameters.Where(static one => one.Type != typeof(IFormCollection)))
+        foreach (Declaration declared in parameters)
         {
             if (declared.Source is null && BindsItself(declared.PlainType))
             {
@@ -66,7 +66,8 @@ internal sealed class MinimalApiBinding(IServiceProvider services, TypeReader ty
     private static Declaration WithSource(Declaration declared)
     {
         (InputPlace? place, string? name) = declared.Attributes.Select(SourceOf).FirstOrDefault(static source => source.Place is not null);
-        return declared with { Name = name ?? declared.Name, Source = declared.ItemType == typeof(IFormFile) ? InputPlace.Form : place };
+        bool isOfForm = declared.ItemType == typeof(IFormFile) || declared.Type == typeof(IFormCollection);
+        return declared with { Name = name ?? declared.Name, Source = isOfForm ? InputPlace.Form : place };
     }
 
     private static (InputPlace? Place, string? Name) SourceOf(object attribute) => attribute switch

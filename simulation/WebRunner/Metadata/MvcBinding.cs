@@ -67,11 +67,11 @@ internal sealed class MvcBinding(IServiceProvider services, TypeReader types)
     private static bool CanBeSent(Declaration item) =>
         item.Type != typeof(SelectListItem) && (TypeReader.IsSimple(item.Type) || !item.Type.IsAbstract);
 
-    /// <summary>Returns null unless its value comes from named parts of the request.</summary>
+    /// <summary>Returns null unless its value comes from the request.</summary>
     private static Declaration? Bound(Declaration declared, ModelMetadata model, BindingInfo? binding)
     {
         BindingSource? source = binding?.BindingSource ?? model.BindingSource;
-        if (!model.IsBindingAllowed || source is { IsFromRequest: false } || declared.Type == typeof(IFormCollection))
+        if (!model.IsBindingAllowed || source is { IsFromRequest: false })
         {
             return null;
         }

@@ -14,7 +14,7 @@ public sealed class InputBindingTests(PatchingFixture fixture)
 
         string report = await tool.RunAsync(0, ["test", project, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form"]);
 
-        Assert.Contains("22 of 22 routes reached", report, StringComparison.Ordinal);
+        Assert.Contains("23 of 23 routes reached", report, StringComparison.Ordinal);
         Assert.Equal(
             ["ItemCount", "count.Value", "itemCount", "the body"],
             Regex.Matches(report, @"never received a value for (.*)\.").Select(static gap => gap.Groups[1].Value)

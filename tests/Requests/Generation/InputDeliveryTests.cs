@@ -25,7 +25,8 @@ public sealed class InputDeliveryTests
     [InlineData("wrong", 1)]
     public void A_request_of_the_user_closes_the_gap_only_if_it_delivers_the_input(string body, int gaps) => Assert.Equal(
         gaps,
-        Search(static text => text == "right" ? new() : new() { Unset = { ["Count"] = "0" } }, $"POST /sell\n\n{body}").MissingInputs.Count);
+        Search(static text => text == "right" ? new() : new() { Unset = { ["Count"] = "0" } }, $"POST /sell\n\n{body}")
+            .MissingInputs.Count);
 
     [Fact]
     public void Only_the_refused_one_of_the_optional_inputs_is_dropped_and_named()

@@ -33,6 +33,9 @@ public sealed class MoviesController : Controller
     [HttpPost]
     public void Sell([ModelBinder<SaleBinder>] Sale sale) => Sales.Add(sale.ItemCount);
 
+    [HttpPost]
+    public void Multiply(IFormCollection form) => Sales.Add(int.Parse(form["a"]!) * int.Parse(form["b"]!));
+
     [HttpPost("gap/binder")]
     public void Hide([ModelBinder<SaleBinder>] Sale hidden) => Sales.Add(hidden.ItemCount + 1);
 
