@@ -13,15 +13,17 @@ internal static class RecordCodec
 {
     public static string Encode(object record) => Convert.ToHexString(ToBytes(record));
 
-    /// <summary>Returns a copy in which each text is replaced.</summary>
-    public static T WithTexts<T>(T record, Func<string, string> replace)
-        where T : notnull => ReadFrom<T>(new MemoryStream(ToBytes(record, replace)));
+    /// <summary>Returns a deep copy of a record that can be encoded.</summary>
+    /// <param name="record">The original.</param>
+    /// <param name="substitute">Returns the replacement for a value at any depth, or null to continue with the parts of that value.</param>
+    public static T Copy<T>(T record, Func<object, object?> substitute)
+        where T : notnull => (T)CopyParts(typeof(T), record, substitute);
 
-    public static byte[] ToBytes(object record, Func<string, string>? replace = null)
+    public static byte[] ToBytes(object record)
     {
         using var bytes = new MemoryStream();
         using var writer = new BinaryWriter(bytes);
-        Write(writer, record.GetType(), record, replace);
+        Write(writer, record.GetType(), record);
         return bytes.ToArray();
     }
 
@@ -33,42 +35,39 @@ internal static class RecordCodec
         return (T)Read(reader, typeof(T))!;
     }
 
-    private static void Write(BinaryWriter writer, Type type, object? value, Func<string, string>? replace)
+    private static void Write(BinaryWriter writer, Type type, object? value)
     {
         writer.Write(value is not null);
         switch (value)
         {
             case null:
                 break;
-            case string text when replace is not null:
-                writer.Write(replace(text));
-                break;
             case IConvertible scalar:
                 writer.Write(scalar.ToString(CultureInfo.InvariantCulture));
                 break;
             case IDictionary map:
-                WriteItems(writer, type.GenericTypeArguments[0], map.Keys, replace);
-                WriteItems(writer, type.GenericTypeArguments[1], map.Values, replace);
+                WriteItems(writer, type.GenericTypeArguments[0], map.Keys);
+                WriteItems(writer, type.GenericTypeArguments[1], map.Values);
                 break;
             case ICollection items:
-                WriteItems(writer, type.GenericTypeArguments[0], items, replace);
+                WriteItems(writer, type.GenericTypeArguments[0], items);
                 break;
             default:
                 foreach (FieldInfo field in FieldsOf(Nullable.GetUnderlyingType(type) ?? type))
                 {
-                    Write(writer, field.FieldType, field.GetValue(value), replace);
+                    Write(writer, field.FieldType, field.GetValue(value));
                 }
 
                 break;
         }
     }
 
-    private static void WriteItems(BinaryWriter writer, Type type, ICollection items, Func<string, string>? replace)
+    private static void WriteItems(BinaryWriter writer, Type type, ICollection items)
     {
         writer.Write(items.Count);
         foreach (object? item in items)
         {
-            Write(writer, type, item, replace);
+            Write(writer, type, item);
         }
     }
 
@@ -111,17 +110,50 @@ internal static class RecordCodec
         return items;
     }
 
-    private static IDictionary ReadMap(BinaryReader reader, Type[] types)
+    private static IDictionary ReadMap(BinaryReader reader, Type[] types) =>
+        MapOf(types, ReadItems(reader, types[0]), ReadItems(reader, types[1]));
+
+    private static IDictionary MapOf(Type[] types, Array keys, Array values)
     {
         var map = (IDictionary)Activator.CreateInstance(typeof(Dictionary<,>).MakeGenericType(types))!;
-        Array keys = ReadItems(reader, types[0]);
-        Array values = ReadItems(reader, types[1]);
         for (int i = 0; i < keys.Length; i++)
         {
-            map.Add(keys.GetValue(i)!, values.GetValue(i));
+            map[keys.GetValue(i)!] = values.GetValue(i);
         }
 
         return map;
+    }
+
+    private static object CopyParts(Type type, object value, Func<object, object?> substitute)
+    {
+        switch (value)
+        {
+            case IConvertible:
+                return value;
+            case IDictionary map:
+                Type[] types = type.GenericTypeArguments;
+                return MapOf(types, CopyItems(types[0], map.Keys), CopyItems(types[1], map.Values));
+            case ICollection items:
+                return CopyItems(type.GenericTypeArguments[0], items);
+            default:
+                object record = RuntimeHelpers.GetUninitializedObject(value.GetType());
+                Array.ForEach(FieldsOf(value.GetType()), field => field.SetValue(record, CopyOf(field.FieldType, field.GetValue(value))));
+                return record;
+        }
+
+        object? CopyOf(Type declared, object? part) => part is null ? null : substitute(part) ?? CopyParts(declared, part, substitute);
+
+        Array CopyItems(Type declared, ICollection items)
+        {
+            var copies = Array.CreateInstance(declared, items.Count);
+            int index = 0;
+            foreach (object? item in items)
+            {
+                copies.SetValue(CopyOf(declared, item), index++);
+            }
+
+            return copies;
+        }
     }
 
     private static FieldInfo[] FieldsOf(Type type)

@@ -46,7 +46,7 @@ internal sealed class HostStarts(RequestRun run)
             return;
         }
 
-        if (run.Plan.IsStart && _marked is null && call.Name == run.Plan.State!.Call)
+        if (run.Plan.IsStart && _marked is null && run.Plan.State!.Call is { } first && CallNames.AreSame(call.Name, first))
         {
             _marked = host;
             run.Rows.Mark();

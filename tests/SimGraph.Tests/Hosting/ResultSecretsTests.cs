@@ -1,0 +1,52 @@
+using System.Text;
+using SimGraph.Hosting.Driver.Launching;
+using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Routes;
+using Xunit;
+
+namespace SimGraph.Tests.Hosting;
+
+public sealed class ResultSecretsTests
+{
+    private const string Secret = "made7up1x";
+
+    private readonly ResultSecrets _secrets = new(new SecretValues([Secret]));
+
+    [Fact]
+    public void A_secret_is_hidden_at_any_depth()
+    {
+        Assert.Equal(TextOf(Quoting("***")), TextOf(_secrets.Hide(Quoting(Secret))));
+
+        static TestRunResult Quoting(string text) => new()
+        {
+            Differences = [text],
+            Substitution = new("Shop.dll", [text]) { Refused = [new(text, 1)] },
+            Requests = new() { IdleChanges = [new($"GET /{text}/updates")], Requests = [new(0, Route.None) { Notes = [text] }] },
+            Http = new()
+            {
+                Replaced = [text],
+                Generated = new() { MissingInputs = [(Route.None, text)], Files = [new("a", Route.None, $"# {text}") { Cause = text }] },
+            },
+        };
+    }
+
+    [Fact]
+    public void What_later_runs_need_is_kept()
+    {
+        var route = Route.Parse($"POST /{Secret}");
+        var result = new TestRunResult
+        {
+            Test = Secret,
+            Found = [new("Logins", Secret)],
+            Inputs = new([1], [Secret]),
+            Requests = new() { Requests = [new(0, route) { Test = Secret, Message = new("POST", Secret, [Secret], Secret) }] },
+            Http = new() { Answers = [(route, 200)], Generated = new() { Current = Secret, Files = [new(Secret, route, $"{route}")] } },
+        };
+
+        Assert.Equal(TextOf(result), TextOf(_secrets.Hide(result)));
+    }
+
+    private static string TextOf(TestRunResult result) => Encoding.Latin1.GetString(RecordCodec.ToBytes(result));
+}
