@@ -106,6 +106,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The name of an HTTP call or a message that its server has accepted, and that may change data.</summary>
     public string? Effect { get; init; }
 
+    /// <summary>Whether the broker has returned this message, because no queue takes it. It then has no effect.</summary>
+    internal bool IsReturned { get; init; }
+
     /// <summary>The whole path and query, or the exchange and routing key, of a call with an <see cref="Effect"/>.</summary>
     public string? Address { get; init; }
 

@@ -80,6 +80,11 @@ internal static class RequestGaps
         $"Its handler never received a value for {string.Join(", ", names)}.",
         "Add that to its generated .http file, and move the file into the folder of the project.");
 
+    public static CoverageGap ReturnedMessage(string call) => new(
+        GapKind.NotCompared,
+        $"The message of '{call}' reaches no queue, so its loss or repetition is not seen.",
+        "Bind a queue for it in the test, as its consumer would.");
+
     public static CoverageGap StaticState(string field) =>
         NoNewHost($"a new host would share the static field {field}", "Keep that state in a singleton service.");
 

@@ -25,6 +25,13 @@ public sealed class RedisCommandTests
             select command[0].GetString()!.ToUpperInvariant();
     }
 
+    [Theory]
+    [InlineData("JSON.MGET", true)]
+    [InlineData("JSON.FORGET", false)]
+    [InlineData("FT.DROPINDEX", false)]
+    public void The_command_of_a_module_is_judged_by_its_name(string name, bool reads) =>
+        Assert.Equal(reads, RedisCommands.OnlyReads(name));
+
     private static async Task<string> ListCommandsAsync(CancellationToken cancellation)
     {
         using var folder = new TemporaryFolder();

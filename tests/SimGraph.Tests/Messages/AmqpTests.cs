@@ -87,6 +87,7 @@ public sealed class AmqpTests
 
         Assert.Equal("publish shop/paid", CallOf(routed).Effect);
         Assert.Equal((null, "return 312 NO_ROUTE: shop/paid"), (CallOf(returned).Effect, CallOf(returned).Answer));
+        Assert.Equal((false, true), (CallOf(routed).IsReturned, CallOf(returned).IsReturned));
 
         ObservedCall CallOf(AmqpCommand message) =>
             AmqpCalls.Settle(AmqpCalls.Accept(AmqpCalls.Describe(message, true)!, message.Content!), message, response);

@@ -2,7 +2,6 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Network;
-using SimGraph.Simulation.Trace.Messages;
 
 // AMQP has no turns: both ends send at any time, on many channels. No fault changes the length of the stream or the numbers of messages.
 // A redelivery is the broker's own, because the consumer's acknowledgement becomes a request to requeue.

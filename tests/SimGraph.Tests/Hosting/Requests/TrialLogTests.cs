@@ -24,4 +24,16 @@ public sealed class TrialLogTests
 
         Assert.Contains(reason, Assert.Single(log.Coverage.Gaps).Reason, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_message_that_reaches_no_queue_leaves_a_gap()
+    {
+        var outcome = new RequestOutcome(200) { Calls = [new("publish shop/paid", string.Empty) { IsReturned = true }] };
+        var plan = new RequestPlan { References = [new(new(Reference.Once), outcome), new(new(Reference.Sequence), outcome)] };
+        var log = new TrialLog(Route.Parse("POST /pay")) { IsFinished = true };
+
+        log.AddOmissions(new RequestJudge(plan).Expected, idle: []);
+
+        Assert.Contains("'publish shop/paid' reaches no queue", Assert.Single(log.Coverage.Gaps).Reason, StringComparison.Ordinal);
+    }
 }

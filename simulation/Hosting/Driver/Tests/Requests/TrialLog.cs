@@ -114,6 +114,7 @@ internal sealed class TrialLog(Route route)
         Tables.UnionWith(expected.Alone.Rows.Select(static row => row.Table).Concat(idle.Select(static change => change.Subject)));
         _generated.UnionWith(expected.Reader.GeneratedIn(expected.Alone).Concat(idle.Select(static change => change.Name)));
         AddLimits(expected.Alone);
+        Add(from call in expected.Alone.Calls where call.IsReturned select RequestGaps.ReturnedMessage(call.Name));
         if (!expected.Repeats)
         {
             Add(RequestGaps.NotRepeatable);

@@ -53,7 +53,7 @@ internal static partial class AmqpCalls
         // A returned message has reached no queue, and a delivery has no effect of its own.
         if (message.Outcome is { } outcome)
         {
-            return call with { Answer = MessageText.Line(outcome.Text!), Effect = null };
+            return call with { Answer = MessageText.Line(outcome.Text!), Effect = null, IsReturned = outcome.Method == AmqpMethod.Return };
         }
 
         bool commits = response.Settled is [{ Method: AmqpMethod.TxCommit }];

@@ -22,8 +22,8 @@ internal static partial class RedisCommands
         ZREVRANGE ZREVRANGEBYLEX ZREVRANGEBYSCORE ZREVRANK ZSCAN ZSCORE ZUNION
         """.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries).ToFrozenSet(StringComparer.Ordinal);
 
-    // Modules add any number of commands, such as JSON.GET or FT.SEARCH.
-    [GeneratedRegex(@"\.\w*(?:GET|EXISTS|TYPE|KEYS|VALS|LEN|CARD|COUNT|(?<!DROP)INDEX|RANGE|SEARCH|AGGREGATE|INFO)$")]
+    // Modules add any number of commands, such as JSON.GET or FT.SEARCH. JSON.FORGET and FT.DROPINDEX delete.
+    [GeneratedRegex(@"\.\w*(?:(?<!FOR)GET|EXISTS|TYPE|KEYS|VALS|LEN|CARD|COUNT|(?<!DROP)INDEX|RANGE|SEARCH|AGGREGATE|INFO)$")]
     private static partial Regex ReadOfModule { get; }
 
     [GeneratedRegex(
