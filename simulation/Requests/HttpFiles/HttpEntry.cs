@@ -27,4 +27,11 @@ internal sealed record HttpEntry(int Line, string Method, string Target)
 
     /// <summary>The variables that its response handler sets.</summary>
     public List<ScriptAssignment> Assignments { get; } = [];
+
+    public void AddMissingHeaders(IEnumerable<string> defaults)
+    {
+        Headers.AddRange([.. defaults.ExceptBy(Headers.Select(NameOf), NameOf, StringComparer.OrdinalIgnoreCase)]);
+
+        static string NameOf(string header) => header.Split(':')[0].Trim();
+    }
 }

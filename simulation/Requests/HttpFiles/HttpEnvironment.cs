@@ -46,6 +46,11 @@ internal sealed class HttpEnvironment(IWebApplication application, string? chose
         DotEnv.Read($"{Nearest(file, ".env")}\n{Nearest(file, $".env.{CurrentIn(EnvironmentsOf(file))}")}")
             .LastOrDefault(one => one.Name == variable).Value;
 
+    /// <summary>Returns the headers that REST Client adds to each request that lacks them, as <c>Name: value</c>.</summary>
+    public IEnumerable<string> DefaultHeadersOf(HttpFile file) =>
+        JsonValues.MembersOf(JsonValues.ChildOf(JsonValues.Parse($"{Nearest(file, EditorSettings)}"), "rest-client.defaultHeaders"))
+            .Select(static header => $"{header.Name}: {JsonValues.TextOf(header.Value)}");
+
     private static bool IsForDevelopment(string name) =>
         name.StartsWith("dev", StringComparison.OrdinalIgnoreCase) || name.StartsWith("local", StringComparison.OrdinalIgnoreCase);
 

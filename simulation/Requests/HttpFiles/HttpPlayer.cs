@@ -41,7 +41,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     private static partial Regex FormSeparator { get; }
 
     /// <param name="path">The path from the folder of the project.</param>
-    /// <param name="text">The content; null to read the file.</param>
+    /// <param name="text">The content of a generated file; null to read the user's.</param>
     public List<Exchange> Play(string path, string? text = null)
     {
         _entries = 0;
@@ -63,6 +63,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
 
     private List<Exchange> PlayFile(string path, string? text)
     {
+        bool isOfUser = text is null;
         text ??= HttpEnvironment.ReadText(application, path) ?? throw new UsageException($"there is no file {path}");
         HttpFile file = HttpParser.Parse(path, text);
         if (_running.Contains(text) || (_entries += file.Entries.Count) > EntriesMax)
@@ -70,6 +71,8 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
             throw new UsageException(_running.Contains(text) ? $"{path} runs itself" : $"there are more than {EntriesMax} requests");
         }
 
+        string[] defaults = isOfUser ? [.. new HttpEnvironment(application, environment).DefaultHeadersOf(file)] : [];
+        file.Entries.ForEach(entry => entry.AddMissingHeaders(defaults));
         Problems.AddRange(file.Problems.Select(problem => $"{path}:{problem.Line}: {problem.Text}"));
         _running.Push(text);
         List<Exchange> sent = [.. file.Entries.SelectMany((entry, index) => Try($"{path}:{entry.Line}", () => Play(file, entry, index)))];

@@ -128,6 +128,15 @@ public sealed class HttpPlayerTests
     public void An_undefined_name_is_sent() => Assert.Equal("Hello {{ name }}", Play("PUT /||Hello {{ name }}").Sent[0].Request.Text);
 
     [Fact]
+    public void The_default_headers_of_the_editor_complete_only_the_requests_of_the_user()
+    {
+        Add("../.vscode/settings.json", """{ "rest-client.defaultHeaders": { "X-Tenant": "north", "Accept": "json" } }""");
+
+        Assert.Equal(["accept:xml", "X-Tenant:north"], Play("GET /a|accept: xml").Sent[0].Request.Headers);
+        Assert.Empty(new HttpPlayer(_application, environment: null).Play("generated", "GET /a")[0].Request.Headers);
+    }
+
+    [Fact]
     public void An_environment_can_be_chosen() => Assert.Equal("/p", Play("GET /{{a}}", "prod").Sent[0].Request.Path);
 
     [Fact]
