@@ -92,7 +92,10 @@ internal static class RouteText
         ];
         if (reasons is [var only] && !routes.Any(static route => route.IsUnchanged))
         {
-            return [$"No route was reused, because {only.Key}."];
+            // The reader of a first report does not know yet that results are kept.
+            return only.Key == RerunReason.NeverTried.Text
+                ? ["The cache had no results for these routes yet. Later commands reuse those of unchanged routes."]
+                : [$"No route was reused, because {only.Key}."];
         }
 
         Route[] others = [.. reasons.Skip(ReasonsMax).SelectMany(static alike => alike)];

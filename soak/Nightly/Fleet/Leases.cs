@@ -1,7 +1,7 @@
 // A lease keeps two workers from doing the same work. It does not make the work count once; the key of a turn does that. Only the clock
 // of the server is used, and its restart renews each lease, because no worker could renew one meanwhile. A promoted standby and a server
-// that recovers from the crash of a backend keep their start time. But both empty the unlogged table `lease_epoch`, which so shows
-// since when the server has been available.
+// that recovers from the crash of a backend keep their start time. But both empty the unlogged table `lease_epoch`, and the next
+// worker that asks for a lease writes the current time into it.
 //
 // Advisory locks cannot serve as leases, because a restart of the server drops them. A block that outlives its lease runs twice, and
 // counts once.

@@ -17,7 +17,7 @@ public sealed class ReusedResultTests(PatchingFixture fixture) : IDisposable
         WriteProject();
         WriteProfile(amount: 1);
         WriteProgram(amount: 1, unused: "1");
-        Assert.Contains("No route was reused, because the cache has no earlier results.", await _tool.RunAsync(0, command));
+        Assert.Contains("The cache had no results for these routes yet.", await _tool.RunAsync(0, command));
 
         WriteProgram(amount: 2, unused: "new { Other = 1 }");
         string edited = await _tool.RunAsync(0, [.. command, "--no-restore", "-p:Version=1.0.57"]);
