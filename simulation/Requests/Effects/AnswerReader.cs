@@ -111,9 +111,9 @@ internal sealed class AnswerReader
                select new Cell(cell.Name, null, cell.Mask == Mask.All ? null : string.Join(' ', WordsOf(cell.New!))),
         ];
 
-        // Keys, amounts and tokens have digits, or are long.
-        static IEnumerable<string> WordsOf(string text) =>
-            text.Split(' ', '/', '?', '&', '=').Where(static word => word.Length < WordLengthMax && !word.Any(char.IsAsciiDigit));
+        // Keys, amounts and tokens have digits, or are long. A message may be inside JSON or HTML.
+        static IEnumerable<string> WordsOf(string text) => text.Split(' ', '/', '?', '&', '=', '"', '<', '>')
+            .Where(static word => word.Length < WordLengthMax && !word.Any(char.IsAsciiDigit));
     }
 
     private Cell[] Read(AnswerContent answer) =>

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
@@ -58,9 +59,13 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
         ? OriginAndQuery.Replace(url, string.Empty)
         : null;
 
-    /// <summary>The cookies that it sets, without those of TempData, which also carry the message of a refusal.</summary>
-    public IEnumerable<string> StateCookies =>
-        Response.Cookies.Where(static cookie => !cookie.StartsWith(".AspNetCore.Mvc.CookieTempDataProvider", StringComparison.Ordinal));
+    /// <summary>The cookies that it sets, without those that only carry a message, which may be that of a refusal.</summary>
+    public IEnumerable<string> StateCookies => Response.Cookies
+        .Where(static cookie => !cookie.StartsWith(".AspNetCore.Mvc.CookieTempDataProvider", StringComparison.Ordinal))
+        .Where(cookie => !Page.MessageCookies(Inputs).Contains(cookie.Split('=')[0]));
+
+    /// <summary>See <see cref="PageNotes.SessionWrites"/>.</summary>
+    public IEnumerable<string> SessionWrites => Page.SessionWrites(Inputs);
 
     /// <summary>Whether the application itself has failed, and not a service that the simulation lacks.</summary>
     public bool IsServerError => Status == RequestOutcome.Threw && Lack is null;
@@ -84,6 +89,8 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
 
     [GeneratedRegex(@"^\w+://[^/]*|[?#].*")]
     private static partial Regex OriginAndQuery { get; }
+
+    private string Inputs => WebUtility.UrlDecode($"{Request.Path} {Request.Text}");
 
     /// <summary>Returns a phrase such as <c>got 400: "the name is missing"</c>.</summary>
     public string Describe()

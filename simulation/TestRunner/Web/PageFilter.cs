@@ -41,7 +41,8 @@ internal sealed class PageFilter(PageWatch watch) : IActionFilter, IPageFilter, 
         }
 
         watch.Note("View", "name", view ?? string.Empty);
-        foreach ((string name, object? value) in data.Concat(OutputsOf(context.Controller as PageModel)))
+        WatchedTempData.NoteBeforePage(context.HttpContext, watch);
+        foreach ((string name, object? value) in data.Concat(OutputsOf(context.Controller as PageModel ?? data.Model, context.ModelState)))
         {
             if (value is string { Length: > 0 } text)
             {
@@ -69,14 +70,19 @@ internal sealed class PageFilter(PageWatch watch) : IActionFilter, IPageFilter, 
     private static void RememberErrors(ActionContext context) =>
         context.HttpContext.Features.Set(new BindingErrors([.. context.ModelState.Values.SelectMany(static field => field.Errors)]));
 
-    // A Razor page has its messages in properties. Reading their fields runs no code of the application. Inputs are no messages.
-    private static IEnumerable<KeyValuePair<string, object?>> OutputsOf(PageModel? page) =>
-        from field in page?.GetType().GetFields(BindingFlags.Instance | BindingFlags.NonPublic) ?? []
+    // A model has its messages in properties. Reading their fields runs no code of the application. Inputs are no messages, and
+    // the model of a view may be a row, most of whose texts are data.
+    private static IEnumerable<KeyValuePair<string, object?>> OutputsOf(object? model, ModelStateDictionary inputs) =>
+        from field in FieldsOf(model?.GetType())
         where field.FieldType == typeof(string) && field.Name.StartsWith('<') && field.Name.EndsWith("Field", StringComparison.Ordinal)
         let name = field.Name[1..].Split('>')[0]
-        where !page!.ModelState.ContainsKey(name)
+        let value = field.GetValue(model)
+        where value is string text && text != inputs[name]?.AttemptedValue && (model is PageModel || MessageText.IsSentence(text))
         orderby field.MetadataToken
-        select KeyValuePair.Create(name, field.GetValue(page));
+        select KeyValuePair.Create<string, object?>(name, value);
+
+    private static FieldInfo[] FieldsOf(Type? type) =>
+        type is null ? [] : [.. type.GetFields(BindingFlags.Instance | BindingFlags.NonPublic), .. FieldsOf(type.BaseType)];
 
     private void NoteErrors(ActionContext context)
     {

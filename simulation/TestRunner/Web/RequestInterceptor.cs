@@ -88,6 +88,7 @@ internal sealed class RequestInterceptor(
         try
         {
             await application(context);
+            _pages?.NoteCookies(context.Response);
             status = LoginRedirects.StatusOf(context) ?? GrpcCalls.StatusOf(context.Response);
         }
         finally
@@ -124,6 +125,7 @@ internal sealed class RequestInterceptor(
             enter();
             notes = _pages?.Begin() ?? [];
             await application(context);
+            _pages?.NoteCookies(context.Response);
             denial = LoginRedirects.StatusOf(context);
             isAnonymous = context.Features.Get<IAuthenticationFeature>() is not null && context.User.Identity?.IsAuthenticated != true;
         });

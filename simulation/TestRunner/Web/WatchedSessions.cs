@@ -1,14 +1,17 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Session;
 using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 
 namespace SimGraph.TestRunner.Web;
 
-/// <summary>Notes the keys of the session that a request reads and changes. Their values may be secrets, and are left out.</summary>
-internal sealed class WatchedSessions(ISessionStore inner, PageWatch watch) : ISessionStore
+/// <summary>Notes the keys of the session that a request reads and changes. Values may be secrets, so only sentences are noted.</summary>
+internal sealed class WatchedSessions(ISessionStore inner, string cookie, PageWatch watch) : ISessionStore
 {
     public static void Replace(ServiceDescriptor old, IServiceCollection services, PageWatch watch)
     {
@@ -21,15 +24,16 @@ internal sealed class WatchedSessions(ISessionStore inner, PageWatch watch) : IS
         {
             IDistributedCache cache = provider.GetRequiredService<IDistributedCache>();
             cache = cache is MemoryDistributedCache ? watch.Sessions ??= new SessionMemory(cache) : cache;
-            return new WatchedSessions(new DistributedSessionStore(cache, provider.GetRequiredService<ILoggerFactory>()), watch);
+            string name = provider.GetRequiredService<IOptions<SessionOptions>>().Value.Cookie.Name!;
+            return new WatchedSessions(new DistributedSessionStore(cache, provider.GetRequiredService<ILoggerFactory>()), name, watch);
         }
     }
 
     public ISession Create(
         string sessionKey, TimeSpan idleTimeout, TimeSpan ioTimeout, Func<bool> tryEstablishSession, bool isNewSessionKey) =>
-        new Watched(inner.Create(sessionKey, idleTimeout, ioTimeout, tryEstablishSession, isNewSessionKey), watch);
+        new Watched(inner.Create(sessionKey, idleTimeout, ioTimeout, tryEstablishSession, isNewSessionKey), cookie, watch);
 
-    private sealed class Watched(ISession session, PageWatch watch) : ISession
+    private sealed class Watched(ISession session, string cookie, PageWatch watch) : ISession
     {
         public bool IsAvailable => session.IsAvailable;
 
@@ -50,6 +54,8 @@ internal sealed class WatchedSessions(ISessionStore inner, PageWatch watch) : IS
         public void Set(string key, byte[] value)
         {
             NoteChange(key, value);
+            watch.Note("SessionCookie", cookie);
+            watch.NoteIfSentence("Session", key, Encoding.UTF8.GetString(value));
             session.Set(key, value);
         }
 

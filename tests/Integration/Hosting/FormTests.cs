@@ -18,7 +18,7 @@ public sealed class FormTests(PatchingFixture fixture) : IDisposable
 
         Assert.Contains("POST /Shop?handler=Checkout applies an update twice if two copies overlap", report, StringComparison.Ordinal);
         Assert.Matches(": 1 error.*, 0 warnings", report);
-        Assert.Contains("Routes that write: 5 of 6 reached.", report, StringComparison.Ordinal);
+        Assert.Contains("Routes that write: 6 of 7 reached.", report, StringComparison.Ordinal);
         Assert.Contains("got 200 with errors in the form: \"[voucher] It is unknown.\"", report, StringComparison.Ordinal);
         Assert.Contains("the check of antiforgery tokens", report, StringComparison.Ordinal);
     }

@@ -31,6 +31,37 @@ public sealed class FormResponseTests
         Assert.Equal(isRefusal, kind == AnswerKind.Refusal);
     }
 
+    [Fact]
+    public void A_message_inside_JSON_is_compared()
+    {
+        static AnswerContent Toast(string text) => new("/", null) { Messages = $$"""TempData.Toast={"Seconds":5,"Text":"{{text}}"}""" };
+
+        Assert.Equal(AnswerKind.Refusal, new AnswerReader([new(302) { Answer = Toast("Saved") }]).KindOf(302, Toast("Failed")));
+    }
+
+    [Theory]
+    [InlineData("ModelState.=Try again", false)]
+    [InlineData("ModelState.=Try again|View.name=", true)]
+    [InlineData("Session.Note=Try again", true)]
+    [InlineData("Cookie.note=Try again", true)]
+    public void Only_what_a_page_can_show_is_a_message(string notes, bool isShown) =>
+        Assert.Equal(isShown, $"{new PageNotes(notes.Split('|')).Messages}".Contains("Try again", StringComparison.Ordinal));
+
+    [Theory]
+    [InlineData("SessionWrite.Cart=", true)]
+    [InlineData("SessionWrite.Street=|Session.Street=Main Street", true)]
+    [InlineData("SessionWrite.Note=|Session.Note=Try again", false)]
+    [InlineData("SessionWrite.__ControllerTempData=", false)]
+    public void A_message_in_the_session_is_no_effect(string notes, bool isEffect)
+    {
+        var exchange = new Exchange(new([], [.. "street=Main+Street"u8]), 302, new(["Set-Cookie:.Shop=1; path=/"], []))
+        {
+            Page = new PageNotes([.. notes.Split('|'), "SessionCookie..Shop="]),
+        };
+
+        Assert.Equal((isEffect, isEffect), (exchange.SessionWrites.Any(), exchange.StateCookies.Any()));
+    }
+
     [Theory]
     [InlineData("\n<input value='CfDJ8a-_1'><b>7</b>", "\n<input value=''><b>7</b>")]
     [InlineData("{'token':'CfDJ8a'}", "{'token':'CfDJ8a'}")]

@@ -47,6 +47,13 @@ public sealed class ShopModel : PageModel
         ? Tell(TryExecute("UPDATE stock SET count = count + 10") ? "It is done." : "Please try again.")
         : RedirectToPage();
 
+    // Only a message in the session tells of a failure.
+    public IActionResult OnPostDonate()
+    {
+        HttpContext.Session.SetString("Note", TryExecute("INSERT INTO reviews VALUES ('gift')") ? "Thank you." : "Please try again.");
+        return RedirectToPage();
+    }
+
     public void OnPostRedeem(string voucher) => ModelState.AddModelError(nameof(voucher), "It is unknown.");
 
     private static bool TryExecute(string sql)

@@ -58,7 +58,7 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         {
             HideSecrets = Hide,
             Error = exchange.Error is { } error ? error with { Text = Hide(error.Text) } : null,
-            Rows = [.. mayHaveWritten ? NewChanges() : [], .. exchange.Page.SessionWrites.Select(SessionKeys.RowOf)],
+            Rows = [.. mayHaveWritten ? NewChanges() : [], .. exchange.SessionWrites.Select(SessionKeys.RowOf)],
             Lack = run.Session.Process.Observer!.Outside.TakeLack($"{exchange.Error?.Text}"),
         };
         Answered?.Invoke(exchange);
