@@ -59,13 +59,11 @@ internal sealed class ContextDatabase(object context)
         // The other operations create schemas, sequences and types. Each fails if its object exists.
         Array.ForEach(SqlOf(operations.Where(one => TableOf(one) is null), model), sql => TryExecute(sql));
         Array.ForEach(SqlOf(operations.Where(one => missing.Contains(TableOf(one))), model), sql => Execute(sql));
-
-        // Npgsql knows only the types that existed at its first connection.
-        if (Connection.GetType().GetMethod("ReloadTypes", []) is { } reload)
+        WhileOpen(() =>
         {
-            WhileOpen(() => Invoke(reload, Connection));
-        }
-
+            NpgsqlCalls.ReloadTypes(Connection);
+            return null;
+        });
         return missing;
     }
 

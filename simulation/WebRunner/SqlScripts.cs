@@ -10,13 +10,20 @@ namespace SimGraph.WebRunner;
 /// <summary>Runs the SQL files of a repository on the application's databases, as its README would ask a developer to.</summary>
 internal sealed partial class SqlScripts(ApplicationSetup setup)
 {
+    private const RegexOptions Options = RegexOptions.Multiline | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant;
+
     private readonly HashSet<string> _prepared = [];
 
     // These lines are for psql and for administrators. The simulated server has the database and the user already.
-    [GeneratedRegex(
-        @"^\s*(\\.*|((CREATE|DROP|ALTER) (DATABASE|USER|ROLE)|GRANT)\b[^;]*;|ALTER .* OWNER TO .*;)",
-        RegexOptions.Multiline | RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"^\s*(\\.*|((CREATE|DROP|ALTER) (DATABASE|USER|ROLE)|GRANT)\b[^;]*;|ALTER .* OWNER TO .*;)", Options)]
     private static partial Regex Administration { get; }
+
+    // pg_dump writes the rows of a table below such a statement, and ends them with the line "\.".
+    [GeneratedRegex(@"^(COPY .* FROM stdin\b.*);\r?\n((?s).*?)^\\\.", Options)]
+    private static partial Regex CopiedRows { get; }
+
+    [GeneratedRegex(@"\b(CREATE|ALTER)\s+(TYPE|DOMAIN|EXTENSION)\b", Options)]
+    private static partial Regex TypeDefinition { get; }
 
     /// <summary>Runs the scripts, unless this database has had them. The connection ends in the state in which it began.</summary>
     /// <param name="connection">A connection of the application.</param>
@@ -55,9 +62,15 @@ internal sealed partial class SqlScripts(ApplicationSetup setup)
                 connection.Open();
             }
 
-            using DbCommand command = connection.CreateCommand();
-            command.CommandText = sql;
-            command.ExecuteNonQuery();
+            int start = 0;
+            foreach (Match copy in CopiedRows.Matches(sql))
+            {
+                ExecuteStatements(sql[start..copy.Index], connection);
+                NpgsqlCalls.Copy(connection, copy.Groups[1].Value, copy.Groups[2].Value);
+                start = copy.Index + copy.Length;
+            }
+
+            ExecuteStatements(sql[start..], connection);
         }
         finally
         {
@@ -68,10 +81,25 @@ internal sealed partial class SqlScripts(ApplicationSetup setup)
         }
     }
 
+    private static void ExecuteStatements(string sql, DbConnection connection)
+    {
+        using DbCommand command = connection.CreateCommand();
+        command.CommandText = Administration.Replace(sql, string.Empty);
+        if (!string.IsNullOrWhiteSpace(command.CommandText))
+        {
+            command.ExecuteNonQuery();
+        }
+
+        if (TypeDefinition.IsMatch(sql))
+        {
+            NpgsqlCalls.ReloadTypes(connection);
+        }
+    }
+
     private void Run(string file, DbConnection connection, bool isMigrated)
     {
-        string name = Path.GetFileName(file), sql = Administration.Replace(File.ReadAllText(file), string.Empty);
-        if (string.IsNullOrWhiteSpace(sql))
+        string name = Path.GetFileName(file), sql = File.ReadAllText(file);
+        if (string.IsNullOrWhiteSpace(Administration.Replace(sql, string.Empty)))
         {
             setup.Replaced($"{name} is left out (it has no statement about tables or rows)");
             return;
@@ -88,9 +116,9 @@ internal sealed partial class SqlScripts(ApplicationSetup setup)
             Execute(sql, connection);
             setup.Replaced($"the set-up of the database, by {name}");
         }
-        catch (DbException failure)
+        catch (Exception failure) when (failure is DbException or NotSupportedException or InvalidOperationException)
         {
-            // The file may be outdated, or be meant for another kind of server.
+            // The file may be outdated, or be meant for another kind of server. The request that opens the database is not to blame.
             setup.Replaced($"{name} is left out on {DatabaseOf(connection)} ({failure.Message.Split('\n')[0]})");
         }
     }

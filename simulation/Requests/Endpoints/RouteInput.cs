@@ -44,6 +44,12 @@ internal sealed class RouteInput
     /// <summary>Whether a usual request leaves it out, as it does a filter, or a related entity.</summary>
     public bool IsUnusual { get; set; }
 
+    /// <summary>
+    /// Whether some request must deliver it if its route writes. Of the unusual inputs, an option such as <c>?reserve=true</c> and a list
+    /// such as the lines of an order can lead to further writes. A row version or a reference to one related entity is not expected.
+    /// </summary>
+    public bool IsExpected => !IsUnusual || (!IsTruncated && (Kind == InputKind.List || Place is InputPlace.Query or InputPlace.Header));
+
     /// <summary>The smallest number, or the shortest length of a text.</summary>
     public double? Min { get; set; }
 

@@ -87,7 +87,7 @@ internal sealed class InputDelivery(SequenceRunner runner, InputChoices choices)
         return [.. inputs.Union(route.Shape.CustomBound.Where(member => all.All(receipt => receipt.Unset.ContainsKey(member))))];
     }
 
-    private static bool Writes(Attempt attempt) => attempt.Step.Route!.Writes || attempt.Exchange.Rows is not [];
+    public static bool Writes(Attempt attempt) => attempt.Step.Route!.Writes || attempt.Exchange.Rows is not [];
 
     private static bool IsEmpty(InputValue value) =>
         value == InputValue.Omitted || value == InputValue.EmptyObject || value == InputValue.EmptyList;
@@ -97,7 +97,7 @@ internal sealed class InputDelivery(SequenceRunner runner, InputChoices choices)
         (input.Field.ToUpperInvariant(), input.Field is [] ? input.Place : null);
 
     private static IEnumerable<RouteInput> Expected(IEnumerable<RouteInput> inputs, RouteShape shape) => inputs
-        .Where(input => !input.IsUnusual && !InputNames.IsOwnKey(input, shape))
+        .Where(input => input.IsExpected && !InputNames.IsOwnKey(input, shape))
         .SelectMany(input => input is { IsContainer: true, IsTruncated: false } ? Expected(input.Children, shape) : [input]);
 
     private static bool Lacks(InputReceipt receipt, RouteInput input) => input.Member is { } member

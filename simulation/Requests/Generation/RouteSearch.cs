@@ -80,7 +80,7 @@ internal sealed class RouteSearch
         _catalog.InventsUsers = _searched.All(static route => !route.Successes.Exists(static one => one.Step.HasLogin));
         ReachRoutes();
         SearchedRoute[] writers =
-            Array.FindAll(_searched, static route => route is { Writes: true, Successes: not [], Shape.IsInPackage: false });
+            Array.FindAll(_searched, static route => !route.Shape.IsInPackage && route.Successes.Exists(InputDelivery.Writes));
         Array.ForEach(writers, FindBranches);
         ReachRoutes();
         Array.ForEach(writers, AddRival);

@@ -71,7 +71,14 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             from value in _choices.For(step, input, refused: null).Except([step[input], InputValue.Omitted])
                 .Take(Math.Max(1, input.Examples.Count - 1))
             select step.With(input, value);
-        return [step.After(step), .. afterOthers.Take(3), .. withOthers.Take(5)];
+
+        // Each of these would be a gap, so their number has no limit.
+        IEnumerable<RequestStep> withUnusual =
+            from input in step.Route.Inputs
+            where input is { IsUnusual: true, IsExpected: true }
+            from value in _choices.For(step, input, refused: null).Except([step[input], InputValue.Omitted]).Take(2)
+            select step.With(input, value);
+        return [step.After(step), .. afterOthers.Take(3), .. withOthers.Take(5), .. withUnusual];
     }
 
     private static bool IsSameKey(RouteInput one, RouteInput other) =>

@@ -36,7 +36,7 @@ internal static class RouteNames
             return (request.Method, request.Path.Value ?? string.Empty);
         }
 
-        // A page uses its handler without a name if it has none with the requested one.
+        // A page falls back to its unnamed handler, such as OnPost, if no handler has the requested name.
         Handler? handler = HandlersOf(endpoint, services: null)
             .Where(one => (one.Method == "*" || one.Method == request.Method) && (one.PageHandler?.Name is null || IsRequested(one)))
             .MinBy(static one => one.PageHandler?.Name is null);
@@ -146,11 +146,15 @@ internal static class RouteNames
         [
             ("area", $"{Action?.RouteValues.FirstOrDefault(static one => one.Key == "area").Value}"),
             ("version", string.Join(",", Versions)),
-            ("handler", $"{PageHandler?.Name}"),
+            ("handler", PageHandler?.Name ?? (HasNamedSibling ? "default" : string.Empty)),
             ("host", Hosts.FirstOrDefault(string.Empty)),
             ("consumes", ContentTypes.Contains("application/json") ? string.Empty : ContentTypes.FirstOrDefault(string.Empty)),
             ("action", Action is ControllerActionDescriptor action && HasConstraint ? action.MethodInfo.Name : string.Empty),
         ];
+
+        // Without a selector of its own, a baseline could not accept OnPost without accepting OnPostDelete too.
+        private bool HasNamedSibling => Action is CompiledPageActionDescriptor page
+            && page.HandlerMethods.Any(one => one.Name is not null && Method.Equals(one.HttpMethod, StringComparison.OrdinalIgnoreCase));
 
         private bool HasConstraint => Endpoint.Metadata.Any(static one => one is IActionConstraintMetadata and not IAcceptsMetadata);
 

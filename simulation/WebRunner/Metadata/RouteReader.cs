@@ -14,7 +14,7 @@ using SimGraph.TestRunner.Web;
 namespace SimGraph.WebRunner.Metadata;
 
 // The inputs come from what the framework itself uses for binding. ApiExplorer is not asked, because it omits conventional routes and
-// pages. Whatever this reader gets wrong, InputWatch notices when the handler runs.
+// pages. InputWatch then checks that these inputs arrive at the handler.
 /// <summary>Describes each handler of an application: the address that selects it, its inputs and its authorization.</summary>
 internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
 {

@@ -3,7 +3,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
-/// <summary>Generates requests for an application in which each route binds its inputs in another way.</summary>
+/// <summary>Generates requests for an application in which each route binds its inputs in another way. Scripts create its table.</summary>
 public sealed class InputBindingTests(PatchingFixture fixture)
 {
     [Fact]
@@ -15,6 +15,7 @@ public sealed class InputBindingTests(PatchingFixture fixture)
         string report = await tool.RunAsync(0, ["test", project, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form"]);
 
         Assert.Contains("23 of 23 routes reached", report, StringComparison.Ordinal);
+        Assert.Contains("SimGraph does not run db/reset.sql", report, StringComparison.Ordinal);
         Assert.Equal(
             ["ItemCount", "count.Value", "itemCount", "the body"],
             Regex.Matches(report, @"never received a value for (.*)\.").Select(static gap => gap.Groups[1].Value)

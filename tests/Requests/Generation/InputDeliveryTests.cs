@@ -51,15 +51,31 @@ public sealed class InputDeliveryTests
         Assert.Equal(isAccepted ? [] : ["size"], MissingIn(result));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_list_of_entities_is_sent_in_a_variant_or_else_named(bool isAccepted)
+    {
+        RouteInput item = new() { Name = "Amount", Member = "Lines.[0]", Kind = InputKind.Integer };
+        RouteInput lines = new() { Name = "Lines", Kind = InputKind.List, IsUnusual = true, Children = [item] };
+        RouteInput order = new() { Name = "order", Kind = InputKind.Object, Children = [lines] };
+
+        GeneratedRequests result = Search(text => isAccepted || !text.Any(char.IsDigit) ? new() : null, inputs: [order]);
+
+        Assert.Equal(isAccepted ? [] : ["Amount"], MissingIn(result));
+    }
+
     private static string[] MissingIn(GeneratedRequests result) => [.. result.MissingInputs.Select(static input => input.Name)];
 
     /// <param name="receive">Gets the body, and returns null to refuse it.</param>
     /// <param name="file">The content of the user's file, if any.</param>
-    private static GeneratedRequests Search(Func<string, InputReceipt?> receive, string? file = null)
+    /// <param name="inputs">Replace the form.</param>
+    private static GeneratedRequests Search(Func<string, InputReceipt?> receive, string? file = null, List<RouteInput>? inputs = null)
     {
         var application = new ScriptedApplication(request => Handle(request) with { Route = Route.Parse("POST /sell") });
         application.Files["own.http"] = Encoding.UTF8.GetBytes($"{file}");
-        RouteShape shape = new("POST", "/sell", "/sell") { Inputs = [Field("Count", InputKind.Integer), Field("Note", InputKind.Text)] };
+        inputs ??= [Field("Count", InputKind.Integer), Field("Note", InputKind.Text)];
+        RouteShape shape = new("POST", "/sell", "/sell") { Inputs = inputs };
         var search = new RouteSearch([shape], [], new SequenceRunner(application, environment: null));
         search.Run(file is null ? [] : ["own.http"]);
         return search.Result();

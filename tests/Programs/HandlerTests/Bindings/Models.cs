@@ -9,13 +9,11 @@ public static class Sales
 {
     public static int Parse(string? text) => int.TryParse(text, out int count) ? count : 0;
 
-    public static void Add(int count) => Execute($"INSERT INTO sales (n) SELECT {count} WHERE {count} > 0");
-
-    public static void Execute(string sql)
+    public static void Add(int count)
     {
         using var connection = new SqliteConnection("Data Source=sales.db");
         connection.Open();
-        using var command = new SqliteCommand(sql, connection);
+        using var command = new SqliteCommand($"INSERT INTO sales (n) SELECT {count} WHERE {count} > 0", connection);
         command.ExecuteNonQuery();
     }
 }

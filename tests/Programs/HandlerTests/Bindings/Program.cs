@@ -11,7 +11,6 @@ builder.Services.AddControllers().AddNewtonsoftJson(static options =>
 builder.Services.AddRazorPages();
 builder.Services.AddApiVersioning(static options => options.ApiVersionReader = new HeaderApiVersionReader("X-Version")).AddMvc();
 WebApplication app = builder.Build();
-Sales.Execute("CREATE TABLE IF NOT EXISTS sales (id INTEGER PRIMARY KEY, n)");
 
 app.MapPost("/derived", static (Payment payment) => Sales.Add(payment is Card card ? card.Amount : 0));
 app.MapPost("/dictionary", static (Dictionary<int, int> counts) => Sales.Add(counts.Values.Sum()));

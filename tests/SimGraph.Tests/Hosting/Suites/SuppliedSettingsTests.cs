@@ -23,11 +23,19 @@ public sealed class SuppliedSettingsTests
         Assert.Equal(expected, SuppliedSettings.Choose(keys => keys is [] ? Run(true, "Audit") : Run(startsWithout)).Withheld.Length);
 
     [Fact]
-    public void If_no_attempt_starts_the_first_failure_is_reported()
+    public void If_no_attempt_gets_further_the_first_failure_is_reported()
     {
         TestRunResult first = Run(false, "Database");
 
         Assert.Same(first, SuppliedSettings.Choose(keys => keys is [] ? first : Run(false)).Result);
+    }
+
+    [Fact]
+    public void A_supplied_value_does_not_hide_a_later_failure_of_the_start()
+    {
+        TestRunResult later = new() { Http = new() { MissingSettings = ["Shop", "AppConfig"] } };
+
+        Assert.Same(later, SuppliedSettings.Choose(keys => keys is [] ? Run(false, "AppConfig") : later).Result);
     }
 
     private static TestRunResult Run(bool hasStarted, params string[] suspects) =>

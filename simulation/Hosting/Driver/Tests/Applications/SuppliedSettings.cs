@@ -10,7 +10,7 @@ internal static class SuppliedSettings
 {
     private const int AttemptsMax = 6;
 
-    /// <summary>Returns the attempt that gets furthest with the fewest supplied values. If none starts, that is the first.</summary>
+    /// <summary>Returns the attempt that gets furthest with the fewest supplied values.</summary>
     /// <param name="attempt">Runs the application, and leaves the given keys missing.</param>
     public static (string[] Withheld, TestRunResult Result) Choose(Func<string[], TestRunResult> attempt)
     {
@@ -20,11 +20,10 @@ internal static class SuppliedSettings
         {
             string[] withheld = candidates[index];
             TestRunResult result = attempt(withheld);
-            bool hasStarted = result.Http is { HasStarted: true };
-            if (best is null || (hasStarted && ProgressOf(result) >= ProgressOf(best.Value.Result)))
+            if (best is null || IsBetter(result, best.Value.Result))
             {
                 best = (withheld, result);
-                if (result.Http is not { SuspectSettings: not [] })
+                if (result.Http is { HasStarted: true, SuspectSettings: [] })
                 {
                     break;
                 }
@@ -43,6 +42,14 @@ internal static class SuppliedSettings
         return best!.Value;
     }
 
-    private static int ProgressOf(TestRunResult result) =>
-        result.Http is { HasStarted: true } report ? report.Generated?.Reached.Count ?? 0 : -1;
+    private static bool IsBetter(TestRunResult later, TestRunResult earlier) => (later.Http, earlier.Http) switch
+    {
+        ({ HasStarted: true } one, var other) => (one.Generated?.Reached.Count ?? 0) >= (other?.Generated?.Reached.Count ?? 0),
+
+        // Of two failed starts, the one that has asked for more settings has got further, and shows what the user must repair.
+        ({ } one, { HasStarted: false } other) => UnsetKeysOf(one) > UnsetKeysOf(other),
+        _ => false,
+    };
+
+    private static int UnsetKeysOf(HttpReport report) => report.MissingSettings.Union(report.SuspectSettings).Count();
 }
