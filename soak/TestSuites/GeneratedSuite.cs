@@ -86,9 +86,13 @@ internal sealed class GeneratedSuite
         ? [$"Routes that write{(writers.OmitsPackages ? ", outside packages" : null)}: {writers.Reached} of {writers.Total} reached."]
         : [];
 
-    // The file that shows a status 500 has sent the route a request, but has not reached it.
-    private RouteCoverage WithoutRefused(RouteCoverage route) =>
-        route.Gaps.Contains(RequestGaps.NoSuccess) && Unreached.Contains(route.Route) ? new RouteCoverage(route.Route) : route;
+    // Two kinds of files send a route a request without reaching it: one that shows a status 500, and one that changes nothing.
+    private RouteCoverage WithoutRefused(RouteCoverage route) => route switch
+    {
+        _ when !route.IsReached || !Unreached.Contains(route.Route) || route.Gaps.Contains(RequestGaps.NoCalls) => route,
+        _ when route.Gaps.Contains(RequestGaps.NoSuccess) => new RouteCoverage(route.Route),
+        _ => route with { Gaps = [RequestGaps.NoEffect, .. route.Gaps] },
+    };
 
     // A search that has not ended might have reached any route, or further branches of one that writes.
     private RouteCoverage WithCut(RouteCoverage route) =>

@@ -12,6 +12,10 @@ internal static class RequestGaps
     public static CoverageGap NoSuccess =>
         NotTried("No request of a passing test has succeeded.", "Add a test of its successful case, or let the existing one pass.");
 
+    public static CoverageGap NoEffect => NotTried(
+        "Its generated request succeeds, but changes nothing.",
+        "Move its .http file into the folder of the project, and correct it if the route should write.");
+
     public static CoverageGap NoCalls => NotTried(
         "Its requests make no call that can get a fault.",
         "If a fake replaces its database or another server, use the real one.");

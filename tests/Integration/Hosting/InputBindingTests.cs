@@ -14,8 +14,9 @@ public sealed class InputBindingTests(PatchingFixture fixture)
 
         string report = await tool.RunAsync(0, ["test", project, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form"]);
 
-        Assert.Contains("23 of 23 routes reached", report, StringComparison.Ordinal);
+        Assert.Contains("23 of 24 routes reached", report, StringComparison.Ordinal);
         Assert.Contains("SimGraph does not run db/reset.sql", report, StringComparison.Ordinal);
+        Assert.Matches(@"POST /gap/nothing\s+Its generated request succeeds, but changes nothing", report);
         Assert.Equal(
             ["ItemCount", "count.Value", "itemCount", "the body"],
             Regex.Matches(report, @"never received a value for (.*)\.").Select(static gap => gap.Groups[1].Value)

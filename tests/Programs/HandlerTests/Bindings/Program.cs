@@ -22,6 +22,7 @@ app.MapPost("/file", static (HttpRequest request) => Sales.Add((int)(request.For
 
 RouteGroupBuilder gaps = app.MapGroup("/gap");
 gaps.MapPost("/cookie", static (CookieCount count) => Sales.Add(count.Value + 1));
+gaps.MapPost("/nothing", static (HttpRequest request) => Sales.Add(Sales.Parse(request.Cookies["n"])));
 gaps.MapPost("/raw", static async (HttpRequest request) => Sales.Add((await new StreamReader(request.Body).ReadToEndAsync()).Length + 1));
 gaps.MapPost("/declared", static async (Stream body) => Sales.Add((await JsonSerializer.DeserializeAsync<Sale>(body))!.ItemCount + 1))
     .Accepts<Sale>("application/json");
