@@ -48,6 +48,7 @@ internal sealed class Refusals(StandInReports reports)
     {
         // SQL Server refuses a value for an identity column too.
         PostgresException { SqlState: "428C9" } => null,
+        PostgresException { File: "extension.c" } error => $"{error.MessageText}; install the contrib package of PostgreSQL",
         PostgresException error when IsOfDialect(error.SqlState) => error.MessageText,
         NpgsqlOperationInProgressException => "a connection has several active result sets",
         InvalidCastException when Mentions(thrown, [".SqlClient.", "NpgsqlParameter"]) => "the code uses a class of SqlClient",

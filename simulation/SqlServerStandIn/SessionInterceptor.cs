@@ -1,11 +1,13 @@
+using System.Data;
 using System.Data.Common;
+using System.Transactions;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Npgsql;
 using SimGraph.SqlServerStandIn.Schema;
 
 namespace SimGraph.SqlServerStandIn;
 
-/// <summary>Completes the work of <see cref="SchemaGenerator"/> and <see cref="IdentityInsert"/> when a context executes it.</summary>
+/// <summary>Reports what each session sends, and completes <see cref="SchemaGenerator"/> and <see cref="IdentityInsert"/>.</summary>
 internal sealed class SessionInterceptor(StandInReports reports) : IDbConnectionInterceptor, IDbCommandInterceptor
 {
     public InterceptionResult ConnectionOpening(DbConnection connection, ConnectionEventData eventData, InterceptionResult result)
@@ -19,6 +21,8 @@ internal sealed class SessionInterceptor(StandInReports reports) : IDbConnection
         {
             postgres.Notice -= OnNotice;
             postgres.Notice += OnNotice;
+            postgres.StateChange -= OnStateChange;
+            postgres.StateChange += OnStateChange;
         }
 
         return result;
@@ -33,6 +37,11 @@ internal sealed class SessionInterceptor(StandInReports reports) : IDbConnection
         if (eventData is { CommandSource: CommandSource.ExecuteSqlRaw, Context: { } context })
         {
             result.CommandText = IdentityInsert.Translate(result.CommandText, context.Model);
+        }
+
+        if (eventData.CommandSource != CommandSource.Migrations)
+        {
+            Report(result, eventData.Connection);
         }
 
         return result;
@@ -52,6 +61,27 @@ internal sealed class SessionInterceptor(StandInReports reports) : IDbConnection
     public ValueTask<int> NonQueryExecutedAsync(
         DbCommand command, CommandExecutedEventData eventData, int result, CancellationToken cancellationToken) =>
         new(NonQueryExecuted(command, eventData, result));
+
+    // A TransactionScope keeps its locks after EF Core has closed the connection.
+    private void Report(DbCommand command, DbConnection connection)
+    {
+        if (Transaction.Current is not { } scope)
+        {
+            reports.Sent(connection, command.CommandText, command.Transaction is not null);
+            return;
+        }
+
+        reports.Sent(scope, command.CommandText, true);
+        scope.TransactionCompleted += (_, _) => reports.Ended(scope);
+    }
+
+    private void OnStateChange(object connection, StateChangeEventArgs change)
+    {
+        if (change.CurrentState is ConnectionState.Closed or ConnectionState.Broken)
+        {
+            reports.Ended(connection);
+        }
+    }
 
     private void OnNotice(object sender, NpgsqlNoticeEventArgs sent)
     {

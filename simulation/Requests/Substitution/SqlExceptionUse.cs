@@ -2,7 +2,7 @@ using SimGraph.Hosting.Requests.Calls;
 
 namespace SimGraph.Hosting.Requests.Substitution;
 
-/// <summary>Code that looks for a <c>SqlException</c>, which the stand-in never throws.</summary>
+/// <summary>Code that looks for a <c>SqlException</c> or its text, which the stand-in never produces.</summary>
 /// <param name="Place">Its source line, its method or its package.</param>
 internal sealed record SqlExceptionUse(string Place)
 {

@@ -14,7 +14,7 @@ namespace SimGraph.Hosting.Requests.Substitution;
 /// <param name="handlers">The application's uses of <c>SqlException</c>.</param>
 internal sealed partial class SqlServerDifferences(SubstitutionReport report, IReadOnlyList<SqlExceptionUse> handlers)
 {
-    [GeneratedRegex("ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ UNCOMMITTED)", RegexOptions.CultureInvariant)]
+    [GeneratedRegex("ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ UNCOMMITTED)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex OtherIsolation { get; }
 
     public RequestVerdict Review(RequestVerdict verdict, TrialResult trial)
@@ -28,9 +28,20 @@ internal sealed partial class SqlServerDifferences(SubstitutionReport report, IR
         {
             IsError = false,
             MayRise = false,
-            Explanation = $"{verdict.Explanation}\nSQL Server may behave differently: {difference}.",
+            Explanation = $"{verdict.Explanation}\n{SentenceOf(difference)}",
         };
     }
+
+    /// <summary>Says why a test that has failed outside a trial might pass with SQL Server; null if no reason is known.</summary>
+    public string? ExplainFailedTest()
+    {
+        string? locks = report.ContendedTable is { } table ? $"the locks of a transaction on {table} may make another session wait" : null;
+        string? difference = FindRefusal(sinceStep: 0) ?? FindHandler(_ => report.HasFailedCall)
+            ?? FindOmission(report.WrittenTables) ?? locks;
+        return difference is null ? null : SentenceOf(difference);
+    }
+
+    private static string SentenceOf(string difference) => $"SQL Server may behave differently: {difference}.";
 
     // SQL Server implements the stricter levels with locks, and PostgreSQL with snapshots. Only SQL Server has dirty reads.
     private static string? FindIsolation(ObservedCall[] calls)
@@ -76,22 +87,22 @@ internal sealed partial class SqlServerDifferences(SubstitutionReport report, IR
         // The poll of an idle worker plays no part in a trial of requests.
         ObservedCall[] involved = Array.FindAll(
             calls, call => trial.Trial.IsBackground || trial.Trial.Kind is not OverlapTrial || call.Owner != CallOwners.Background);
-        return FindRefusal(trial) ?? FindHandler(calls, trial.Trial) ?? FindOmission(involved) ?? FindIsolation(involved)
-            ?? FindPassingReader(involved, trial.Trial);
-    }
 
-    private string? FindRefusal(TrialResult trial) => report.Refused.FirstOrDefault(use => use.Step >= trial.First.Step) is { } refused
-        ? $"some code has failed on the stand-in ({refused.Error})" : null;
-
-    private string? FindHandler(ObservedCall[] calls, RequestTrial trial)
-    {
         // An overlap only delays its call.
-        ObservedCall[] failed = Array.FindAll(calls, call => call.IsError || (call.Fault is not null && trial.Kind is not OverlapTrial));
-        return handlers.FirstOrDefault(one => failed.Any(one.Covers)) is { } handler
-            ? $"{handler.Place} looks for a SqlException, which the stand-in does not throw" : null;
+        ObservedCall[] failed =
+            Array.FindAll(calls, call => call.IsError || (call.Fault is not null && trial.Trial.Kind is not OverlapTrial));
+        return FindRefusal(trial.First.Step) ?? FindHandler(handler => failed.Any(handler.Covers))
+            ?? FindOmission([.. involved.SelectMany(TableNames.WrittenBy)])
+            ?? FindIsolation(involved) ?? FindPassingReader(involved, trial.Trial);
     }
 
-    private string? FindOmission(ObservedCall[] calls) => report.Omitted
-        .Where(part => part.Tables.Any(table => calls.Any(call => TableNames.IsWritten(table, call))))
+    private string? FindRefusal(long sinceStep) => report.Refused.Where(use => use.Step >= sinceStep)
+        .Select(static use => $"some code has failed on the stand-in ({use.Error})").FirstOrDefault();
+
+    private string? FindHandler(Func<SqlExceptionUse, bool> isReached) => handlers.Where(isReached)
+        .Select(static handler => $"{handler.Place} looks for a SqlException, which the stand-in does not throw").FirstOrDefault();
+
+    private string? FindOmission(IReadOnlyList<string> written) => report.Omitted
+        .Where(part => part.Tables.Any(table => written.Any(name => TableNames.Matches(name, table))))
         .Select(static part => $"the stand-in lacks {part.Name}").FirstOrDefault();
 }

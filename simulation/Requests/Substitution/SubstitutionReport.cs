@@ -16,6 +16,11 @@ internal sealed record SubstitutionReport(string Program, IReadOnlyList<string> 
     /// <summary>Whether Npgsql has thrown an exception, where SQL Server's client would have thrown a <c>SqlException</c>.</summary>
     public bool HasFailedCall { get; init; }
 
+    /// <summary>See <see cref="SessionOverlaps.ContendedTable"/>.</summary>
+    public string? ContendedTable { get; init; }
+
+    public IReadOnlyList<string> WrittenTables { get; init; } = [];
+
     public IEnumerable<CoverageGap> Gaps()
     {
         IEnumerable<string> omitted = Omitted.Select(static part => $"{part.Name}, which the stand-in for SQL Server lacks.");

@@ -30,6 +30,7 @@ internal sealed class ModelTranslation(StandInReports reports) : IConventionSetP
         foreach (IMutableEntityType entity in model.GetEntityTypes().Where(static one => one.ClrType != typeof(HistoryRow)))
         {
             Translate(entity, collation, entity.IsMappedToJson());
+            TranslateIndexes(entity);
             ReportOmissions(entity);
         }
     }
@@ -51,6 +52,18 @@ internal sealed class ModelTranslation(StandInReports reports) : IConventionSetP
         foreach (IMutableComplexType part in type.GetDeclaredComplexProperties().Select(static one => one.ComplexType))
         {
             Translate(part, collation, isJson: part[RelationalAnnotationNames.ContainerColumnName] is not null);
+        }
+    }
+
+    // In a unique index of SQL Server, two nulls are duplicates. EF Core filters them out, unless the model calls HasFilter itself.
+    private static void TranslateIndexes(IMutableEntityType entity)
+    {
+        foreach (IMutableIndex index in entity.GetDeclaredIndexes().Where(static one => one.IsUnique))
+        {
+            if (index.FindAnnotation(RelationalAnnotationNames.Filter) is not null && index.Properties.Any(static one => one.IsNullable))
+            {
+                index[SchemaGenerator.NullsDistinct] = false;
+            }
         }
     }
 

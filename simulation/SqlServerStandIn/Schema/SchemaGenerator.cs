@@ -15,6 +15,9 @@ internal sealed class SchemaGenerator(IMigrationsSqlGenerator postgres) : IMigra
     /// <summary>The SQLSTATE of the notice that names an omitted piece.</summary>
     public const string OmissionState = "SG001";
 
+    /// <summary>An annotation of indexes, which PostgreSQL refuses before version 15.</summary>
+    public const string NullsDistinct = "Npgsql:NullsDistinct";
+
     public IReadOnlyList<MigrationCommand> Generate(
         IReadOnlyList<MigrationOperation> operations, IModel? model, MigrationsSqlGenerationOptions options)
     {
@@ -24,12 +27,12 @@ internal sealed class SchemaGenerator(IMigrationsSqlGenerator postgres) : IMigra
         RenameDuplicates(operations.OfType<CreateIndexOperation>());
         foreach (MigrationOperation operation in operations)
         {
-            if (operation is CreateIndexOperation { Filter: { } filter } index)
+            if (operation is CreateIndexOperation index && (index.Filter is not null || index[NullsDistinct] is false))
             {
                 CreateTableOperation? indexed = Array.Find(tables, one => (one.Schema, one.Name) == (index.Schema, index.Table));
-                index.Filter = SqlExpression.Translate(filter, indexed?.Columns ?? []);
+                index.Filter = index.Filter is null ? null : SqlExpression.Translate(index.Filter, indexed?.Columns ?? []);
                 string create = postgres.Generate([index], model, options)[0].CommandText;
-                translated.Add(new SqlOperation { Sql = Attempt(create, $"the filtered index {index.Name}", index.Table) });
+                translated.Add(new SqlOperation { Sql = Attempt(create, $"the index {index.Name}", index.Table) });
                 continue;
             }
 

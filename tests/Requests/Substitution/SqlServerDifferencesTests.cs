@@ -51,6 +51,29 @@ public sealed class SqlServerDifferencesTests
     public void Refused_code_counts_once_the_request_has_begun(int step, string? difference) =>
         Expect(difference, [], Plain with { Refused = [new("syntax error", step)] });
 
+    [Theory]
+    [InlineData("Cannot insert duplicate key row in object 'dbo.Users'", true)]
+    [InlineData("UNIQUE", true)]
+    [InlineData("SqlException", true)]
+    [InlineData("duplicate key", false)]
+    [InlineData("IX_Users_Email", false)]
+    [InlineData("'", false)]
+    public void A_searched_text_differs_if_PostgreSQL_lacks_it(string text, bool differs) =>
+        Assert.Equal(differs, SqlErrorTexts.IsOnlyOfSqlServer(text));
+
+    [Fact]
+    public void A_failed_test_is_explained_only_by_what_its_run_has_met()
+    {
+        SubstitutionReport guarded = Plain with { Omitted = [new("the trigger Audit", ["carts"])], WrittenTables = ["prices"] };
+
+        Assert.Null(Explain(guarded));
+        Assert.Contains("Audit", Explain(guarded with { WrittenTables = ["carts"] }), StringComparison.Ordinal);
+        Assert.Contains("on stock", Explain(guarded with { ContendedTable = "stock" }), StringComparison.Ordinal);
+        Assert.Contains("Cart.cs:15", Explain(guarded with { HasFailedCall = true }), StringComparison.Ordinal);
+
+        static string? Explain(SubstitutionReport report) => new SqlServerDifferences(report, [new("Cart.cs:15")]).ExplainFailedTest();
+    }
+
     private static ObservedCall Own(string sql, int step) => JudgedRequest.Call(sql) with { Step = step, IsInTransaction = true };
 
     private static ObservedCall Other(string sql, int step) => JudgedRequest.Call(sql, owner: CallOwners.Other) with { Step = step };

@@ -5,7 +5,7 @@ using SimGraph.Hosting.Requests.Substitution;
 
 namespace SimGraph.Hosting.Driver.Builds;
 
-/// <summary>Finds the code that catches or tests for a <c>SqlException</c>, also as in <c>Handle&lt;SqlException&gt;()</c>.</summary>
+/// <summary>Finds the code that catches a <c>SqlException</c>, or tests for its type or its text.</summary>
 internal static class SqlExceptionUses
 {
     /// <summary>Searches the program's own assemblies, and the types of packages that derive from a class about that exception.</summary>
@@ -23,7 +23,7 @@ internal static class SqlExceptionUses
             yield return UseAt(clause.HandlerStart, method, clause);
         }
 
-        foreach (Instruction test in method.Body.Instructions.Where(static one => Names(one.Operand)))
+        foreach (Instruction test in method.Body.Instructions.Where(one => Names(one.Operand) || IsErrorText(one, method)))
         {
             // The innermost clause comes first.
             yield return UseAt(test, method, method.Body.ExceptionHandlers.FirstOrDefault(clause => Contains(clause, test.Offset)));
@@ -43,7 +43,7 @@ internal static class SqlExceptionUses
         try
         {
             using ModuleDefinition module = ModuleDefinition.ReadModule(file, reading);
-            IEnumerable<TypeDefinition> types = module.GetTypeReferences().Any(Names) ? module.GetTypes() : [];
+            IEnumerable<TypeDefinition> types = isOwn || module.GetTypeReferences().Any(Names) ? module.GetTypes() : [];
 
             // EntityFramework.Exceptions converts the errors in a class that derives from ExceptionProcessorInterceptor<SqlException>.
             return
@@ -65,6 +65,25 @@ internal static class SqlExceptionUses
         TypeReference type => type.FullName == "Microsoft.Data.SqlClient.SqlException",
         _ => false,
     };
+
+    // Short texts have other uses. So "unique index" counts only in a search, and "UNIQUE" only if the method also examines an exception.
+    private static bool IsErrorText(Instruction load, MethodDefinition method)
+    {
+        if (load.Operand is not string text || !SqlErrorTexts.IsOnlyOfSqlServer(text))
+        {
+            return false;
+        }
+
+        bool isPhrase = text.Split(' ') is [_, _, _, _, ..];
+        bool isSearched = CallsIn(method.Body.Instructions.SkipWhile(one => one != load)).FirstOrDefault()?.Name
+            is "Contains" or "StartsWith" or "EndsWith" or "IndexOf" or "IsMatch" or "Match" or "Equals" or "op_Equality" or "GetProperty";
+        bool examinesException = CallsIn(method.Body.Instructions)
+            .Any(static call => call is { DeclaringType.FullName: "System.Exception", Name: not ".ctor" });
+        return isPhrase || (isSearched && (examinesException || text.Contains(' ')));
+
+        static IEnumerable<MethodReference> CallsIn(IEnumerable<Instruction> code) =>
+            code.Select(static one => one.Operand).OfType<MethodReference>();
+    }
 
     private static SqlExceptionUse UseAt(Instruction use, MethodDefinition method, ExceptionHandler? clause)
     {

@@ -22,13 +22,12 @@ internal sealed class SubstitutionReview
 
         if (tests.Finding is { } finding)
         {
-            var differences = new SqlServerDifferences(report, HandlersOf(report));
-            tests = tests with { Finding = finding with { Verdict = differences.Review(finding.Verdict, finding.Result) } };
+            tests = tests with { Finding = finding with { Verdict = DifferencesOf(report).Review(finding.Verdict, finding.Result) } };
         }
-        else if (tests is { Verdict: TestVerdict.Failed, Http: null } && Explain(tests, report) is { } reason)
+        else if (tests.Verdict is TestVerdict.Failed or TestVerdict.Hung or TestVerdict.UnobservedException
+            && DifferencesOf(report).ExplainFailedTest() is { } reason)
         {
-            string message = $"PostgreSQL stands in for SQL Server, and {reason}: {tests.Message}";
-            tests = tests with { Verdict = TestVerdict.NotSimulated, Signature = "stand-in server", Message = message };
+            tests = tests with { MayDependOnSubstitution = true, Explanation = [reason, .. tests.Explanation] };
         }
 
         return TestResults.Judge(RunGaps.Add(world, report.Gaps()), tests with
@@ -38,16 +37,6 @@ internal sealed class SubstitutionReview
         });
     }
 
-    private SqlExceptionUse[] HandlersOf(SubstitutionReport report) =>
-        report.HasFailedCall ? _handlers.GetOrAdd(report.Program, SqlExceptionUses.In) : [];
-
-    private string? Explain(TestRunResult failed, SubstitutionReport report)
-    {
-        if (HandlersOf(report) is [var handler, ..])
-        {
-            return $"{handler.Place} looks for a SqlException, which the stand-in does not throw";
-        }
-
-        return failed.CallsDatabase ? null : "the test opens no connection, so it may check the model or the SQL of that provider";
-    }
+    private SqlServerDifferences DifferencesOf(SubstitutionReport report) =>
+        new(report, report.HasFailedCall ? _handlers.GetOrAdd(report.Program, SqlExceptionUses.In) : []);
 }

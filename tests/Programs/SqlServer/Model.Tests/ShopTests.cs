@@ -12,13 +12,15 @@ public sealed class ShopTests
     public async Task Columns_behave_as_declared()
     {
         using Shop db = Open();
+        db.Database.EnsureDeleted();
         Assert.True(db.Database.IsSqlServer());
         Assert.Single(db.Database.GetPendingMigrations());
         await db.Database.MigrateAsync();
         Assert.Empty(db.Database.GetPendingMigrations());
 
+        DateTime due = DateTime.Now.AddDays(-2);
         DateTimeOffset abroad = DateTimeOffset.Now.ToOffset(TimeSpan.FromHours(2));
-        db.Add(new Item { Code = "nut", Price = 1.239m, Cost = 1.239m, Due = DateTime.Now, Seen = abroad });
+        db.Add(new Item { Code = "nut", Price = 1.239m, Cost = 1.239m, Due = due, Seen = abroad });
         db.SaveChanges();
         db.ChangeTracker.Clear();
         string[] codes = ["NUT"];
@@ -26,7 +28,7 @@ public sealed class ShopTests
         Item nut = db.Items.Where(one => codes.Contains(one.Code) && one.Code.Contains("U"))
             .Single(one => one.Added > now && one.Due < DateTime.UtcNow);
         Assert.Equal((6, 1.24m, 1.239m, "nut-7", 701, true), (nut.Id, nut.Price, nut.Cost, nut.Label, nut.Number, nut.Listed));
-        Assert.Equal(DateTime.Today, nut.Due);
+        Assert.Equal(due.Date, nut.Due);
         Assert.NotEqual(Guid.Empty, nut.Token);
         Assert.False(db.Items.Any(one => one.Exact == "X"));
         Assert.All(db.Items, item => Assert.Equal(1, db.Items.Count(one => one.Code.StartsWith(item.Code.ToUpperInvariant()))));
@@ -38,6 +40,8 @@ public sealed class ShopTests
         Item[] refused = [new() { Code = "BOLT" }, new() { Code = "too long a code" }, new() { Code = "1" }, new() { Id = 90 }];
         Assert.All(refused, item => Assert.Throws<DbUpdateException>(() => Insert(item)));
         Insert(new Item { Code = "bolt", Retired = true });
+        Insert(new Item { Code = null });
+        Assert.Throws<DbUpdateException>(() => Insert(new Item { Code = null }));
     }
 
     [Fact]

@@ -25,6 +25,7 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
     private readonly List<string> _replaced = [];
     private readonly List<OmittedPart> _omitted = [];
     private readonly List<RefusedUse> _refused = [];
+    private readonly SessionOverlaps _sessions = new();
     private StandInCalls? _calls;
     private bool _hasFailedCall;
 
@@ -56,6 +57,8 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
                 Omitted = _omitted,
                 Refused = _refused,
                 HasFailedCall = _hasFailedCall,
+                ContendedTable = _sessions.ContendedTable,
+                WrittenTables = _sessions.WrittenTables,
             },
         });
     }
@@ -74,7 +77,6 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
         };
     }
 
-    // The database of a context is configured at its first use, which may be this one.
     private string? ConnectionStringFor(object database, object? given) => Calls.ConnectionString(database, (string?)given);
 
     private StandInCalls Load()
@@ -82,8 +84,20 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
         var create = Caller.Unsimulated(() => Process.Assemblies.LoadFromAssemblyName(new AssemblyName { Name = Library })
             .GetType($"{Library}.EntryPoint", throwOnError: true)!.GetMethod("Create")!
             .CreateDelegate<Func<StandInReports, StandInCalls>>());
-        return create((OnReplaced, (name, tables) => _omitted.Add(new OmittedPart(name, tables)), OnRefused, () => _hasFailedCall = true));
+        return create((
+            Replaced: OnReplaced,
+            Omitted: (name, tables) => _omitted.Add(new OmittedPart(name, tables)),
+            Refused: OnRefused,
+            Failed: () => _hasFailedCall = true,
+            Sent: OnSent,
+            Ended: _sessions.OnEnded));
     }
+
+    private void OnSent(object sender, string sql, bool isInTransaction) => Caller.Unsimulated(() =>
+    {
+        _sessions.OnSent(sender, sql, isInTransaction);
+        return true;
+    });
 
     private void OnReplaced(string part)
     {

@@ -35,6 +35,6 @@ internal sealed record FailureTally(TestRun Run, TestRunResult Result, int Count
         }
 
         bool hasSmallerMargin = Run.Interruptions is not null && Stall < other.Stall;
-        return hasSmallerMargin || (other.IsUnusual && !IsUnusual);
+        return hasSmallerMargin || (other.IsUnusual && !IsUnusual) || (other.Result.MayDependOnSubstitution && IsError);
     }
 }

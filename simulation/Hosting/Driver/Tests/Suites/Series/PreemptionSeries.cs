@@ -90,7 +90,7 @@ internal sealed class PreemptionSeries : RunSeries
     // A leak that is at most a warning has not cut its run short.
     private static string? ObstacleOf(TestRunResult result, int preemptions)
     {
-        if (result.Verdict == TestVerdict.Passed || result.IsMereWarning)
+        if (result.Verdict == TestVerdict.Passed || result is { IsMereWarning: true, HasPassed: true })
         {
             return null;
         }
