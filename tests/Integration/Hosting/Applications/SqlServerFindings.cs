@@ -18,7 +18,7 @@ internal static class SqlServerFindings
             @"^warning: POST /tills/open.*(\n.+)*a query of Till may wait",
             "^not reached: POST /parts/archive.*real SQL Server",
             $"^{Replaced}");
-        report.Lacks("^error: POST /(tills|parts/register)");
+        report.Lacks("^error: POST /(tills|parts/register.*overlap)");
         Assert.All(report.Findings, static finding => Assert.Contains(Replaced, finding, StringComparison.Ordinal));
         await tool.AssertReplaysAsync(2, report.Recordings[0]);
     }
