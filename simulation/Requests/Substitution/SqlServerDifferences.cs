@@ -14,7 +14,8 @@ namespace SimGraph.Hosting.Requests.Substitution;
 /// <param name="handlers">The application's uses of <c>SqlException</c>.</param>
 internal sealed partial class SqlServerDifferences(SubstitutionReport report, IReadOnlyList<SqlExceptionUse> handlers)
 {
-    [GeneratedRegex("ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ UNCOMMITTED)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        "ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ UNCOMMITTED)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex OtherIsolation { get; }
 
     public RequestVerdict Review(RequestVerdict verdict, TrialResult trial)
