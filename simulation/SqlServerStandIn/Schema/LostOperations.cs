@@ -29,12 +29,6 @@ internal sealed partial class LostOperations(IReadOnlyList<MigrationOperation> s
             }
         }
 
-        foreach (string table in TablesOf<InsertDataOperation>(all).Intersect(_tables)
-            .Except(TablesOf<InsertDataOperation>(schema)).Except(TablesOf<DeleteDataOperation>(all)))
-        {
-            reports.Omitted($"the rows that migrations insert into {table}", []);
-        }
-
         // Npgsql shortens long names, so an index is recognized by its columns.
         foreach (CreateIndexOperation index in LastingUniqueIndexes(all).Where(one => _tables.Contains(one.Table))
             .ExceptBy(LastingUniqueIndexes(schema).Select(KeyOf), KeyOf))
@@ -44,9 +38,6 @@ internal sealed partial class LostOperations(IReadOnlyList<MigrationOperation> s
 
         static string KeyOf(CreateIndexOperation index) => string.Join('\n', index.Columns.Prepend(index.Table));
     }
-
-    private static IEnumerable<string> TablesOf<T>(IEnumerable<MigrationOperation> operations)
-        where T : ITableMigrationOperation => operations.OfType<T>().Select(static one => one.Table);
 
     private static List<CreateIndexOperation> LastingUniqueIndexes(IEnumerable<MigrationOperation> operations)
     {

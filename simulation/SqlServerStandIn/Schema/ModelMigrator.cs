@@ -70,12 +70,13 @@ internal sealed class ModelMigrator(DbContext context, StandInReports reports) :
         IModel model = context.GetService<IDesignTimeModel>().Model;
         IReadOnlyList<MigrationOperation> schema =
             context.GetService<IMigrationsModelDiffer>().GetDifferences(null, model.GetRelationalModel());
-        new LostOperations(schema, reports).Report(
-            [.. pending.Select(id => (id, migrations.CreateMigration(migrations.Migrations[id], StandIn.Provider).UpOperations))]);
+        (string Id, IReadOnlyList<MigrationOperation> Operations)[] steps =
+            [.. pending.Select(id => (id, migrations.CreateMigration(migrations.Migrations[id], StandIn.Provider).UpOperations))];
+        new LostOperations(schema, reports).Report(steps);
         context.Database.OpenConnection();
         try
         {
-            Create(schema, model, pending);
+            Create(schema, model, pending, [.. steps.SelectMany(static step => step.Operations)]);
         }
         finally
         {
@@ -86,7 +87,7 @@ internal sealed class ModelMigrator(DbContext context, StandInReports reports) :
     }
 
     // Another context or another host may have created some of the tables.
-    private void Create(IReadOnlyList<MigrationOperation> schema, IModel model, string[] migrations)
+    private void Create(IReadOnlyList<MigrationOperation> schema, IModel model, string[] migrations, MigrationOperation[] operations)
     {
         var connection = (NpgsqlConnection)context.Database.GetDbConnection();
         using NpgsqlTransaction transaction = connection.BeginTransaction();
@@ -95,9 +96,11 @@ internal sealed class ModelMigrator(DbContext context, StandInReports reports) :
             "SELECT array(SELECT nspname || '.' || relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace)")!;
         MigrationOperation[] missing = [.. schema.Where(operation => !existing.Contains(RelationOf(operation)))];
         IHistoryRepository history = context.GetService<IHistoryRepository>();
+        IMigrationsSqlGenerator generator = context.GetService<IMigrationsSqlGenerator>();
         string[] statements =
         [
-            .. context.GetService<IMigrationsSqlGenerator>().Generate(missing, model).Select(static command => command.CommandText),
+            .. generator.Generate(missing, model).Select(static command => command.CommandText),
+            .. new MigrationRows(generator, model, reports).Statements(operations, missing),
             history.GetCreateIfNotExistsScript(),
             .. from id in migrations
                let insert = history.GetInsertScript(new HistoryRow(id, ProductInfo.GetVersion()))

@@ -124,7 +124,8 @@ internal sealed class SchemaGenerator(IMigrationsSqlGenerator postgres) : IMigra
             """;
     }
 
-    private static string Attempt(string statement, string piece, string guardedTable = "") => $"""
+    /// <summary>Wraps a statement, so that its failure only reports the piece as omitted.</summary>
+    public static string Attempt(string statement, string piece, string guardedTable = "") => $"""
         DO $attempt$ BEGIN EXECUTE {Quoted.Text(statement)};
         EXCEPTION WHEN OTHERS THEN
           RAISE NOTICE USING ERRCODE = '{OmissionState}', MESSAGE = {Quoted.Text(piece)}, TABLE = {Quoted.Text(guardedTable)};

@@ -82,7 +82,7 @@ public sealed class ShopTests
 
         using var same = new Notes(options => options.UseSqlServer());
         same.Database.SetConnectionString("Server=tcp:localhost,1433;Database=both;Encrypt=False");
-        Assert.Equal([100, 105], same.Set<Note>().Select(one => one.Id).ToArray().Order());
+        Assert.Equal([1, 100, 105], same.Set<Note>().Select(one => one.Id).ToArray().Order());
 
         using var other = new Notes(options => options.UseSqlServer("Server=other.invalid;Database=Both")
             .UseSqlServer(server => server.EnableRetryOnFailure(2)));
