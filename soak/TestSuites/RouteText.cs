@@ -49,6 +49,13 @@ internal static class RouteText
                 : []);
         }
 
+        bool hasEndpoint = routes.Select(static one => one.Route).Concat(search.Unselected).Concat(search.OfOtherShards)
+            .Any(static route => route.HttpMethod is not null);
+        if (tried > 0 && !hasEndpoint && report is { HasGenerated: false, IsFiltered: false })
+        {
+            lines.Add("These tests send no HTTP request. If they belong to a web project, add --generate to check its endpoints.");
+        }
+
         return lines;
     }
 

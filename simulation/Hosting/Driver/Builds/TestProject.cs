@@ -14,7 +14,10 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
     public IEnumerable<string> References => _facts?.References ?? [];
 
     /// <summary>Whether it has turned out to be a web application, whose tests are <c>.http</c> files.</summary>
-    public bool IsApplication => _facts is { IsWebApplication: true } && !HasTests();
+    public bool IsApplication => UsesWebSdk && !HasTests();
+
+    /// <summary>Some projects of tests do too.</summary>
+    public bool UsesWebSdk => _facts is { IsWebApplication: true };
 
     private ProjectFacts Facts => _facts ??= sdk(options with { Framework = null, SkipsBuild = true });
 

@@ -33,7 +33,12 @@ internal sealed class TestProjects(BuildOptions options, Action<string> progress
             all.AddRange(BuildEach(tested, IsApplication, [], cancellation));
             if (all.TrueForAll(static built => built.KeptFolder is null))
             {
-                throw new UsageException($"--generate: no web project has been built for {string.Join(", ", existing)}; pass its path too");
+                // An application may have its tests in its own project. One assembly can be only one suite.
+                BuiltTests both = all.Find(built => _opened.GetValueOrDefault(built.Source) is { UsesWebSdk: true })
+                    ?? throw new UsageException(
+                        $"--generate: no web project has been built for {string.Join(", ", existing)}; pass its path too");
+                progress($"{both.Source} runs as a web application. Its tests run only without --generate.");
+                all[all.IndexOf(both)] = both with { KeptFolder = Path.GetDirectoryName(both.Source) };
             }
         }
 
