@@ -38,7 +38,8 @@ internal sealed class ProjectFiles(string folder, string assembly)
         bool isSetUpByServer = system.Services.SelectMany(static service => service.Volumes).Any(IsInitScript);
         string? otherSetUp = isSetUpByServer ? "the server runs the init scripts of its Compose file"
             : createsOwn || migrates || runsScripts ? "the application has code that sets up its database" : null;
-        var scripts = new ScriptSelection(Below(Repository), folder, otherSetUp);
+        bool hasModel = File.Exists(PathOf("Microsoft.EntityFrameworkCore"));
+        var scripts = new ScriptSelection([.. Below(Repository)], folder, otherSetUp, hasModel);
         return suite with { CreatesOwnSchema = createsOwn, SqlScripts = scripts.Selected, ScriptOmissions = scripts.Omissions };
     }
 

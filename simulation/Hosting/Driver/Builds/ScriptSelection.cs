@@ -12,13 +12,17 @@ internal sealed partial class ScriptSelection
     /// <param name="files">All files of the repository, in ordinal order.</param>
     /// <param name="project">The folder of the web project, from which all returned paths begin.</param>
     /// <param name="otherSetUp">Why no script is needed, if so.</param>
-    public ScriptSelection(IEnumerable<string> files, string project, string? otherSetUp)
+    /// <param name="hasModel">Whether EF Core can create the tables, so that the project needs no script of another service.</param>
+    public ScriptSelection(string[] files, string project, string? otherSetUp, bool hasModel)
     {
-        // In a repository of several services, each has its own scripts.
-        string inProject = project + Path.DirectorySeparatorChar;
-        string[] scripts = [.. files.Where(IsScript).OrderByDescending(file => file.StartsWith(inProject, StringComparison.Ordinal))];
-        _schemaFolder = Path.GetDirectoryName(Array.Find(scripts, CreatesTables));
-        ILookup<string?, string> byReason = scripts.ToLookup(script => otherSetUp ?? ReasonToOmit(script));
+        // In a repository of several services, a script belongs to the nearest one.
+        string[] scripts = [.. files.Where(IsScript).OrderByDescending(script => SharedFolders(script, project))];
+        string[] services = hasModel && scripts is not [] ? Array.FindAll(files, IsWebProject) : [];
+        HashSet<string> ofOthers =
+            [.. scripts.Where(script => services.Any(service => SharedFolders(script, service) > SharedFolders(script, project)))];
+        _schemaFolder = Path.GetDirectoryName(scripts.Except(ofOthers).FirstOrDefault(CreatesTables));
+        ILookup<string?, string> byReason = scripts.ToLookup(script =>
+            otherSetUp ?? (ofOthers.Contains(script) ? "another web project is nearer to that folder" : ReasonToOmit(script)));
 
         // Numbered files run in their order, V2 before V10. Of the others, those with tables come first.
         Selected =
@@ -67,6 +71,12 @@ internal sealed partial class ScriptSelection
         return isWholeFolder && inOneFolder.Length > 3 ? [Path.Join(folder, "*.sql")] : inOneFolder;
     }
 
+    private static int SharedFolders(string path, string other) =>
+        path.Split(Path.DirectorySeparatorChar).AsSpan().CommonPrefixLength(other.Split(Path.DirectorySeparatorChar));
+
+    private static bool IsWebProject(string file) => ProjectBuild.IsProject(file) && File.Exists(file)
+        && File.ReadAllText(file).Contains("Microsoft.NET.Sdk.Web", StringComparison.OrdinalIgnoreCase);
+
     private static bool IsScript(string file) => file.EndsWith(".sql", StringComparison.OrdinalIgnoreCase) && File.Exists(file);
 
     private static bool IsNumbered(string script) => Number.IsMatch(Path.GetFileName(script));
@@ -79,7 +89,7 @@ internal sealed partial class ScriptSelection
     private string? ReasonToOmit(string script) => script switch
     {
         _ when IsTooLarge(script) => $"a script must be smaller than {MebibytesMax} MiB",
-        _ when Path.GetDirectoryName(script) != _schemaFolder => "it uses only the first folder that has a CREATE TABLE",
+        _ when Path.GetDirectoryName(script) != _schemaFolder => "it uses only the nearest folder that has a CREATE TABLE",
         _ when Undoes.IsMatch(Path.GetFileName(script)) => "such a name marks a script that undoes a migration",
         _ when !IsNumbered(script) && !Has(script, Addition) => "a script without a number needs a CREATE, an ALTER or an INSERT",
         _ => null,

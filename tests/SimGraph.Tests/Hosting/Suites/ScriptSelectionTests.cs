@@ -27,7 +27,7 @@ public sealed class ScriptSelectionTests : IDisposable
         ["V1__tables.sql", "V2__no_index.sql", "V10__prices.SQL", "rows.sql"], Select(otherSetUp: null).Selected.Select(Path.GetFileName));
 
     [Theory]
-    [InlineData("schema.sql: it uses only the first folder")]
+    [InlineData("schema.sql: it uses only the nearest folder")]
     [InlineData("U2__no_index.sql: such a name")]
     [InlineData("reset.sql: a script without a number")]
     [InlineData("V3__large.sql: a script must be smaller than 4 MiB")]
@@ -45,8 +45,20 @@ public sealed class ScriptSelectionTests : IDisposable
             Assert.Single(scripts.Omissions).Replace('\\', '/'));
     }
 
-    private ScriptSelection Select(string? otherSetUp) =>
-        new(ProjectFiles.Below(_repository.Path), Path.Join(_repository.Path, "shop"), otherSetUp);
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 1)]
+    public void Only_a_service_without_a_model_takes_the_scripts_of_another(bool hasModel, int expected)
+    {
+        Write("accounts/src/Accounts.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
+        Write("shop/Shop.csproj", """<Project Sdk="Microsoft.NET.Sdk.Web" />""");
+
+        Assert.Equal(expected, Select(otherSetUp: null, "admin", hasModel).Selected.Length);
+        Assert.Equal(4, Select(otherSetUp: null, "shop", hasModel).Selected.Length);
+    }
+
+    private ScriptSelection Select(string? otherSetUp, string project = "shop", bool hasModel = false) =>
+        new([.. ProjectFiles.Below(_repository.Path)], Path.Join(_repository.Path, project), otherSetUp, hasModel);
 
     private void Write(string name, string text)
     {
