@@ -78,8 +78,10 @@ internal sealed record KnownValue(Attempt Source, string Part, string Subject, s
         }
 
         // A member such as "data" or "items" only wraps what the route is about.
+        // A serializer that preserves references numbers the objects of a response with "$id", which is no key of a row.
         return
             from leaf in JsonValues.LeavesOf(json, itemsMax: 1)
+            where leaf.Name is not ("$id" or "$ref")
             let name = IsWrapper(leaf.Name) ? "id" : leaf.Name
             let subject = IsWrapper(leaf.Parent) ? noun : leaf.Parent
             let isKey = InputNames.StemOf(name) == "id"

@@ -19,6 +19,7 @@ public sealed class RouteSearchTests
     private readonly List<string> _rows = [];
     private readonly ScriptedApplication _application;
     private int _lastKey = 100;
+    private string _bodyOfWrites = string.Empty;
 
     public RouteSearchTests() => _application = new ScriptedApplication(Handle) { Resetting = _rows.Clear };
 
@@ -68,6 +69,14 @@ public sealed class RouteSearchTests
         static string ShippingIn(GeneratedRequests result) => result.Files.Single(static one => one.Name == "post-boxes-id-ship").Text;
 
         Assert.Equal(ShippingIn(Search()), ShippingIn(Search("own.http")));
+    }
+
+    [Fact]
+    public void The_number_of_a_serialized_object_is_not_taken_for_a_key()
+    {
+        (_lastKey, _bodyOfWrites) = (0, """{ "$id": "1" }""");
+
+        Assert.DoesNotContain(Search().Files, static file => file.Text.Contains("$id", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -129,7 +138,7 @@ public sealed class RouteSearchTests
         {
             _rows.Add($"{table} {key}");
             RowChange row = new(table, key) { KeyName = "id", Columns = [new("id", null, key)] };
-            return Refuse(200, string.Empty) with { Calls = [new($"{verb} {table}", string.Empty)], Rows = [row] };
+            return Refuse(200, _bodyOfWrites) with { Calls = [new($"{verb} {table}", string.Empty)], Rows = [row] };
         }
     }
 }
