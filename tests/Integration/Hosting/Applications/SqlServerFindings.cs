@@ -31,7 +31,7 @@ internal static class SqlServerFindings
         {
             tool.Variables["EfCore"] = version;
             (await tool.RunAsync(0, "test", "Model.Tests", "--seeds", "1", "--artifacts", tool.Artifacts)).Shows(
-                "^4 tests, .*: 0 errors, 0 warnings, 1 not simulated, 5 gaps",
+                "^4 tests, .*: 0 errors, 0 warnings, 1 not simulated, 4 gaps",
                 @"Needs_its_dialect\n.*real SQL Server",
                 "^Not checked: the formula of Items.Hash",
                 "^Not checked: the SQL of the migration 20240101000000_Items",
