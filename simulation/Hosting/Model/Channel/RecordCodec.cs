@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Model.Channel;
 
 /// <summary>
 /// Encodes records field by field, as one line, for another process of the same build. System.Text.Json would have to compile hundreds of
-/// methods in every run.
+/// methods in every run. A field or an item of an abstract type also carries the name of its actual type.
 /// </summary>
 internal static class RecordCodec
 {
@@ -53,6 +53,12 @@ internal static class RecordCodec
                 WriteItems(writer, type.GenericTypeArguments[0], items);
                 break;
             default:
+                if (type.IsAbstract)
+                {
+                    type = value.GetType();
+                    writer.Write(type.AssemblyQualifiedName!);
+                }
+
                 foreach (FieldInfo field in FieldsOf(Nullable.GetUnderlyingType(type) ?? type))
                 {
                     Write(writer, field.FieldType, field.GetValue(value));
@@ -90,6 +96,7 @@ internal static class RecordCodec
             return type.GenericTypeArguments is [Type item] ? ReadItems(reader, item) : ReadMap(reader, type.GenericTypeArguments);
         }
 
+        type = type.IsAbstract ? Type.GetType(reader.ReadString(), throwOnError: true)! : type;
         object record = RuntimeHelpers.GetUninitializedObject(type);
         foreach (FieldInfo field in FieldsOf(type))
         {
@@ -158,8 +165,8 @@ internal static class RecordCodec
 
     private static FieldInfo[] FieldsOf(Type type)
     {
-        FieldInfo[] fields = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic);
+        FieldInfo[] fields = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly);
         Array.Sort(fields, static (first, second) => string.CompareOrdinal(first.Name, second.Name));
-        return fields;
+        return type.BaseType is { } parent && parent != typeof(object) ? [.. FieldsOf(parent), .. fields] : fields;
     }
 }
