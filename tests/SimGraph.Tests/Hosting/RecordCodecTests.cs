@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Channel;
+using Xunit;
 
 namespace SimGraph.Tests.Hosting;
 
@@ -7,7 +8,7 @@ public sealed class RecordCodecTests
     private static readonly Drawing Original = new(new Circle("red", 1), [new Label("red", "hello"), new Circle("green", 2), null]);
 
     [Fact]
-    public void AnAbstractRecordKeepsItsTypeAndTheFieldsOfItsBase()
+    public void An_abstract_record_keeps_its_type_and_the_fields_of_its_base()
     {
         Drawing decoded = RecordCodec.Decode<Drawing>(RecordCodec.Encode(Original));
 
@@ -16,7 +17,7 @@ public sealed class RecordCodecTests
     }
 
     [Fact]
-    public void ACopySubstitutesTheFieldsOfABaseRecord()
+    public void A_copy_substitutes_the_fields_of_a_base_record()
     {
         Drawing copy = RecordCodec.Copy(Original, static value => value is "red" ? "blue" : null);
 
