@@ -12,7 +12,6 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
 {
     private const int FramesMax = 12;
 
-    private readonly Dictionary<(nint Method, int Offset), SourceFrame?> _sites = [];
     private readonly HashSet<string> _stacks = new(StringComparer.Ordinal);
 
     /// <summary>Creates the capture for code that runs in the process of the simulator.</summary>
@@ -20,6 +19,9 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
         : this(static method => CallSites.IsOwn(method.DeclaringType))
     {
     }
+
+    /// <summary>The frame of each known call site; null outside the tested code. Runs of the same code may share them.</summary>
+    public Dictionary<(nint Method, int Offset), SourceFrame?> Sites { get; init; } = [];
 
     public static SourceFrame FrameOf(MethodBase method, string? file, int line)
     {
@@ -73,7 +75,7 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
 
             stateMachine = method.Name == "MoveNext" ? method : stateMachine;
             (nint, int) site = (method.MethodHandle.Value, frame.GetILOffset());
-            if (!_sites.TryGetValue(site, out SourceFrame? own))
+            if (!Sites.TryGetValue(site, out SourceFrame? own))
             {
                 bool isWanted = isOwn(method);
                 if (isWanted && !hasLines)
@@ -83,7 +85,7 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
 
                 // Methods without a line are generated wrappers, but an async method also has none while it leaves a using block.
                 isWanted = isWanted && (frame.GetFileName() is not null || method == stateMachine);
-                _sites[site] = own = isWanted ? FrameOf(method, frame.GetFileName(), frame.GetFileLineNumber()) : null;
+                Sites[site] = own = isWanted ? FrameOf(method, frame.GetFileName(), frame.GetFileLineNumber()) : null;
             }
 
             if (own is not null)

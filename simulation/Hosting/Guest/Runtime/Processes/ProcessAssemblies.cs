@@ -53,6 +53,8 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 
     public CallPlans CallPlans => _rewritten.CallPlans;
 
+    public KnownFrames Frames { get; } = new();
+
     public SqliteLibraries Sqlite { get; } = new();
 
     /// <summary>Whether an assembly beside the program is found even if deps.json omits it, as in VSTest's test host.</summary>

@@ -36,7 +36,7 @@ internal sealed class ProgramStacks : IDisposable
 
     private sealed class Code : IDisposable
     {
-        private readonly Dictionary<(nint Type, object? State), SourceFrame?> _awaits = [];
+        private readonly Dictionary<(nint Type, object? State), SourceFrame?> _awaits;
         private readonly OwnCode _own;
         private readonly StackCapture _stacks;
         private readonly AwaitLines _lines;
@@ -45,7 +45,8 @@ internal sealed class ProgramStacks : IDisposable
         {
             Program = program;
             _own = new OwnCode(program, assemblies);
-            _stacks = new StackCapture(_own.Contains);
+            _stacks = new StackCapture(_own.Contains) { Sites = assemblies.Frames.Calls };
+            _awaits = assemblies.Frames.Awaits;
             _lines = new AwaitLines(program);
         }
 
