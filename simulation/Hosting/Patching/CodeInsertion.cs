@@ -18,11 +18,10 @@ internal static class CodeInsertion
         Instruction moved = il.Create(OpCodes.Nop);
         (moved.OpCode, moved.Operand) = (next.OpCode, next.Operand);
         (next.OpCode, next.Operand) = (inserted[0].OpCode, inserted[0].Operand);
-        Instruction last = next;
+        int index = il.Body.Instructions.IndexOf(next);
         foreach (Instruction following in inserted[1..].Append(moved))
         {
-            il.InsertAfter(last, following);
-            last = following;
+            il.InsertAfter(index++, following);
         }
     }
 
@@ -65,7 +64,7 @@ internal static class CodeInsertion
             method.Body.GetILProcessor().InsertBefore(first, next);
         }
 
-        method.Body.OptimizeMacros();
+        method.Body.UseShortForms();
     }
 
     public static IEnumerable<Instruction> Callees(MethodDefinition method) =>

@@ -160,7 +160,7 @@ internal sealed class OrderPoints(ModuleDefinition module, MemoryHook hook)
                 Insertion.Apply(method.Body, [.. OnReturn(method, MemoryEvent.Signal), entry]);
             }
 
-            method.Body.OptimizeMacros();
+            method.Body.UseShortForms();
             hasChanged |= insertions.Length > 0 || method.IsSynchronized;
         }
 

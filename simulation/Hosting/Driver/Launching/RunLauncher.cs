@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Model.Channel;
@@ -30,6 +31,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     private readonly string _configuration = RunConfiguration.Write(machines.Select(HostedCommandText.Parse));
     private readonly IReadOnlyList<string> _machines = machines;
     private readonly Lock _repair = new();
+    private readonly ConcurrentDictionary<string, SemaphoreSlim> _rewrites = [];
     private string _simulator = Prepare(runtime, machines, cancellation);
     private int _hasPrecompiled;
 
@@ -91,7 +93,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
             _simulator = File.Exists(_simulator) ? _simulator : Prepare(runtime, _machines, CancellationToken.None);
         }
 
-        return new RunProcess(StartInfoOf(request)) { Secrets = Secrets };
+        return new RunProcess(StartInfoOf(request), new RewriterProcess(StartInfoOfRewriter, _rewrites)) { Secrets = Secrets };
     }
 
     /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
@@ -106,14 +108,33 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         return PrecompiledSimulator.Ensure(runtime, cancellation);
     }
 
-    private ProcessStartInfo StartInfoOf(HostedRequest request)
-    {
-        var info = new ProcessStartInfo(runtime.Dotnet, ["exec", "--runtimeconfig", _configuration, _simulator])
+    private ProcessStartInfo Command(string dotnet, params string[] arguments) =>
+        new(dotnet, ["exec", "--runtimeconfig", _configuration, .. arguments])
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
         };
+
+    private ProcessStartInfo StartInfoOfRewriter()
+    {
+        // The rewriter needs no patches, so it takes the copy of the runtime that has more precompiled code.
+        string dotnet = runtime.Compiler is null ? Path.Join(InstalledRuntime.Find(runtime.Major).Root, "dotnet") : runtime.Dotnet;
+        string program = Path.Join(Path.GetDirectoryName(_simulator), typeof(RunLauncher).Module.Name);
+        ProcessStartInfo info = Command(dotnet, "--fx-version", runtime.Version, program, ChannelMarks.RewriterArgument);
+        info.Environment["DOTNET_TieredPGO"] = "0";
+        info.Environment["DOTNET_EnableDiagnostics"] = "0";
+        info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
+
+        // A module stays alive until it is written, so frequent collections would only copy it. The numbers are hexadecimal.
+        info.Environment.TryAdd("DOTNET_GCgen0size", "10000000");
+        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
+        return info;
+    }
+
+    private ProcessStartInfo StartInfoOf(HostedRequest request)
+    {
+        ProcessStartInfo info = Command(runtime.Dotnet, _simulator);
         if (request.Plan.System.Rules.HasContainers)
         {
             foreach (string name in info.Environment.Keys.Except(MachineVariables).ToArray())

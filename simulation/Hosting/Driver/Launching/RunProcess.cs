@@ -21,10 +21,12 @@ internal sealed class RunProcess : IDisposable
     private static readonly TimeSpan SignalDelayMax = TimeSpan.FromSeconds(3);
 
     private readonly Process _process;
+    private readonly RewriterProcess _rewriter;
     private readonly List<string> _errors = [];
 
-    public RunProcess(ProcessStartInfo start)
+    public RunProcess(ProcessStartInfo start, RewriterProcess rewriter)
     {
+        _rewriter = rewriter;
         _process = Process.Start(start)!;
         AppDomain.CurrentDomain.ProcessExit += Kill;
         _process.ErrorDataReceived += (_, line) =>
@@ -79,6 +81,10 @@ internal sealed class RunProcess : IDisposable
                     Send(RecordCodec.Encode(prepare!(RecordCodec.Decode<ContainerRequest>(content))));
                     caller.LoadListener?.Invoke(false);
                     break;
+                case [ChannelMarks.Mark, ChannelMarks.Rewrite, .. var job, ChannelMarks.Mark]:
+                    _rewriter.Execute(job, caller.Abort);
+                    Send(string.Empty);
+                    break;
                 case [ChannelMarks.Mark, ChannelMarks.Stuck, .. var content, ChannelMarks.Mark]:
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
@@ -111,6 +117,7 @@ internal sealed class RunProcess : IDisposable
         _process.StandardInput.BaseStream.Dispose();
         _process.StandardOutput.Dispose();
         _process.Dispose();
+        _rewriter.Dispose();
     }
 
     private RunResult ResultOfExit(ulong seed, Violation? stuck, CancellationToken abort)
@@ -128,7 +135,11 @@ internal sealed class RunProcess : IDisposable
         return ResultOf(seed, abort.IsCancellationRequested ? null : failure);
     }
 
-    private void Kill(object? sender, EventArgs e) => _process.Kill();
+    private void Kill(object? sender, EventArgs e)
+    {
+        _process.Kill();
+        _rewriter.Kill();
+    }
 
     private void Answer(string[] fields, IChoiceSource choices)
     {

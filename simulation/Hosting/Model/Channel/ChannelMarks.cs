@@ -15,6 +15,10 @@ internal static class ChannelMarks
     public const char Loading = 'a';
     public const char Loaded = 'd';
     public const char UsesSettings = 'f';
+    public const char Rewrite = 'w';
+
+    /// <summary>Starts the simulator's program as the rewriter of assemblies, and not as a guest.</summary>
+    public const string RewriterArgument = "rewrite";
 
     /// <summary>Encloses the boot number that precedes a line of standard output which may belong to the history.</summary>
     public const char MayBeEvent = '\u0002';

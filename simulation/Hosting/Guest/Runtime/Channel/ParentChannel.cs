@@ -55,6 +55,18 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
         }
     }
 
+    /// <summary>Waits while the parent has an assembly rewritten. False on a thread of the runtime, which must not use the pipes.</summary>
+    public bool TryRewrite(string job)
+    {
+        if (ThreadControl.Self is null)
+        {
+            return false;
+        }
+
+        Send(Rewrite, job);
+        return ReadLine() is not null;
+    }
+
     /// <summary>Returns null when the parent has no more requests.</summary>
     public HostedRequest? ReadRequest()
     {

@@ -18,6 +18,9 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
     /// <summary>See <see cref="ProcessAssemblies.LoadListener"/>.</summary>
     public Action<bool>? LoadListener { get; init; }
 
+    /// <summary>See the constructor of <see cref="RewrittenAssemblies"/>.</summary>
+    public Func<string, bool>? Rewriter { get; init; }
+
     public ProcessAssemblies Load(string program, Incarnation process)
     {
         if (_resetsStatics && _copies.Find(copy => copy.Program == program && copy.IsFree) is { } free)
@@ -55,7 +58,7 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
         };
         if (!_rewritten.TryGetValue(patcher.Versions, out RewrittenAssemblies? rewritten))
         {
-            _rewritten[patcher.Versions] = rewritten = new RewrittenAssemblies(patcher, ProgramFrameworks.Runtime);
+            _rewritten[patcher.Versions] = rewritten = new RewrittenAssemblies(patcher, ProgramFrameworks.Runtime, Rewriter);
         }
 
         return rewritten;

@@ -131,7 +131,7 @@ internal sealed class ActivityPoints(HookType hook)
         body.SimplifyMacros();
         ILProcessor il = body.GetILProcessor();
         Insertion.Apply(body, [.. Enumerable.Reverse(points).Select(point => InsertionOf(il, point))]);
-        body.OptimizeMacros();
+        body.UseShortForms();
     }
 
     // A delegate such as lines.Add runs none of the user's code, so only its target shows that it collects the text.

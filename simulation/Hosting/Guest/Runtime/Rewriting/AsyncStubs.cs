@@ -40,7 +40,7 @@ internal static class AsyncStubs
             MethodDefinition moveNext = DeclareMoveNext(method, AddHolder(method));
             MoveCode(method, moveNext);
             SeparateAwaits(moveNext.Body);
-            moveNext.Body.OptimizeMacros();
+            moveNext.Body.UseShortForms();
             WriteStub(method, moveNext);
         }
     }
@@ -137,7 +137,7 @@ internal static class AsyncStubs
         il.Emit(OpCodes.Call, ReferenceFrom(method, moveNext));
         Array.ForEach(KeepTask(), il.Append);
         il.Emit(OpCodes.Ret);
-        method.Body.OptimizeMacros();
+        method.Body.UseShortForms();
     }
 
     private static MethodReference ReferenceFrom(MethodDefinition caller, MethodDefinition moveNext)

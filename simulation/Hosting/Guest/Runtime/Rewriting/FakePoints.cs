@@ -93,7 +93,7 @@ internal sealed class FakePoints(ModuleDefinition module, HookType hook)
             ILProcessor il = body.GetILProcessor();
             body.SimplifyMacros();
             Array.ForEach(places, place => il.Precede(place, il.Notify(hook, ThreadCall.ExpectTransaction, il.Create(OpCodes.Ldnull))));
-            body.OptimizeMacros();
+            body.UseShortForms();
         }
     }
 }

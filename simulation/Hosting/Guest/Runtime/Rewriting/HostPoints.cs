@@ -72,6 +72,6 @@ internal sealed class HostPoints(ModuleDefinition module, HookType hook)
             il.Precede(exit, il.Notify(hook, call, il.Create(OpCodes.Ldnull)));
         }
 
-        method.Body.OptimizeMacros();
+        method.Body.UseShortForms();
     }
 }

@@ -22,22 +22,44 @@ internal sealed class ModuleActivation(ModuleDefinition module, HookType hook)
         module.LookupToken(new MetadataToken(TokenType.TypeDef, 1)) is TypeDefinition global && global.GetStaticConstructor() is not null;
 
     /// <summary>The checks for the modules that a method uses, in the order of their first use.</summary>
-    public IEnumerable<MethodReference> ChecksOf(MethodDefinition method) =>
-        method.Body.Instructions.SelectMany(TypesActivatedBy).Select(CheckOf).OfType<MethodReference>().Distinct();
-
-    private static IEnumerable<TypeReference> TypesActivatedBy(Instruction instruction) => instruction switch
+    public List<MethodReference> ChecksOf(MethodDefinition method)
     {
-        { OpCode.Code: Code.Ldtoken } => [],
-        { Operand: MethodReference called } => [.. PartsOf(called.DeclaringType), .. ArgumentsOf(called)],
-        { OpCode.Code: Code.Ldsfld or Code.Ldsflda or Code.Stsfld, Operand: FieldReference field } => PartsOf(field.DeclaringType),
-        { OpCode.Code: Code.Box or Code.Constrained, Operand: TypeReference type } => PartsOf(type),
-        _ => [],
-    };
+        List<MethodReference> checks = [];
+        foreach (Instruction instruction in method.Body.Instructions)
+        {
+            switch (instruction.OpCode.Code, instruction.Operand)
+            {
+                case (not Code.Ldtoken, MethodReference called):
+                    AddChecks(called.DeclaringType, checks);
+                    AddChecks(called, checks);
+                    break;
+                case (Code.Ldsfld or Code.Ldsflda or Code.Stsfld, FieldReference field):
+                    AddChecks(field.DeclaringType, checks);
+                    break;
+                case (Code.Box or Code.Constrained, TypeReference type):
+                    AddChecks(type, checks);
+                    break;
+            }
+        }
 
-    private static IEnumerable<TypeReference> PartsOf(TypeReference type) => [type.GetElementType(), .. ArgumentsOf(type)];
+        return checks;
+    }
 
-    private static IEnumerable<TypeReference> ArgumentsOf(MemberReference member) =>
-        member is IGenericInstance generic ? generic.GenericArguments.SelectMany(PartsOf) : [];
+    private void AddChecks(MemberReference used, List<MethodReference> checks)
+    {
+        if (used is TypeReference type && CheckOf(type.GetElementType()) is { } check && !checks.Contains(check))
+        {
+            checks.Add(check);
+        }
+
+        if (used is IGenericInstance generic)
+        {
+            foreach (TypeReference argument in generic.GenericArguments)
+            {
+                AddChecks(argument, checks);
+            }
+        }
+    }
 
     private MethodDefinition? CheckOf(TypeReference type)
     {

@@ -6,6 +6,7 @@ using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using MethodDefinition = Mono.Cecil.MethodDefinition;
@@ -39,8 +40,23 @@ internal sealed class ProgramPatcher(params string[] frameworks)
     /// <summary>The versions of the frameworks, on which the rewritten code depends.</summary>
     public string Versions => string.Join(' ', frameworks.Select(Path.GetFileName));
 
+    /// <summary>The text from which <see cref="With"/> creates an equal patcher in another process.</summary>
+    public string Settings => RecordCodec.Encode(new Options(frameworks, FindsRaces, ResetsStatics, KeepsFrames, ShowsOwners));
+
     // Read on first use: most programs need no patch.
     private HookType Hook => field ??= HookType.Of(ModuleDefinition.ReadModule(Path.Join(frameworks[0], "System.Private.CoreLib.dll")));
+
+    public static ProgramPatcher With(string settings)
+    {
+        Options options = RecordCodec.Decode<Options>(settings);
+        return new ProgramPatcher([.. options.Frameworks])
+        {
+            FindsRaces = options.FindsRaces,
+            ResetsStatics = options.ResetsStatics,
+            KeepsFrames = options.KeepsFrames,
+            ShowsOwners = options.ShowsOwners,
+        };
+    }
 
     /// <summary>A quick test, which does not read the assembly's code.</summary>
     public bool MayChange(string path, bool isFramework) =>
@@ -177,4 +193,7 @@ internal sealed class ProgramPatcher(params string[] frameworks)
         module.Write(code, hasSymbols ? new() { SymbolStream = symbols, SymbolWriterProvider = new PortablePdbWriterProvider() } : new());
         return new PatchedAssembly(code.ToArray(), hasSymbols ? symbols.ToArray() : null);
     }
+
+    private sealed record Options(
+        IReadOnlyList<string> Frameworks, bool FindsRaces, bool ResetsStatics, bool KeepsFrames, bool ShowsOwners);
 }

@@ -5,6 +5,7 @@ using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Model.Cache;
+using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
@@ -16,12 +17,15 @@ internal sealed class RewrittenAssemblies
     private readonly ContentCache _cache;
     private readonly AssemblyKeys _keys;
     private readonly PrecompiledAssemblies _precompiled;
+    private readonly string _runtime;
+    private Func<string, bool>? _rewriter;
 
     /// <param name="patcher">Rewrites the assemblies that are not in the cache.</param>
     /// <param name="runtime">The folder of the private runtime. Its name identifies the framework, the patcher and the handlers.</param>
-    public RewrittenAssemblies(ProgramPatcher patcher, string runtime)
+    /// <param name="rewriter">Waits while another process executes a <see cref="RewriteJob"/>. False if this thread cannot ask it.</param>
+    public RewrittenAssemblies(ProgramPatcher patcher, string runtime, Func<string, bool>? rewriter = null)
     {
-        _patcher = patcher;
+        (_patcher, _runtime, _rewriter) = (patcher, runtime, rewriter);
         _cache = PrecompiledAssemblies.SourcesOf(runtime);
         _precompiled = new PrecompiledAssemblies(runtime);
         var effects = new ContentCache(Path.Join(runtime, "effects"), CacheLimits.Effects);
@@ -52,7 +56,7 @@ internal sealed class RewrittenAssemblies
         if (_patcher.MayChange(path, isFramework: folders is []))
         {
             string key = _keys.Of(path, folders);
-            using FileStream? cached = _cache.Open(key);
+            using FileStream? cached = _cache.Open(key) ?? AskRewriter(key, path, folders);
             if (cached is null)
             {
                 _cache.Add(key, content = Encode(_patcher.Patch(path, folders)));
@@ -75,8 +79,21 @@ internal sealed class RewrittenAssemblies
         return content is [] ? context.LoadFromAssemblyPath(path) : Decode(context, content);
     }
 
-    private static byte[] Encode(PatchedAssembly? patched) =>
+    public static byte[] Encode(PatchedAssembly? patched) =>
         patched is null ? [] : [.. patched.Code, .. patched.Symbols ?? [], .. BitConverter.GetBytes(patched.Symbols?.Length ?? 0)];
+
+    private FileStream? AskRewriter(string key, string path, string[] folders)
+    {
+        if (_rewriter?.Invoke(RecordCodec.Encode(new RewriteJob(_runtime, key, path, folders, _patcher.Settings))) != true)
+        {
+            return null;
+        }
+
+        // With a cache that is full or read-only, each further assembly would be rewritten twice.
+        FileStream? result = _cache.Open(key);
+        _rewriter = result is null ? null : _rewriter;
+        return result;
+    }
 
     private static Assembly Decode(AssemblyLoadContext context, byte[] content)
     {

@@ -25,7 +25,7 @@ internal sealed class ServicePoints(ModuleDefinition module, HookType hook)
             {
                 method.Body.SimplifyMacros();
                 Insertion.Apply(method.Body, Array.ConvertAll(calls, call => Surround(method.Body, call)));
-                method.Body.OptimizeMacros();
+                method.Body.UseShortForms();
             }
         }
     }

@@ -149,7 +149,7 @@ internal sealed class StaticsRewriter(ModuleDefinition module, HookType hook)
 
         Instruction first = method.Body.Instructions[0];
         Array.ForEach(entry, check => il.InsertBefore(first, check));
-        method.Body.OptimizeMacros();
+        method.Body.UseShortForms();
         return true;
     }
 

@@ -22,11 +22,6 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     // Longer methods of packages fill generated tables, and the cost of inserting code grows with the square of their length.
     private const int PackageInstructionsMax = 10_000;
 
-    private static readonly HashSet<string> Synchronization = new(StringComparer.Ordinal)
-    {
-        "System.Threading.Interlocked", "System.Threading.Lock", "System.Threading.Monitor", "System.Threading.Volatile",
-    };
-
     private readonly HashSet<IMetadataScope> _missing = [];
     private readonly AccessLabels _labels = new();
     private readonly PackageHook _package = new(module, hook);
@@ -103,8 +98,11 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
         _ => [],
     };
 
+    private static bool Synchronizes(MethodReference called) =>
+        called.DeclaringType is { Namespace: "System.Threading", Name: "Interlocked" or "Lock" or "Monitor" or "Volatile" };
+
     private static bool IsSynchronization(Instruction access) => access.Previous?.OpCode.Code == Code.Volatile
-        || (access.Operand is MethodReference called && Synchronization.Contains(called.DeclaringType.FullName));
+        || (access.Operand is MethodReference called && Synchronizes(called));
 
     private IEnumerable<Insertion> PlanInProgram(MethodDefinition method)
     {
@@ -175,7 +173,7 @@ internal sealed class SwitchPoints(ModuleDefinition module, HookType hook, bool 
     private bool IsShared(Instruction instruction) => instruction.OpCode.Code switch
     {
         Code.Call or Code.Callvirt => instruction.Operand is MethodReference called
-            && (Synchronization.Contains(called.DeclaringType.FullName) || CollectionCall.Is(called)),
+            && (Synchronizes(called) || CollectionCall.Is(called)),
         >= Code.Ldelema and <= Code.Stelem_Any => true,
         >= Code.Ldfld and <= Code.Stsfld => IsShared((FieldReference)instruction.Operand),
         _ => false,

@@ -45,7 +45,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
                 }
             }
 
-            method.Body.OptimizeMacros();
+            method.Body.UseShortForms();
         }
     }
 
@@ -86,7 +86,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
 
     // Dictionary and HashSet enumerate in the order of insertion. Packages mostly use the other tables as caches.
     private bool UsesHashOrder(MethodReference called, TypeReference owner, MethodDefinition caller) =>
-        called.Name == nameof(GetHashCode) || owner.FullName == "System.HashCode"
+        called.Name == nameof(GetHashCode) || owner is { Namespace: "System", Name: nameof(HashCode) }
             ? !isPackage && !caller.Name.EndsWith(nameof(GetHashCode), StringComparison.Ordinal)
             : owner.Name.Split('`')[0] is "ConcurrentDictionary" or "Hashtable" or "ImmutableDictionary" or "ImmutableHashSet"
                     or "FrozenDictionary" or "FrozenSet"
@@ -109,7 +109,7 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
             bool isLocal = !isPackage && UsesLocalTime(called, owner);
             il.Precede(call, il.Notify(hook, kind, isLocal ? il.Create(OpCodes.Ldstr, called.Name) : il.Create(OpCodes.Ldnull)));
         }
-        else if (owner.FullName == "System.Threading.Tasks.Task" && called.Name is "get_IsFaulted" or "get_Status"
+        else if (called.Name is "get_IsFaulted" or "get_Status" && owner.FullName == "System.Threading.Tasks.Task"
             && call.Previous?.OpCode.OpCodeType != OpCodeType.Prefix)
         {
             il.Precede(call, ShowTop(il, ThreadCall.InspectTask));
