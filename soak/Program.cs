@@ -1,16 +1,15 @@
+using System.Runtime.CompilerServices;
 using SimGraph.Soak;
-#if MINIMAL
 using SimGraph.Soak.Commands;
-#else
-using SimGraph.Properties;
-using SimGraph.Soak.Commands.Full;
-#endif
+
+// Compiled programs may look for these public types in this assembly.
+[assembly: TypeForwardedTo(typeof(LockService.LockServer))]
+[assembly: TypeForwardedTo(typeof(SimGraph.Soak.Demo.LockPlan))]
 
 RuntimeRestart.IfUseful(args);
 using var signals = new StopSignals();
-var terminal = Terminal.OfProcess(signals.Interrupted);
-#if MINIMAL
-return new SimGraphApp(scenarios: [], new MinimalEdition(), terminal).Run(args);
-#else
-return new SimGraphApp(ScenarioCatalog.All, new FullEdition(ScenarioCatalog.ClusterBench), terminal).Run(args);
-#endif
+
+// A minimal installation lacks this assembly.
+var full = Type.GetType("SimGraph.Soak.Commands.FullEdition, SimGraph.Soak.Full");
+IEdition edition = full is null ? new MinimalEdition() : (IEdition)Activator.CreateInstance(full)!;
+return new SimGraphApp(edition.Scenarios, edition, Terminal.OfProcess(signals.Interrupted)).Run(args);

@@ -7,7 +7,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands.Full;
+using SimGraph.Soak.Commands;
 using SimGraph.Tests.Hosting;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -7,7 +7,7 @@ using SimGraph.Peers.Logs;
 using SimGraph.Peers.Replication;
 using SimGraph.Peers.Stores;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands.Full;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Bench.Storage;
 
 using var signals = new StopSignals();

@@ -1,7 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.Commands.Full;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;
@@ -12,7 +11,7 @@ internal sealed record CommandRun(int ExitCode, string Out, string Error)
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, params string[] args) => Of(scenarios, CancellationToken.None, args);
 
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, CancellationToken interrupted, params string[] args) =>
-        Of(scenarios, new FullEdition(), args, interrupted);
+        Of(scenarios, new FullEdition(clusterBench: null), args, interrupted);
 
     public static CommandRun OfMinimalEdition(params string[] args) => Of([], new MinimalEdition(), args, CancellationToken.None);
 

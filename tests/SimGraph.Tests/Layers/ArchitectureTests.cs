@@ -69,7 +69,8 @@ public sealed class ArchitectureTests
 
     [Theory]
     [MemberData(nameof(Projects))]
-    [InlineData("simgraph")]
+    [InlineData("SimGraph.Soak.Core")]
+    [InlineData("SimGraph.Soak.Full")]
     public void No_static_field_can_change(string project)
     {
         IEnumerable<string> mutable = Assembly.Load(project).GetTypes()
@@ -122,16 +123,6 @@ public sealed class ArchitectureTests
         where import.StartsWith("SimGraph.Hosting.Guest", StringComparison.Ordinal)
         select $"{type.Name} imports {import}");
 
-    // ShippedScenario has its two imports inside "#if !MINIMAL".
-    [Fact]
-    public void The_minimal_edition_imports_only_what_it_compiles() => Assert.Equal(
-        ["ShippedScenario imports SimGraph.Properties.Tracing", "ShippedScenario imports SimGraph.Shipped"],
-        from type in SourceType.AllIn("soak")
-        where IsInMinimalEdition(type.Namespace)
-        from import in type.Imports
-        where !IsInMinimalEdition(import)
-        select $"{type.Name} imports {import}");
-
     // AMQP has no turns, and so no conversation. The guest follows its commands itself.
     [Fact]
     public void Only_the_list_of_servers_uses_the_code_of_a_server() => Assert.Equal(
@@ -146,7 +137,8 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
     [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
-    [InlineData("soak", "simgraph")]
+    [InlineData("soak/Core", "SimGraph.Soak.Core")]
+    [InlineData("soak/Full", "SimGraph.Soak.Full")]
     public void Folders_form_exactly_the_listed_cycles(string project, string assembly)
     {
         IEnumerable<(string, string)> exempt =
@@ -167,19 +159,13 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
     [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
-    [InlineData("soak", "SimGraph.Soak")]
+    [InlineData("soak/Core", "SimGraph.Soak")]
+    [InlineData("soak/Full", "SimGraph.Soak")]
     public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(
         from type in SourceType.AllIn(project)
         let expected = string.Join('.', type.Folders.Prepend(root))
         where type is { IsBesidePublicType: false, Namespace: not "" } && type.Namespace != expected
         select $"{type.Name} belongs in {expected}");
-
-    private static bool IsInMinimalEdition(string space) => space.Split('.') switch
-    {
-        ["SimGraph", "Soak", .. var folders] => folders is not (["Nightly" or "Tools", ..] or ["Commands", "Full", ..]),
-        ["SimGraph", var project, ..] => project is "Runtime" or "Simulation" or "Hosting",
-        var package => package is not (["Npgsql" or "NetMQ", ..] or ["Microsoft", "Coyote" or "Data", ..]),
-    };
 
     private static string LayerOf(SourceType type) => type.Folders.FirstOrDefault(EntryPoints);
 

@@ -92,7 +92,7 @@ public sealed class CommandOutputTests : IDisposable
     public void The_notes_of_a_Compose_file_leave_a_pass_short(bool listsAll, int count, string last)
     {
         string file = Path.Join(_folder.Path, "compose.yaml");
-        string program = typeof(Terminal).Assembly.Location;
+        string program = typeof(CommandOutputTests).Assembly.Location;
         IEnumerable<string> services = Enumerable.Range(0, 5).Select(i => $"  s{i}: {{ build: '{program}', extra_hosts: [a=b] }}");
         File.WriteAllLines(file, ["services:", .. services, "x-simgraph: { workload: s4 }"]);
         using var notes = new StringWriter();

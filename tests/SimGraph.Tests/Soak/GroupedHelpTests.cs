@@ -2,7 +2,6 @@ using System.CommandLine;
 using SimGraph.Properties;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
-using SimGraph.Soak.Commands.Full;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;

@@ -9,6 +9,10 @@ public sealed class MinimalEditionTests
     public void Its_help_lists_the_advanced_commands_of_the_full_edition() =>
         Assert.Equal(CommandRun.Of([], "--help"), CommandRun.OfMinimalEdition("--help"));
 
+    [Fact, LinuxOnly("other systems refuse the command host earlier")]
+    public void It_cannot_host_the_database() =>
+        CommandRun.OfMinimalEdition("host", "--shipped").AssertIsUsageError("lacks the graph database");
+
     [Theory]
     [InlineData("soak --time 1m")]
     [InlineData("check --model kv history.txt")]

@@ -1,0 +1,68 @@
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.UserScenarios;
+
+namespace SimGraph.Soak.Scenarios;
+
+/// <summary>The scenarios that a command line can refer to.</summary>
+/// <param name="Classes">The built-in scenarios, or the scenario classes of a user's assembly.</param>
+/// <param name="Name">The name of the requested scenario; null selects the only class, or else the only test.</param>
+internal sealed record ScenarioChoice(IReadOnlyList<IScenario> Classes, string? Name)
+{
+    /// <summary>The scenarios of a user's tests. Finding them runs those tests, so a command about a class does not ask for them.</summary>
+    public Lazy<IReadOnlyList<TestScenario>> Tests { get; init; } = new(static () => []);
+
+    public IReadOnlyList<IScenario> All => [.. Classes, .. Tests.Value];
+
+    /// <summary>Whether the projects of a recording run as they were last built.</summary>
+    public bool SkipsBuild { get; init; }
+
+    /// <exception cref="UsageException">No scenario has this name, or there are several and no name is given.</exception>
+    public IScenario Wanted => Name switch
+    {
+        not null => Open(Name),
+        _ when Classes is [IScenario onlyClass] => onlyClass,
+        _ when All is [IScenario onlyTest] => Open(onlyTest.Name),
+        _ => throw new UsageException($"say which scenario with --scenario NAME; there are: {ScenarioNames.Join(All)}"),
+    };
+
+    /// <inheritdoc cref="ScenarioAssembly.Load"/>
+    public static ScenarioChoice OfAssembly(string path, TextWriter? notes = null)
+    {
+        (IScenario[] classes, Lazy<IReadOnlyList<TestScenario>> tests) = ScenarioAssembly.Load(path, notes);
+        return new ScenarioChoice(classes, Name: null) { Tests = tests };
+    }
+
+    /// <summary>Returns a scenario that is ready to run. The one that an earlier call has returned must no longer run.</summary>
+    /// <exception cref="UsageException">There is no such scenario, or its test cannot be invoked.</exception>
+    public IScenario Open(string name)
+    {
+        IScenario scenario = Find(name);
+        foreach (TestScenario other in Tests.IsValueCreated ? Tests.Value.Where(test => test != scenario) : [])
+        {
+            other.Close();
+        }
+
+        (scenario as TestScenario)?.Open();
+        return scenario;
+    }
+
+    /// <summary>The scenario of a recording.</summary>
+    /// <param name="artifact">The recording.</param>
+    /// <param name="shipped">Creates the scenario if the run is one of <c>--shipped</c>.</param>
+    /// <param name="print">Receives the output of hosted programs.</param>
+    /// <param name="cancellation">Cancels the build of hosted programs.</param>
+    /// <exception cref="UsageException">No scenario has the recorded name, or the hosted programs no longer exist.</exception>
+    public IScenario Of(RunArtifact artifact, ShippedScenario.Factory shipped, Action<string>? print, CancellationToken cancellation) =>
+        (Has(artifact.Scenario) ? null : HostedPrograms.Of(artifact, shipped, print, SkipsBuild, cancellation))
+        ?? Open(artifact.Scenario);
+
+    /// <inheritdoc cref="TestScenario.Adopt"/>
+    public RunArtifact Adopt(RunArtifact recording) => IsClass(Name ?? recording.Scenario) || Tests.Value is []
+        ? recording : TestScenario.Adopt(recording, All, Name is null ? null : Find(Name));
+
+    public bool Has(string name) => IsClass(name) || Tests.Value.Any(test => test.Name == name);
+
+    private bool IsClass(string name) => Classes.Any(one => one.Name == name);
+
+    private IScenario Find(string name) => ScenarioNames.Find(IsClass(name) ? Classes : All, name);
+}

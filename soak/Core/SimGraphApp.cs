@@ -1,0 +1,87 @@
+// System.CommandLine parses the arguments. Every usage error becomes one line on standard error and exit code 1. An unexpected exception is
+// a harness failure, with exit code 7.
+
+using System.CommandLine;
+using System.CommandLine.Parsing;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Commands;
+using SimGraph.Soak.Results;
+
+namespace SimGraph.Soak;
+
+/// <summary>The command <c>simgraph</c>.</summary>
+internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
+{
+    public int Run(string[] args) => Invoke(Build, args, terminal);
+
+    /// <summary>Parses and runs a command line, and turns errors into messages and exit codes.</summary>
+    internal static int Invoke(Func<RootCommand> build, string[] args, Terminal terminal)
+    {
+        try
+        {
+            RootCommand root = build();
+            ParseResult parsed = root.Parse(args);
+            if (parsed.Errors.Count > 0)
+            {
+                var mistake = new UsageException($"{BestOf(parsed.Errors)} (see {PathOf(parsed.CommandResult)} --help)");
+                return parsed.CommandResult.Command.Action is ReportingAction action
+                    ? action.Refuse(parsed, CommandFailure.Of(mistake, terminal.Interrupted)) : throw mistake;
+            }
+
+            return parsed.Invoke(new InvocationConfiguration
+            {
+                Output = terminal.Unfiltered,
+                Error = terminal.Error,
+                EnableDefaultExceptionHandler = false,
+                ProcessTerminationTimeout = null,
+            });
+        }
+#pragma warning disable CA1031 // Last resort: report a harness failure with its stack trace.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            var failure = CommandFailure.Of(exception, terminal.Interrupted);
+            terminal.Error.WriteLine($"simgraph: {Launcher.AdaptMessage(failure.Message)}");
+            return failure.ExitCode;
+        }
+    }
+
+    internal RootCommand Build()
+    {
+        List<(Command Command, Example[] Examples)> commands =
+        [
+            (DemoCommand.Create(terminal), DemoCommand.Examples),
+            (TestCommand.Create(terminal), TestCommand.Examples),
+            (RunCommand.Create(scenarios, terminal), RunCommand.Examples),
+            (ExploreCommand.Create(scenarios, terminal), ExploreCommand.Examples),
+            (GuideCommand.Create(scenarios, terminal), GuideCommand.Examples),
+            (ReproCommand.Create(scenarios, edition, terminal), ReproCommand.Examples),
+            (HostCommand.Create(edition, terminal), HostCommand.Examples),
+            (ShrinkCommand.Create(scenarios, edition, terminal), ShrinkCommand.Examples),
+            (CauseCommand.Create(scenarios, edition, terminal), CauseCommand.Examples),
+            (ScenariosCommand.Create(scenarios, terminal), []),
+            (RepeatRunsCommand.Create(), []),
+            .. edition.CreateCommands(scenarios, terminal),
+        ];
+        var root = new RootCommand();
+        commands.ForEach(one => root.Add(one.Command));
+        HelpWithExamples.AddTo(root, commands.ToDictionary(static one => one.Command.Name, static one => one.Examples));
+        root.SetAction(int (_) => throw new UsageException("a command is required, such as test or host (see simgraph --help)"));
+        return root;
+    }
+
+    private static string BestOf(IReadOnlyList<ParseError> errors)
+    {
+        // An unrecognized argument usually causes the other errors.
+        ParseError best = errors.FirstOrDefault(error => error.Message.StartsWith("Unrecognized", StringComparison.Ordinal)) ?? errors[0];
+        string message = best.Message.TrimEnd('.');
+        return message.Length > 1 && char.IsUpper(message[0]) && char.IsLower(message[1])
+            ? char.ToLowerInvariant(message[0]) + message[1..] : message;
+    }
+
+    private static string PathOf(CommandResult command)
+    {
+        string name = command.Command is RootCommand ? "simgraph" : command.Command.Name;
+        return command.Parent is CommandResult parent ? $"{PathOf(parent)} {name}" : name;
+    }
+}
