@@ -1,17 +1,23 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Hosting.Driver.Results;
 
 // The body of a method matters only to the runs that execute it. A declaration matters to all, because frameworks find controllers,
 // handlers and columns by reflection. Three kinds of methods count with their bodies instead, so that adding one changes no other run:
 // those that the compiler generates, private ones that their class calls, and tests.
+//
+// A stored result is reused only if the methods that its run has executed are unchanged. A route may have no such run yet, so its hash
+// takes the methods from the call graph. That estimate decides only which routes are searched first.
 /// <summary>Hashes the user's assemblies, so that an edit changes only the hashes of what it may affect. Thread-safe.</summary>
-internal sealed class CodeHashes
+internal sealed partial class CodeHashes
 {
     private readonly ILookup<int, Body> _bodies;
 
@@ -48,6 +54,30 @@ internal sealed class CodeHashes
 
     /// <summary>The names of all source files, without their folders.</summary>
     public IReadOnlyList<string> Sources { get; }
+
+    // What a stable name keeps of the compiler's numbering, such as the position of a lambda in its method.
+    [GeneratedRegex(@"(?<=__[A-Za-z]*_?|\|_?|<)\d+", RegexOptions.CultureInvariant)]
+    private static partial Regex Ordinal { get; }
+
+    /// <summary>Returns a hash for each route: of the names of its calls, and of the methods that their callers can reach.</summary>
+    public static ulong[] OfRoutes(CallGraph graph, IEnumerable<IEnumerable<ObservedCall>> routes)
+    {
+        Dictionary<MethodDefinition, string> known = [];
+        return
+        [
+            .. from calls in routes
+               let bodies = graph.ReachedFrom(calls.SelectMany(static call => call.Stack)).Select(HashOf)
+               let names = calls.Select(static call => call.Name).Distinct()
+               select StableHash.Of(Hash(names.Concat(bodies).Order(StringComparer.Ordinal))),
+        ];
+
+        string HashOf(MethodDefinition method) =>
+            known.GetValueOrDefault(method) ?? (known[method] = Hash(CodeOf(method).Select(WithoutOrdinals)));
+
+        // One method often maps all routes, and a new lambda in it must not mark the later ones as changed.
+        static string WithoutOrdinals(string line) =>
+            line.StartsWith(OpCodes.Ldstr.Name, StringComparison.Ordinal) ? line : Ordinal.Replace(line, string.Empty);
+    }
 
     /// <summary>Returns the methods that a run has executed, and the lines of those that its result may show.</summary>
     public IEnumerable<NamedInput> Of(RunInputs inputs)
@@ -86,17 +116,22 @@ internal sealed class CodeHashes
         return name.StartsWith('.') ? $"a constructor of {SourceNameOf(type)}" : $"{SourceNameOf(type)}.{name}";
     }
 
-    private static Body BodyOf(MethodDefinition method)
+    private static string[] CodeOf(MethodDefinition method)
     {
         MethodBody body = method.Body;
         IEnumerable<string> handlers = body.ExceptionHandlers.Select(static one => $"{one.HandlerType} {one.CatchType} "
             + $"{one.TryStart?.Offset} {one.TryEnd?.Offset} {one.FilterStart?.Offset} {one.HandlerStart?.Offset} {one.HandlerEnd?.Offset}");
         IEnumerable<string> variables = body.Variables.Select(static one => MethodNumber.StableNameOf(one.VariableType));
+        return [DeclarationText.Of(method), .. variables, .. handlers, .. body.Instructions.Select(TextOf)];
+    }
+
+    private static Body BodyOf(MethodDefinition method)
+    {
         SequencePoint[] points = [.. method.DebugInformation.SequencePoints.Where(static point => !point.IsHidden)];
         string? path = points.FirstOrDefault()?.Document.Url;
         return new Body(
             SourceNameOf(method),
-            Hash([DeclarationText.Of(method), .. variables, .. handlers, .. body.Instructions.Select(TextOf)]),
+            Hash(CodeOf(method)),
             Hash([$"{path}", .. points.Select(static point => $"{point.StartLine}")]),
             path?.Split('/', '\\')[^1]);
     }

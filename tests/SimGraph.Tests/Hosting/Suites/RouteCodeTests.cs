@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Driver.Tests.Requests;
+using SimGraph.Hosting.Driver.Results;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace;
 using Xunit;
 
@@ -15,15 +16,15 @@ public sealed class RouteCodeTests
     [Fact]
     public void A_hash_depends_on_what_a_handler_reaches_and_not_on_its_position()
     {
-        using var methods = new OwnMethods([typeof(RouteCodeTests).Assembly.Location]);
-        var code = new RouteCode(methods);
+        using var graph = new CallGraph([typeof(RouteCodeTests).Assembly.Location]);
         SourceFrame[] frames = MapRoutes([new Prices()]);
 
-        ulong[] hashes = [.. frames.Select(frame => code.HashOf([new("SELECT", "SELECT") { Stack = [frame] }]))];
+        ulong[] hashes = CodeHashes.OfRoutes(graph, frames.Select(ObservedCall[] (frame) => [new("SELECT", "SELECT") { Stack = [frame] }]));
 
         Assert.Equal(hashes[0], hashes[1]);
         Assert.NotEqual(hashes[0], hashes[2]);
-        Assert.Contains(methods.At(frames[3]).SelectMany(methods.CalledBy), static callee => callee.DeclaringType.Name == nameof(Prices));
+        Assert.NotEqual(hashes[4], hashes[5]);
+        Assert.Contains(graph.ReachedFrom([frames[3]]), static callee => callee.DeclaringType.Name == nameof(Prices));
     }
 
     private static SourceFrame[] MapRoutes(IPrices[] prices)
@@ -36,6 +37,8 @@ public sealed class RouteCodeTests
         frames.Add(Map(static async () => await Task.Run(
             static async () => await Task.FromResult(11))));
         frames.Add(Map(() => prices[0].Read()));
+        frames.Add(Map(static () => "stock<1"));
+        frames.Add(Map(static () => "stock<2"));
         return [.. frames];
     }
 

@@ -135,7 +135,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
 
     private CurrentInputs ReadInputs()
     {
-        using var own = OwnMethods.Beside(Path);
+        using var own = CallGraph.Beside(Path);
         return new CurrentInputs(Path, own.Modules, _listed.Select(static test => test.Name).ToHashSet(),
             Environment.GetEnvironmentVariables());
     }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Driver.Results;
 using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Suites;
@@ -230,9 +231,9 @@ internal sealed class RequestSearches
             return;
         }
 
-        using var methods = OwnMethods.Beside(_path);
-        var code = new RouteCode(methods);
-        Array.ForEach(routes, route => _history.Compare(route.Key, code.HashOf([.. route.SelectMany(static one => one.Request.Calls)])));
+        using var graph = CallGraph.Beside(_path);
+        ulong[] hashes = CodeHashes.OfRoutes(graph, routes.Select(static route => route.SelectMany(static one => one.Request.Calls)));
+        Array.ForEach([.. routes.Zip(hashes)], route => _history.Compare(route.First.Key, route.Second));
     }
 
     private IEnumerable<Route> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();

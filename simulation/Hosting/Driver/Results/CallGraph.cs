@@ -3,18 +3,19 @@ using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Driver.Tests.Requests;
+namespace SimGraph.Hosting.Driver.Results;
 
-/// <summary>Finds methods in the user's own assemblies. Only the bodies of those that are asked for are read.</summary>
-internal sealed class OwnMethods : IDisposable
+/// <summary>The user's own assemblies, and which of their methods may call which. It reads only the bodies that it reaches.</summary>
+internal sealed class CallGraph : IDisposable
 {
     private readonly ModuleDefinition[] _modules;
     private readonly ILookup<string, TypeDefinition> _byName;
     private readonly ILookup<string, TypeDefinition> _bySourceName;
     private readonly ILookup<string, TypeDefinition> _byBase;
+    private readonly Dictionary<MethodDefinition, MethodDefinition[]> _callees = [];
 
     /// <param name="paths">The assemblies. One that cannot be read has no methods.</param>
-    public OwnMethods(IEnumerable<string> paths)
+    public CallGraph(IEnumerable<string> paths)
     {
         _modules = [.. paths.Select(Open).OfType<ModuleDefinition>()];
         TypeDefinition[] types = [.. _modules.SelectMany(static module => module.GetTypes())];
@@ -26,14 +27,30 @@ internal sealed class OwnMethods : IDisposable
 
     public IReadOnlyList<ModuleDefinition> Modules => _modules;
 
-    public static OwnMethods Beside(string program)
+    public static CallGraph Beside(string program)
     {
         IEnumerable<string> names = File.Exists(program) ? OwnAssemblies.Of(program) : [];
-        return new OwnMethods(names.Select(name => Path.Join(Path.GetDirectoryName(program), $"{name}.dll")));
+        return new CallGraph(names.Select(name => Path.Join(Path.GetDirectoryName(program), $"{name}.dll")));
     }
 
+    /// <summary>Returns the methods of some frames, and all that those may call, directly or not.</summary>
+    public IEnumerable<MethodDefinition> ReachedFrom(IEnumerable<SourceFrame> frames)
+    {
+        HashSet<MethodDefinition> seen = [];
+        List<MethodDefinition> reached = [.. frames.Distinct().SelectMany(At).Where(seen.Add)];
+        for (int i = 0; i < reached.Count; i++)
+        {
+            MethodDefinition[] callees = _callees.GetValueOrDefault(reached[i]) ?? (_callees[reached[i]] = [.. CalledBy(reached[i])]);
+            reached.AddRange(callees.Where(seen.Add));
+        }
+
+        return reached.Where(static method => method.HasBody);
+    }
+
+    public void Dispose() => Array.ForEach(_modules, static module => module.Dispose());
+
     /// <summary>Returns the methods of a frame. Only the line tells lambdas apart.</summary>
-    public IEnumerable<MethodDefinition> At(SourceFrame frame)
+    private IEnumerable<MethodDefinition> At(SourceFrame frame)
     {
         string name = frame.Method;
 
@@ -54,7 +71,7 @@ internal sealed class OwnMethods : IDisposable
     }
 
     /// <summary>Includes lambdas, state machines and overrides. Overloads with the same number of parameters count as one.</summary>
-    public IEnumerable<MethodDefinition> CalledBy(MethodDefinition caller)
+    private IEnumerable<MethodDefinition> CalledBy(MethodDefinition caller)
     {
         IEnumerable<MethodDefinition> called =
             from callee in caller.Body?.Instructions.Select(static one => one.Operand).OfType<MethodReference>() ?? []
@@ -66,8 +83,6 @@ internal sealed class OwnMethods : IDisposable
             select method;
         return called.Union(WithStateMachine(caller).Skip(1));
     }
-
-    public void Dispose() => Array.ForEach(_modules, static module => module.Dispose());
 
     private static IEnumerable<MethodDefinition> WithStateMachine(MethodDefinition method) => method.DeclaringType.NestedTypes
         .Where(type => type.Name.StartsWith($"<{method.Name}>d", StringComparison.Ordinal))
