@@ -80,7 +80,7 @@ internal abstract class Conversation
         return new ObservedCall(Join(names.Distinct()), Join(positions.Select(position => TextOf(messages[position]))))
         {
             Protocol = Protocol,
-            Statements = [.. names],
+            Statements = [.. names.Select(static name => new SqlStatement(name))],
             NullParameters = positions.Sum(position => messages[position].NullParameters),
             Answer = answers is [] ? null : error?.Text ?? Join(results.Select(static answer => answer.Text)),
             IsError = error is not null,

@@ -14,7 +14,7 @@ internal sealed record ObservedCall(string Name, string Text)
     public CallProtocol Protocol { get; init; } = CallProtocol.Sqlite;
 
     /// <summary>The parts of a batch without their values. Unlike in the name, none is omitted or cut off. Not for output.</summary>
-    public IReadOnlyList<string> Statements { get; init; } = [Name];
+    public IReadOnlyList<SqlStatement> Statements { get; init; } = [new(Name)];
 
     /// <summary>The keys or collections that it uses; none if any is unknown, and for SQL.</summary>
     public IReadOnlyList<DataAccess> Accesses { get; init; } = [];

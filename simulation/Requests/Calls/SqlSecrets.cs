@@ -305,7 +305,7 @@ internal sealed partial class SqlSecrets
             if (isHidden(value.Text, column))
             {
                 text.Append(_sql, end, value.Start - end).Append(HiddenLiteral);
-                end = value.Start + value.Text.Length;
+                end = value.End;
             }
         }
 

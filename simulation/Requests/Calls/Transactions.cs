@@ -3,6 +3,10 @@ namespace SimGraph.Hosting.Requests.Calls;
 /// <summary>Tells when the changes of calls become visible to others.</summary>
 internal static class Transactions
 {
+    public static bool IsBoundary(SqlStatement sql) => sql.Facts.OpensTransaction.HasValue;
+
+    public static bool IsOpenAfter(bool wasOpen, SqlStatement sql) => sql.Facts.OpensTransaction ?? wasOpen;
+
     /// <summary>Whether others can see the change of a call as soon as it has been executed.</summary>
     public static bool Commits(ObservedCall call)
     {
@@ -11,7 +15,7 @@ internal static class Transactions
             return false;
         }
 
-        return !call.IsInTransaction || call.Statements.Any(SqlText.Commits);
+        return !call.IsInTransaction || call.Statements.Any(static sql => sql.Facts.Commits);
     }
 
     /// <summary>Whether a call writes. In SQLite, <c>BEGIN</c> counts too, because it locks the whole database.</summary>
@@ -22,7 +26,7 @@ internal static class Transactions
             return true;
         }
 
-        return call.Protocol == CallProtocol.Sqlite && call.Statements.Any(SqlText.BeginsOrEndsTransaction);
+        return call.Protocol == CallProtocol.Sqlite && call.Statements.Any(IsBoundary);
     }
 
     /// <summary>SQLite is a library inside the test process, so its transaction would not end with a host.</summary>
@@ -39,9 +43,9 @@ internal static class Transactions
 
         // A query with a function, such as max(), only may write.
         static bool ChangesData(ObservedCall one) =>
-            one is { Writes: true, HasNoRows: false } && (!one.Protocol.IsSql || one.Statements.Any(SqlText.Changes));
+            one is { Writes: true, HasNoRows: false } && (!one.Protocol.IsSql || one.Statements.Any(static sql => sql.Facts.Changes));
 
-        static bool LeavesTransactionOpen(ObservedCall one) => one.Statements.Aggregate(false, SqlText.IsInTransactionAfter);
+        static bool LeavesTransactionOpen(ObservedCall one) => one.Statements.Aggregate(false, IsOpenAfter);
     }
 
     /// <summary>
@@ -63,7 +67,7 @@ internal static class Transactions
         }
 
         // Npgsql sends BEGIN together with the first statement, which then only looks like a commit.
-        bool hasBegun = writes[index - 1].Statements.Aggregate(false, SqlText.IsInTransactionAfter);
+        bool hasBegun = writes[index - 1].Statements.Aggregate(false, IsOpenAfter);
         return !hasBegun && !IsOpenInSqlite(next);
     }
 }

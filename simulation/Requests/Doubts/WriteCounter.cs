@@ -107,7 +107,7 @@ internal sealed class WriteCounter : DoubtAboutChanges
         bool hasOtherData = row.Unchanged.Where(column => !TableNames.IsCompared(column.Name, firstWrite))
             .Any(static column => !column.IsKey && Values.TimeOf(column.Old) is null);
         bool isRead = expected.Alone.Calls.Any(call => TableNames.IsRead(row.Table, call))
-            || firstWrite.Statements.Any(SqlText.ReturnsRows);
+            || firstWrite.Statements.Any(static sql => sql.Facts.HasReturning);
         return isRead && !hasOtherData;
     }
 

@@ -129,7 +129,7 @@ internal sealed partial class RequestStory
 
     // A poll that finds no work touches no row, and may then roll its transaction back.
     private static bool IsIdle(ObservedCall call) =>
-        call is { Owner: CallOwners.Background, Fault: null } and ({ HasNoRows: true } or { Statements: ["ROLLBACK"] });
+        call is { Owner: CallOwners.Background, Fault: null } and ({ HasNoRows: true } or { Statements: [{ Text: "ROLLBACK" }] });
 
     private bool IsRoundOfLongHold(ObservedCall call, RequestOutcome outcome) =>
         _trial.Hold == LongHold.Period && !_trial.IsBackground && call.Owner == CallOwners.Background && outcome.Polls.Contains(call.Name);

@@ -25,7 +25,7 @@ internal static class UnsentWrites
     private static List<ObservedCall> WritesOf(IEnumerable<ObservedCall> calls) =>
     [
         .. from call in calls
-           where call is { Writes: true, Owner: CallOwners.Request } && !call.Statements.All(SqlText.BeginsOrEndsTransaction)
+           where call is { Writes: true, Owner: CallOwners.Request } && !call.Statements.All(Transactions.IsBoundary)
            select call,
     ];
 

@@ -21,7 +21,8 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
     public string[] Statements => field ??=
     [
         .. exchange.Calls.Where(static call => TableNames.ReadsTable(call) || TableNames.WritesTable(call))
-            .SelectMany(static call => call.Statements).Select(static sql => Details.Replace(sql, string.Empty).Trim()).Distinct(),
+            .SelectMany(static call => call.Statements)
+            .Select(static sql => sql.Facts.Outline.ToUpperInvariant().Split(" SET ")[0]).Distinct(),
     ];
 
     /// <summary>The tables that it has used, the latest first.</summary>
@@ -72,10 +73,6 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
         _ when Blamed is not [] || exchange.Page.HasPage => "the application refuses the generated values",
         _ => $"the request gets status {exchange.Status}",
     };
-
-    [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT|SET)\b|\().*",
-        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.Singleline)]
-    private static partial Regex Details { get; }
 
     [GeneratedRegex(@"\S*(\d|anna|bert)\S*")]
     private static partial Regex Values { get; }

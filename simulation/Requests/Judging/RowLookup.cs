@@ -34,12 +34,13 @@ internal sealed record RowLookup(string Key, string Repair)
             return $"The lookup in {key} tests a range, which no unique index can do. Look up and insert in one serializable transaction.";
         }
 
-        if (SqlText.Mentions(condition, "OR"))
+        var reader = new SqlReader(condition);
+        if (reader.Mentions("OR"))
         {
             return $"Add a unique index for each alternative of the lookup in {key}, and handle its violation.";
         }
 
-        string[] filter = [.. otherColumns.Where(column => SqlText.Mentions(condition, column))];
+        string[] filter = [.. otherColumns.Where(reader.Mentions)];
         string? filtered = filter is [] ? null : $", filtered by the lookup's condition on {string.Join(" and ", filter)}";
         return $"Add a unique index on {key}{filtered}, and handle its violation.";
     }

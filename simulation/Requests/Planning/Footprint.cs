@@ -28,7 +28,7 @@ internal sealed class Footprint
         foreach (ObservedCall call in outcome.Calls.Where(isOfActor))
         {
             string[] read = [.. TableNames.ReadBy(call)], written = [.. TableNames.WrittenBy(call)];
-            if (call.IsInTransaction && call.Statements.Any(SqlText.BeginsOrEndsTransaction))
+            if (call.IsInTransaction && call.Statements.Any(Transactions.IsBoundary))
             {
                 // The end of a transaction publishes its writes, and releases its locks.
                 int begin = all.FindLastIndex(earlier => earlier.Call.Server == call.Server && !earlier.Call.IsInTransaction);
@@ -53,10 +53,9 @@ internal sealed class Footprint
 
     // A snapshot fixes what all later queries of its transaction see, and a foreign key lets a deletion collide with other tables.
     private static bool IsOpaque(ObservedCall call, bool namesTables) => !namesTables
-        || call.Statements.Any(static sql =>
-            SqlText.Deletes(sql) || SqlText.Mentions(sql, "SERIALIZABLE") || SqlText.Mentions(sql, "REPEATABLE"));
+        || call.Statements.Any(static sql => sql.Facts is { Deletes: true } or { Isolation: "SERIALIZABLE" or "REPEATABLE READ" });
 
-    private static bool LocksWhatItReads(string sql) => SqlText.Mentions(sql, "FOR");
+    private static bool LocksWhatItReads(SqlStatement sql) => sql.Facts.HasFor;
 
     private static bool Meet(string[] first, string[] second) =>
         first.Any(one => second.Any(other => one == WholeServer || other == WholeServer || TableNames.Matches(one, other)));

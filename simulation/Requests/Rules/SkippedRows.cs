@@ -59,7 +59,7 @@ internal sealed class SkippedRows : RequestRule
         // A request that changes less than a page usually means to: for example, it takes only the first free seat. With paging by offset,
         // more than half a page is enough, because the first page may also contain rows that the request filters out in memory.
         bool pagesByOffset = !OneBatch.IsSingleQuery(evidence)
-            && evidence.Trial.First.Calls.SelectMany(static call => call.Statements).Any(static sql => SqlText.Mentions(sql, "OFFSET"));
+            && evidence.Trial.First.Calls.SelectMany(static call => call.Statements).Any(static sql => sql.Facts.HasOffset);
         int changedMin = pagesByOffset ? (evidence.State.Count / 2) + 1 : evidence.State.Count;
         return changed >= changedMin && changed > originals.Length && changed < all
             ? $"It succeeds, but changes only {changed} of {all} rows of {table}. Each copy should have changed."

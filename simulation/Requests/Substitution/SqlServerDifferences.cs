@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -12,12 +11,8 @@ namespace SimGraph.Hosting.Requests.Substitution;
 /// <summary>Lowers a verdict to a warning if its trial depends on a difference between PostgreSQL and SQL Server.</summary>
 /// <param name="report">What the run of the trial has met.</param>
 /// <param name="handlers">The application's uses of <c>SqlException</c>.</param>
-internal sealed partial class SqlServerDifferences(SubstitutionReport report, IReadOnlyList<SqlExceptionUse> handlers)
+internal sealed class SqlServerDifferences(SubstitutionReport report, IReadOnlyList<SqlExceptionUse> handlers)
 {
-    [GeneratedRegex(
-        "ISOLATION LEVEL (SERIALIZABLE|REPEATABLE READ|READ UNCOMMITTED)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex OtherIsolation { get; }
-
     public RequestVerdict Review(RequestVerdict verdict, TrialResult trial)
     {
         if (Find(trial) is not { } difference)
@@ -48,9 +43,9 @@ internal sealed partial class SqlServerDifferences(SubstitutionReport report, IR
     private static string? FindIsolation(ObservedCall[] calls)
     {
         bool isConcurrent = calls.Any(static call => call.ReleaseStep is not null) && calls.DistinctBy(SessionOf).Count() > 1;
-        Match? level = calls.SelectMany(static call => call.Statements).Select(static sql => OtherIsolation.Match(sql))
-            .FirstOrDefault(static match => match.Success);
-        return isConcurrent && level is not null ? $"it takes other locks at the isolation level {level.Groups[1]}" : null;
+        string? level = calls.SelectMany(static call => call.Statements).Select(static sql => sql.Facts.Isolation)
+            .FirstOrDefault(static one => one is "SERIALIZABLE" or "REPEATABLE READ" or "READ UNCOMMITTED");
+        return isConcurrent && level is not null ? $"it takes other locks at the isolation level {level}" : null;
     }
 
     // Which rows a query touches depends on its plan, so any read of the table counts.

@@ -102,6 +102,6 @@ internal sealed class SchedulerCalls
         }
 
         static bool IsUncommitted(ObservedCall call) =>
-            TableNames.WritesTable(call) && call.Statements.Aggregate(call.IsInTransaction, SqlText.IsInTransactionAfter);
+            TableNames.WritesTable(call) && call.Statements.Aggregate(call.IsInTransaction, Transactions.IsOpenAfter);
     }
 }

@@ -131,7 +131,7 @@ public sealed class SchemaProperties
 
         // The text hides the values of a statement that mentions a secret, as the decoders of the servers do.
         private static ObservedCall CallOf(string sql) =>
-            Call(SqlText.ShapeOf(sql)) with { Text = new SqlSecrets(sql).Text, Statements = SqlText.WholeShapesOf(sql) };
+            Call(SqlText.ShapeOf(sql)) with { Text = new SqlSecrets(sql).Text, Statements = SqlStatement.AllIn(sql) };
 
         private string[] Statements(Write write, int index)
         {

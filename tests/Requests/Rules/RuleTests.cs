@@ -18,7 +18,8 @@ public sealed class RuleTests
     private const string OwnQuery = "SELECT FROM users WHERE id = 1";
 
     private static readonly ObservedCall Claim = Call("UPDATE jobs SET state", owner: CallOwners.Background) with { Worker = "Worker" };
-    private static readonly ObservedCall Finish = Claim with { Name = "UPDATE jobs SET done", Statements = ["UPDATE jobs SET done"] };
+    private static readonly ObservedCall Finish =
+        Claim with { Name = "UPDATE jobs SET done", Statements = [new("UPDATE jobs SET done")] };
     private static readonly ObservedCall Deliver = Call("deliver", ServerRole.Broker, CallOwners.Background) with { Writes = false };
     private static readonly JudgedRequest Sale = new($"200 {One}") { Twice = $"200 {Two}" };
     private static readonly JudgedRequest Purchase = new($"200 {Order}");

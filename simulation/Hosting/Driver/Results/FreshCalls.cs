@@ -45,6 +45,7 @@ internal sealed class FreshCalls
         return string.Join(' ', partners.Prepend((run.Tests[^1].Name, run.Requests.Route)).Select(_hashes.GetValueOrDefault));
     }
 
-    private static string HashOf(ObservedRequest request) =>
-        ContentCache.KeyOf([], request.Calls.SelectMany(static call => call.Statements).Prepend($"{request.Route} {request.Status}"));
+    private static string HashOf(ObservedRequest request) => ContentCache.KeyOf(
+        [],
+        request.Calls.SelectMany(static call => call.Statements, static (_, sql) => sql.Text).Prepend($"{request.Route} {request.Status}"));
 }

@@ -92,8 +92,8 @@ internal sealed class MemoryStoreCalls(CallWatch watch)
     {
         string text = string.Join("; ", statements.Distinct());
         MachineFaultKind[] faults = CallFault.With(CallPart.Request, actions);
-        return new ObservedCall(text, text)
-            { Protocol = CallProtocol.InMemory, Server = "memory", Statements = statements, Faults = faults };
+        SqlStatement[] parts = Array.ConvertAll(statements, static one => new SqlStatement(one));
+        return new ObservedCall(text, text) { Protocol = CallProtocol.InMemory, Server = "memory", Statements = parts, Faults = faults };
     });
 
     private static bool IsModified(object entry, object property) => ProgramObjects.Invoke(

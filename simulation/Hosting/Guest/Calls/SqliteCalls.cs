@@ -22,6 +22,7 @@ internal sealed class SqliteCalls(CallWatch watch)
     private static readonly TimeSpan RetryPauseMax = TimeSpan.FromMilliseconds(200);
 
     private readonly List<Execution> _running = [];
+    private readonly TextCache<SqlStatement[]> _statements = Caller.Unsimulated(SqlStatement.NewCache);
 
     private SqliteLibraries Sqlite => watch.Process.Assemblies.Sqlite;
 
@@ -48,26 +49,26 @@ internal sealed class SqliteCalls(CallWatch watch)
         return execution is null ? result : Record(execution, result);
     }
 
-    private static ObservedCall? Describe(string sql, string withValues, SqlSecrets secrets)
+    private ObservedCall? Describe(string sql, string withValues, SqlSecrets secrets)
     {
         string shape = SqlText.ShapeOf(SqlText.Shorten(sql));
         string text = SqlText.Shorten(secrets.Text);
-        string[] statements = SqlText.WholeShapesOf(sql);
+        SqlStatement[] statements = _statements.Get(sql);
         bool isRoutine = shape.StartsWith("PRAGMA", StringComparison.OrdinalIgnoreCase)
-            || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !statements.Any(SqlText.ReadsTable));
+            || (shape.StartsWith("SELECT", StringComparison.OrdinalIgnoreCase) && !statements.Any(static sql => sql.Facts.HasFrom));
         return isRoutine ? null : new ObservedCall(shape, MessageText.Line(text, SqlText.LineMax))
         {
             Protocol = CallProtocol.Sqlite,
             Server = "sqlite",
             Statements = statements,
             NullParameters = SqlText.CountNulls(withValues) - SqlText.CountNulls(sql),
-            Writes = Array.Exists(statements, static one => SqlText.Changes(one) || SqlText.Commits(one)),
+            Writes = Array.Exists(statements, static one => one.Facts.Changes || one.Facts.Commits),
         };
     }
 
     private static bool UsesLatestWrite(ObservedCall call) => call.Statements.Any(static sql =>
-        sql.Contains("last_insert_rowid", StringComparison.OrdinalIgnoreCase)
-        || sql.Contains("changes(", StringComparison.OrdinalIgnoreCase));
+        sql.Text.Contains("last_insert_rowid", StringComparison.OrdinalIgnoreCase)
+        || sql.Text.Contains("changes(", StringComparison.OrdinalIgnoreCase));
 
     private bool IsShared(nint connection) =>
         Text("sqlite3_db_filename", connection) is [] && !Sqlite.Connections.Contains((connection, watch.Owner.Value));
@@ -167,7 +168,8 @@ internal sealed class SqliteCalls(CallWatch watch)
     private List<MachineFaultKind> FaultsOf(ObservedCall call, nint statement, nint connection)
     {
         const int Reading = 1, Writing = 2;
-        int needed = !Is("sqlite3_stmt_readonly", statement) ? Writing : call.Statements.Any(SqlText.ReadsTable) ? Reading : 0;
+        bool readsTable = call.Statements.Any(static sql => sql.Facts.HasFrom);
+        int needed = !Is("sqlite3_stmt_readonly", statement) ? Writing : readsTable ? Reading : 0;
 
         // Before version 3.34, SQLite does not reveal the locks of a transaction.
         int held = Sqlite.Find("sqlite3_txn_state") != 0 ? (int)Sqlite.Call("sqlite3_txn_state", connection)

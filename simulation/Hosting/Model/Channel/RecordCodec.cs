@@ -11,6 +11,9 @@ namespace SimGraph.Hosting.Model.Channel;
 /// </summary>
 internal static class RecordCodec
 {
+    // The flag of [NonSerialized], which marks a cache. Its name in the framework is obsolete, and reading attributes is slow.
+    private const FieldAttributes NotSerialized = (FieldAttributes)0x80;
+
     public static string Encode(object record) => Convert.ToHexString(ToBytes(record));
 
     /// <summary>Returns a deep copy of a record that can be encoded.</summary>
@@ -166,6 +169,7 @@ internal static class RecordCodec
     private static FieldInfo[] FieldsOf(Type type)
     {
         FieldInfo[] fields = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly);
+        fields = Array.FindAll(fields, static field => (field.Attributes & NotSerialized) == 0);
         Array.Sort(fields, static (first, second) => string.CompareOrdinal(first.Name, second.Name));
         return type.BaseType is { } parent && parent != typeof(object) ? [.. FieldsOf(parent), .. fields] : fields;
     }

@@ -1,5 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Guest.Calls;
+using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
@@ -71,6 +72,18 @@ public sealed class ConversationTests
             Assert.Equal(code == "40001", conversation.Describe(request, refusal)!.IsSerializationFailure);
             Assert.Equal(real[^1], refusal[^1]);
         }
+    }
+
+    [Fact]
+    public void Reading_a_statement_does_not_change_the_encoding_of_its_call()
+    {
+        var call = new ObservedCall("DELETE FROM a", "DELETE FROM a");
+        string unread = RecordCodec.Encode(call);
+
+        Assert.Same(call.Statements[0].Facts, (call with { Step = 1 }).Statements[0].Facts);
+
+        Assert.Equal(unread, RecordCodec.Encode(call));
+        Assert.Equal(["a"], TableNames.WrittenBy(RecordCodec.Decode<ObservedCall>(unread)));
     }
 
     [Fact]
@@ -147,7 +160,7 @@ public sealed class ConversationTests
 
         ObservedCall call = new PostgresConversation().Describe(Create('Q', $"{sql}\0"), [])!;
 
-        Assert.Equal(["SELECT ? FROM a", "UPDATE tokens2 SET secret = ?, n = ?"], call.Statements);
+        Assert.Equal(["SELECT ? FROM a", "UPDATE tokens2 SET secret = ?, n = ?"], call.Statements.Select(static sql => sql.Text));
         Assert.True(call.Writes);
     }
 

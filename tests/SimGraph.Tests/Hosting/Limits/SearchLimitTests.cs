@@ -28,7 +28,7 @@ public sealed class SearchLimitTests
     {
         Owner = CallOwners.Request,
         Writes = true,
-        Statements = ["UPDATE accounts"],
+        Statements = [new("UPDATE accounts")],
     };
 
     [Fact]

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -6,7 +5,7 @@ using SimGraph.Hosting.Requests.Outcomes;
 namespace SimGraph.Hosting.Driver.Tests.Requests;
 
 /// <summary>A successful request of a passing test.</summary>
-internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Request)
+internal sealed record RequestTarget(TestMethod Test, ObservedRequest Request)
 {
     /// <summary>The tests that have run before it, on the same servers.</summary>
     public IReadOnlyList<TestMethod> Predecessors { get; init; } = [];
@@ -32,10 +31,6 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     public (string Call, bool IsRepeated)[] Shape { get; } =
         [.. Request.Calls.GroupBy(OutlineOf).SelectMany(static same => same.Take(2).Select((_, index) => (same.Key, index > 0)))];
 
-    // Filters and lists of values vary with the input, but do not change what a fault can do. The assignments of an update do.
-    [GeneratedRegex(@"(\b(WHERE|ORDER BY|LIMIT)\b|\()[^;]*", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Details { get; }
-
     public RequestMessage ToPartner() => Request.Message! with
     {
         Route = Request.Route,
@@ -49,9 +44,10 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
         && (Predecessors is [] || Tables.Count == 0
             || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls)));
 
+    // Filters and lists of values vary with the input, but do not change what a fault can do. The assignments of an update do.
     // The same writes without a transaction can be left half done, so they need a search of their own.
     private static string OutlineOf(ObservedCall call) => (call is { Writes: true, IsInTransaction: true } ? "in a transaction: " : null)
-        + string.Join(';', call.Statements.Select(static statement => Details.Replace(statement, string.Empty).Trim()).Distinct());
+        + string.Join(';', call.Statements.Select(static sql => sql.Facts.Outline).Distinct());
 
     // A rate limit or a session would give all routes a key in common, and so hide which of them share a table.
     private static IEnumerable<ObservedCall> WithoutAssistingKeys(IReadOnlyList<ObservedCall> calls) =>
@@ -69,7 +65,7 @@ internal sealed partial record RequestTarget(TestMethod Test, ObservedRequest Re
     // A copy that lacks the current user, for example, writes NULL where the original has written a name.
     private static int NullsIn(IEnumerable<ObservedCall> calls) => calls
         .Where(static call => TableNames.WrittenBy(call).Any())
-        .Sum(static call => call.NullParameters + call.Statements.Sum(SqlText.CountNulls));
+        .Sum(static call => call.NullParameters + call.Statements.Sum(static sql => SqlText.CountNulls(sql.Text)));
 
     // A new scope lacks what the test has put into its own: tracked entities, the user, or a transaction.
     private bool HasSameWrites(IEnumerable<ObservedCall> calls)

@@ -20,7 +20,7 @@ internal static class TestData
     private static bool IsEntry(ObservedRequest request) => request.IsHttp || request.Route.Message is not null;
 
     private static bool Writes(ObservedRequest request) =>
-        request.Calls.Any(static call => call.Writes && !call.Statements.All(static one => SqlText.Commits(one)));
+        request.Calls.Any(static call => call.Writes && !call.Statements.All(static one => one.Facts.Commits));
 
     private static bool Serves(ObservedRequest request, ObservedRequest[] all, IEnumerable<ObservedRequest> later)
     {

@@ -189,7 +189,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     // A table that is empty without pending work, as an outbox is, does not show its reset in the rows.
     private void NoteReset(ObservedCall call)
     {
-        if (Caller.Unsimulated(() => call.Protocol.IsSql && call.Statements.Any(SqlText.Deletes))
+        if (Caller.Unsimulated(() => call.Protocol.IsSql && call.Statements.Any(static sql => sql.Facts.Deletes))
             && run.Calls.Origins.MethodsOfCaller() is var stack
             && Caller.Unsimulated(() => stack.Any(method => !run.Code.IsOfApplication(method.DeclaringType!))))
         {

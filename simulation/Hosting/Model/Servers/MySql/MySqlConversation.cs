@@ -10,6 +10,7 @@ namespace SimGraph.Hosting.Model.Servers.MySql;
 /// </summary>
 internal sealed class MySqlConversation : Conversation
 {
+    private readonly TextCache<SqlStatement[]> _parts = SqlStatement.NewCache();
     private readonly MySqlDecoder _decoder = new();
     private readonly MySqlXa _xa = new();
     private bool _isInTransaction;
@@ -54,12 +55,12 @@ internal sealed class MySqlConversation : Conversation
     public override ObservedCall? Describe(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
         (List<ProtocolMessage> messages, int[] positions, string[] statements, _) = Decode(request, answer);
-        string[] shapes = [.. statements.SelectMany(SqlText.WholeShapesOf).Select(AsQuery)];
+        SqlStatement[] shapes = [.. statements.SelectMany(_parts.Get).Select(AsQuery)];
         bool isReplaceable = !IsEncrypted && messages.Count(static message => message.IsFromClient) == 1 && IsComplete(request);
         return shapes is [] ? null : Combine(statements.SelectMany(SqlText.ShapesOf), messages, positions) with
         {
             Statements = shapes,
-            Writes = Array.Exists(shapes, SqlText.MayWrite),
+            Writes = Array.Exists(shapes, static sql => sql.Facts.MayWrite),
             IsInTransaction = _isInTransaction,
             Faults = CallFault.OfRoundTrip(isReplaceable && _xa.AllowsDeadlock && CanDeadlock(shapes)),
         };
@@ -68,7 +69,7 @@ internal sealed class MySqlConversation : Conversation
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
         (List<ProtocolMessage> messages, _, string[] statements, _) = Decode(request, answer);
-        string[] shapes = [.. statements.SelectMany(SqlText.WholeShapesOf)];
+        SqlStatement[] shapes = [.. statements.SelectMany(_parts.Get)];
         if (_decoder.Login is not null && (_decoder.Capabilities & MySqlPackets.Compression) != 0)
         {
             Obstacle = CallGaps.Compressed;
@@ -84,7 +85,7 @@ internal sealed class MySqlConversation : Conversation
 
         int? error = MySqlPackets.ErrorIn(answer);
         _xa.OnAnswered(request, shapes, error, hasFailed: messages.Exists(static message => message.IsError));
-        bool isStillOpen = error != MySqlPackets.Deadlock && shapes.Aggregate(_isInTransaction, SqlText.IsInTransactionAfter);
+        bool isStillOpen = error != MySqlPackets.Deadlock && shapes.Aggregate(_isInTransaction, Transactions.IsOpenAfter);
         _isInTransaction = _xa.IsOpen || isStillOpen;
     }
 
@@ -119,8 +120,7 @@ internal sealed class MySqlConversation : Conversation
     private static bool IsCommand(ReadOnlySpan<byte> request) => request is [_, _, _, 0, not MySqlPackets.ChangeUser, ..];
 
     // Unlike in PostgreSQL, DO is a query whose result is discarded, as in DO RELEASE_LOCK('name').
-    private static string AsQuery(string shape) =>
-        shape.StartsWith("DO ", StringComparison.OrdinalIgnoreCase) ? $"SELECT{shape[2..]}" : shape;
+    private static SqlStatement AsQuery(SqlStatement sql) => sql.Facts.Verb == "DO" ? new($"SELECT{sql.Text[2..]}") : sql;
 
     private byte[] QueryOf(string command)
     {
@@ -128,12 +128,12 @@ internal sealed class MySqlConversation : Conversation
         return MySqlPackets.Create(0, [MySqlPackets.Query, .. noAttributes, .. Encoding.Latin1.GetBytes(command)]);
     }
 
-    private string[] ShapesIn(ReadOnlySpan<byte> request) => [.. Decode(request, []).Statements.SelectMany(SqlText.WholeShapesOf)];
+    private SqlStatement[] ShapesIn(ReadOnlySpan<byte> request) => [.. Decode(request, []).Statements.SelectMany(_parts.Get)];
 
     // No part of the batch is executed, so none of the statements before the victim may commit.
-    private bool CanDeadlock(string[] shapes) => Array.Find(shapes, static shape =>
-            SqlText.Changes(shape) || SqlText.LocksRows(shape) || SqlText.BeginsOrEndsTransaction(shape)) is { } first
-        && (SqlText.LocksRows(first) || (_isInTransaction && SqlText.Changes(first)));
+    private bool CanDeadlock(SqlStatement[] shapes) => Array.Find(shapes, static shape =>
+            shape.Facts.Changes || shape.Facts.LocksRows || Transactions.IsBoundary(shape)) is { } first
+        && (first.Facts.LocksRows || (_isInTransaction && first.Facts.Changes));
 
     private (List<ProtocolMessage> Messages, int[] Positions, string[] Statements, bool IsCut) Decode(
         ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)

@@ -75,12 +75,10 @@ internal sealed class MySqlRows(IDatabaseServer server, DatabaseLogin login, Row
             return;
         }
 
-        if (server.Compute(() => _functions.Find(IsCalled)) is { } function)
+        if (server.Compute(() => _functions.Find(name => TableNames.IsCalled(name, call))) is { } function)
         {
             gaps.Add(GapKind.NotTried, $"The stored function {function} may write, but gets no deadlock.", "Call it from a procedure.");
         }
-
-        bool IsCalled(string name) => call.Statements.Any(shape => SqlText.CallsFunction(shape) && SqlText.Mentions(shape, name));
     }
 
     public List<RowChange> ReadChanges()

@@ -54,7 +54,7 @@ internal sealed partial class MySqlXa
     /// <param name="shapes">Its statements.</param>
     /// <param name="error">The code of the error with which its answer begins.</param>
     /// <param name="hasFailed">Whether any of its statements has failed.</param>
-    public void OnAnswered(ReadOnlySpan<byte> request, string[] shapes, int? error, bool hasFailed)
+    public void OnAnswered(ReadOnlySpan<byte> request, SqlStatement[] shapes, int? error, bool hasFailed)
     {
         foreach (string? verb in shapes.Select(VerbOf))
         {
@@ -90,7 +90,7 @@ internal sealed partial class MySqlXa
         (_state, _isMariaDb) = (State.Doomed, MySqlPackets.PayloadsIn(answers) is [.., [MySqlPackets.Error, ..]]);
 
     /// <summary>Returns what the server receives in place of a batch of a doomed transaction; nothing if it receives the batch.</summary>
-    public string[] InPlaceOf(string[] shapes) => FirstVerbOf(shapes) switch
+    public string[] InPlaceOf(SqlStatement[] shapes) => FirstVerbOf(shapes) switch
     {
         "COMMIT" => [$"XA ROLLBACK {_identifier}"],
 
@@ -100,7 +100,7 @@ internal sealed partial class MySqlXa
     };
 
     /// <summary>Returns the answer that a doomed transaction gets where the idle one has got the given answer.</summary>
-    public byte[] Translate(string[] shapes, ReadOnlySpan<byte> answer)
+    public byte[] Translate(SqlStatement[] shapes, ReadOnlySpan<byte> answer)
     {
         string? verb = FirstVerbOf(shapes);
         if (verb == "COMMIT")
@@ -114,11 +114,11 @@ internal sealed partial class MySqlXa
         }
 
         // MySQL names the deadlock at statements and at XA END, where MySqlConnector tolerates only that error.
-        bool namesDeadlock = !_isMariaDb && verb != "PREPARE" && !Array.Exists(shapes, SqlText.BeginsOrEndsTransaction);
+        bool namesDeadlock = !_isMariaDb && verb != "PREPARE" && !Array.Exists(shapes, Transactions.IsBoundary);
         return namesDeadlock ? RolledBack : RollbackOnly;
     }
 
-    private static string? VerbOf(string shape) => shape.ToUpperInvariant().Split(' ') is ["XA", var verb, ..] ? verb : null;
+    private static string? VerbOf(SqlStatement shape) => shape.Text.ToUpperInvariant().Split(' ') is ["XA", var verb, ..] ? verb : null;
 
-    private static string? FirstVerbOf(string[] shapes) => shapes.Select(VerbOf).FirstOrDefault(static verb => verb is not null);
+    private static string? FirstVerbOf(SqlStatement[] shapes) => shapes.Select(VerbOf).FirstOrDefault(static verb => verb is not null);
 }

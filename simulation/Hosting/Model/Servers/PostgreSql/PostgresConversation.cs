@@ -78,14 +78,14 @@ internal sealed class PostgresConversation : Conversation
 
         // Entity Framework ignores some errors of its savepoints, so they are calls, although reports omit them.
         Statement[] own = Array.FindAll(all, one => !messages[one.Position].IsRoutine || Has(one.Shape, "SAVEPOINT "));
-        string[] shapes = [.. own.SelectMany(static one => one.Parts)];
+        SqlStatement[] shapes = [.. own.SelectMany(static one => one.Parts)];
         bool hasVictim = !IsEncrypted && FindVictim(all) is not null;
         return own is [] ? null : Combine(own.Select(static one => one.Name), messages, [.. own.Select(static one => one.Position)]) with
         {
             Statements = shapes,
             Writes = Array.Exists(own, static one => one.Sql.MayWrite),
             IsInTransaction = _isInTransaction,
-            HasImplicitCommit = !IsEncrypted && !_isInTransaction && request.EndsWith(ImplicitCommit) && SqlText.ReadsAndWrites(shapes),
+            HasImplicitCommit = !IsEncrypted && !_isInTransaction && request.EndsWith(ImplicitCommit) && ReadsAndWrites(shapes),
             Faults = CallFault.OfRoundTrip(hasVictim),
             HidesWrites = !IsEncrypted && !hasVictim && FunctionCallsIn(all) is not [],
         };
@@ -98,7 +98,7 @@ internal sealed class PostgresConversation : Conversation
         _transaction = statements.Aggregate(_transaction, static (state, next) => state.After(next.Shape));
         if (IsEncrypted)
         {
-            _isInTransaction = statements.SelectMany(static one => one.Parts).Aggregate(_isInTransaction, SqlText.IsInTransactionAfter);
+            _isInTransaction = statements.SelectMany(static one => one.Parts).Aggregate(_isInTransaction, Transactions.IsOpenAfter);
         }
         else if (request.SequenceEqual(TlsRequest))
         {
@@ -166,7 +166,11 @@ internal sealed class PostgresConversation : Conversation
 
     private static string Shorten(string sql) => sql == "BEGIN TRANSACTION ISOLATION LEVEL READ COMMITTED" ? "BEGIN" : SqlText.Shorten(sql);
 
-    private static bool Has(string shape, string words) => shape.Contains(words, StringComparison.OrdinalIgnoreCase);
+    private static bool Has(SqlStatement shape, string words) => shape.Text.Contains(words, StringComparison.OrdinalIgnoreCase);
+
+    // Whether a batch may write what it has read before. A plain change checks its condition again under a lock.
+    private static bool ReadsAndWrites(SqlStatement[] batch) => Array.Exists(batch, static sql => sql.Facts.MayWrite)
+        && Array.Exists(batch, static sql => sql.Facts is { HasSelect: true } or { Verb: "CALL" or "DO" or "MERGE" });
 
     private bool IsCopyData(ReadOnlySpan<byte> request) => _copy is not null && request is [(byte)'d' or (byte)'c' or (byte)'f', ..];
 
@@ -228,7 +232,7 @@ internal sealed class PostgresConversation : Conversation
     }
 
     private List<Statement> FunctionCallsIn(Statement[] statements) =>
-        _transaction.HasFailed ? [] : [.. statements.Where(static one => one.Execution.Type == 'E' && SqlText.CallsFunction(one.Shape))];
+        _transaction.HasFailed ? [] : [.. statements.Where(static one => one.Execution.Type == 'E' && one.Shape.Facts.CallsFunction)];
 
     /// <summary>Returns the message that executes the first statement which other transactions could make fail.</summary>
     private (int Start, int End, string Error)? FindVictim(Statement[] statements)
@@ -237,7 +241,7 @@ internal sealed class PostgresConversation : Conversation
         foreach (Statement statement in statements)
         {
             (char type, int start, int end) = statement.Execution;
-            if (type == (SqlText.Commits(statement.Shape) ? 'Q' : 'E') && state.ErrorOf(statement.Shape) is { } error)
+            if (type == (statement.Shape.Facts.Commits ? 'Q' : 'E') && state.ErrorOf(statement.Shape) is { } error)
             {
                 return (start, end, error);
             }
@@ -256,29 +260,29 @@ internal sealed class PostgresConversation : Conversation
 
         public string Name => Sql.Name;
 
-        public string[] Parts => Sql.Parts;
+        public SqlStatement[] Parts => Sql.Parts;
 
-        public string Shape => Sql.Shape;
+        public SqlStatement Shape => Sql.Shape;
     }
 
     private readonly record struct Transaction(bool IsSerializable, bool IsRepeatable, bool HoldsLocks, bool HasFailed)
     {
-        public Transaction After(string shape) => this with
+        public Transaction After(SqlStatement shape) => this with
         {
-            IsSerializable = IsSerializable || Has(shape, "ISOLATION LEVEL SERIALIZABLE"),
-            IsRepeatable = IsRepeatable || Has(shape, "ISOLATION LEVEL REPEATABLE READ"),
-            HoldsLocks = HoldsLocks || SqlText.Changes(shape) || SqlText.LocksRows(shape),
+            IsSerializable = IsSerializable || shape.Facts.Isolation == "SERIALIZABLE",
+            IsRepeatable = IsRepeatable || shape.Facts.Isolation == "REPEATABLE READ",
+            HoldsLocks = HoldsLocks || shape.Facts.Changes || shape.Facts.LocksRows,
         };
 
-        public string? ErrorOf(string shape) => this switch
+        public string? ErrorOf(SqlStatement shape) => this switch
         {
             { HasFailed: true } => null,
-            _ when SqlText.LocksRows(shape) => IsSerializable || IsRepeatable ? ConcurrentUpdate : Deadlock,
-            { IsSerializable: true } when SqlText.Changes(shape) => Dependencies,
-            { IsSerializable: true, HoldsLocks: true } when SqlText.Commits(shape) || SqlText.ReadsTable(shape) => Dependencies,
+            _ when shape.Facts.LocksRows => IsSerializable || IsRepeatable ? ConcurrentUpdate : Deadlock,
+            { IsSerializable: true } when shape.Facts.Changes => Dependencies,
+            { IsSerializable: true, HoldsLocks: true } when shape.Facts.Commits || shape.Facts.HasFrom => Dependencies,
 
             // An insertion waits for unique and foreign keys, but that closes a cycle only if its transaction has other locks.
-            { HoldsLocks: true } when SqlText.Changes(shape) => Deadlock,
+            { HoldsLocks: true } when shape.Facts.Changes => Deadlock,
             _ => null,
         };
     }

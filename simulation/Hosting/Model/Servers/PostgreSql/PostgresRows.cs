@@ -3,14 +3,13 @@
 // also copied, in case a request truncates them or needs the sessions to end.
 
 using System.Globalization;
-using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>The committed rows of a PostgreSQL database.</summary>
-internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin login, RowGaps gaps) : IMarkedDatabase
+internal sealed class PostgresRows(IDatabaseServer server, DatabaseLogin login, RowGaps gaps) : IMarkedDatabase
 {
     // The server reads each table once for the mark.
     private const int TableMebibytesMax = 16;
@@ -29,12 +28,6 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
     private PostgresSession Present => _present ??= new PostgresLogin(server, login).Open();
 
     private IEnumerable<PostgresTable> Candidates => _tables.Compared.Where(static table => table is not { Before: [], After: [] });
-
-    [GeneratedRegex(@"^(?:CREATE|REINDEX|ALTER TABLE)\b.* CONCURRENTLY\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex AwaitsSnapshots { get; }
-
-    [GeneratedRegex(@"^(?:CREATE|ALTER|DROP) DATABASE\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex AwaitsSessions { get; }
 
     public bool Adopt(DatabaseLogin other) => other.Database == Name;
 
@@ -126,8 +119,12 @@ internal sealed partial class PostgresRows(IDatabaseServer server, DatabaseLogin
         _present?.Close();
     }
 
-    private bool IsBlockedBySessions(string shape) =>
-        AwaitsSnapshots.IsMatch(shape) || (AwaitsSessions.IsMatch(shape) && SqlText.Mentions(shape, Name));
+    private bool IsBlockedBySessions(SqlStatement sql) => sql.Facts.Outline.ToUpperInvariant().Split(' ', 3) switch
+    {
+        ["CREATE" or "ALTER" or "DROP", "DATABASE", _] => new SqlReader(sql.Text).Mentions(Name),
+        ["CREATE" or "REINDEX", ..] or ["ALTER", "TABLE", _] => new SqlReader(sql.Text).Mentions("CONCURRENTLY"),
+        _ => false,
+    };
 
     private bool TryConnect()
     {

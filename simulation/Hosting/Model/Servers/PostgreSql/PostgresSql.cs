@@ -9,7 +9,6 @@ internal sealed partial class PostgresSql
 {
     private readonly string _whole;
     private readonly string _withoutTexts;
-    private bool? _mayWrite;
 
     /// <param name="sql">The statement as it was sent.</param>
     /// <param name="shorten">Rewrites it before it is cut off.</param>
@@ -32,11 +31,11 @@ internal sealed partial class PostgresSql
     public string Name => field ??= SqlText.ShapeOf(_withoutTexts);
 
     /// <summary>A simple query may have several statements. They are neither cut off nor masked, so they are not for output.</summary>
-    public string[] Parts => field ??= SqlText.WholeShapesOf(_whole);
+    public SqlStatement[] Parts => field ??= SqlStatement.AllIn(_whole);
 
-    public string Shape => field ??= string.Join("; ", Parts);
+    public SqlStatement Shape => field ??= Parts is [var only] ? only : new(string.Join<SqlStatement>("; ", Parts));
 
-    public bool MayWrite => _mayWrite ??= Array.Exists(Parts, SqlText.MayWrite);
+    public bool MayWrite => Array.Exists(Parts, static sql => sql.Facts.MayWrite);
 
     public bool IsSameAs(PostgresSql other) => _whole == other._whole;
 
