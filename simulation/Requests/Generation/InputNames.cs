@@ -37,7 +37,9 @@ internal static partial class InputNames
     public static bool IsOwnKey(RouteInput input, RouteShape shape)
     {
         bool creates = shape.Method == "POST" && !shape.Template.EndsWith('}') && !IsUpdate(shape);
-        return creates && IsKey(input) && (SubjectOf(input.Name) is [] || input.IsKeyOfParent) && !shape.Inputs.Contains(input);
+        bool identifiesParent = IsKey(input) && (SubjectOf(input.Name) is [] || input.IsKeyOfParent);
+        bool isMember = !shape.Inputs.Contains(input);
+        return creates && identifiesParent && isMember;
     }
 
     /// <summary>Returns "product" for <c>productId</c>, and nothing for <c>id</c>.</summary>

@@ -176,7 +176,7 @@ internal sealed partial class HttpParser
             {
                 entry.Headers.Add(Line);
             }
-            else if (entry.Headers is [] && (Line[0] is '?' or '&' or '/' || url is [.., '?' or '&'] || Version.IsMatch(Line)))
+            else if (entry.Headers is [] && ContinuesUrl(url))
             {
                 url.Append(Version.Replace(Line, string.Empty).Trim());
             }
@@ -186,7 +186,7 @@ internal sealed partial class HttpParser
             }
         }
 
-        if (IsInBlock && Line is not [] && !StructuredBody.IsMatch(Line) && !Handler.IsMatch(Line) && !RequestLine.IsMatch(Line))
+        if (IsInBlock && !MayFollowHeaders())
         {
             Report("this is no header of the form 'Name: value', so the body begins here");
         }
@@ -236,6 +236,15 @@ internal sealed partial class HttpParser
         bool isDeclared = type.StartsWith("text/", StringComparison.OrdinalIgnoreCase) && first is not ['<', ' ' or '@', ..];
         return isDeclared || (first is not null && !StructuredBody.IsMatch(first));
     }
+
+    private bool ContinuesUrl(StringBuilder url)
+    {
+        bool beginsWithSeparator = Line[0] is '?' or '&' or '/';
+        bool awaitsParameter = url is [.., '?' or '&'];
+        return beginsWithSeparator || awaitsParameter || Version.IsMatch(Line);
+    }
+
+    private bool MayFollowHeaders() => Line is [] || StructuredBody.IsMatch(Line) || Handler.IsMatch(Line) || RequestLine.IsMatch(Line);
 
     // Variables often follow a body, to name parts of its response. After a text, only one that the file uses counts.
     private bool IsDefinition(bool isText) => Variable.Match(Line) is { Groups: [_, var name, _] }

@@ -38,7 +38,11 @@ internal sealed class SessionOverlaps
 
     private sealed record Use(object Session, string Table, bool Writes, bool IsInTransaction)
     {
-        public bool ConflictsWith(Use other) =>
-            !Session.Equals(other.Session) && Table == other.Table && Writes != other.Writes && (IsInTransaction || other.IsInTransaction);
+        public bool ConflictsWith(Use other)
+        {
+            bool sharesTable = !Session.Equals(other.Session) && Table == other.Table;
+            bool holdsLocks = IsInTransaction || other.IsInTransaction;
+            return sharesTable && holdsLocks && Writes != other.Writes;
+        }
     }
 }

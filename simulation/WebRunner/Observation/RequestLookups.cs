@@ -64,7 +64,8 @@ internal sealed class RequestLookups(InputReceipt receipt, Assembly[] own)
     private T Watched<T>(T inner, Func<string, string?, RouteInput?> missedBy) => (T)InterfaceProxy.Of(typeof(T), (method, arguments) =>
     {
         bool isNested = _isInCall, reads = method.ReturnType != typeof(void);
-        if (reads && !isNested && !HasEnded && missedBy(method.Name, arguments.FirstOrDefault() as string) is { } missed && IsOwnCall())
+        bool isLookup = reads && !isNested && !HasEnded;
+        if (isLookup && missedBy(method.Name, arguments.FirstOrDefault() as string) is { } missed && IsOwnCall())
         {
             receipt.Missed.Add(missed);
         }

@@ -87,7 +87,9 @@ internal sealed partial class SecretSearch
         bool hasEnd = found.Offset + end - start == found.Form.Length || CutAfter.IsMatch(after);
         bool beginsWord = hasStart || before is [] || !char.IsAsciiLetterOrDigit(before[^1]);
         bool endsWord = hasEnd || after is [] || !char.IsAsciiLetterOrDigit(after[0]);
-        return (hasStart && hasEnd) || (beginsWord && endsWord && LooksRandom(text.AsSpan(start..end)));
+        bool isWholeOrCutOff = hasStart && hasEnd;
+        bool isSeparateWord = beginsWord && endsWord;
+        return isWholeOrCutOff || (isSeparateWord && LooksRandom(text.AsSpan(start..end)));
     }
 
     private List<(int Start, int End)> Find(string text)

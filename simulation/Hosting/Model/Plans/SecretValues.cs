@@ -41,7 +41,9 @@ internal sealed class SecretValues(IEnumerable<string> values, params string[] n
         bool isMixed = value.Any(char.IsLetter) && value.Any(static one => char.IsDigit(one) || "!#$%&+@^~".Contains(one));
         bool isPhrase = value.Length >= PhraseLengthMin && !value.Skip(1).All(char.IsLower);
         bool isPlaceholder = value.Distinct().Count() <= 2;
-        return !isPlaceholder && (value.Length > WordLengthMax || isPhrase || (isMixed && value.Length >= SecretSearch.LengthMin));
+        bool isLongerThanWord = value.Length > WordLengthMax;
+        bool looksLikePassword = isMixed && value.Length >= SecretSearch.LengthMin;
+        return !isPlaceholder && (isLongerThanWord || isPhrase || looksLikePassword);
     }
 
     /// <summary>Adds the secrets of some <see cref="SettingsFile"/>s, which need not exist.</summary>

@@ -35,6 +35,8 @@ internal sealed record FailureTally(TestRun Run, TestRunResult Result, int Count
         }
 
         bool hasSmallerMargin = Run.Interruptions is not null && Stall < other.Stall;
-        return hasSmallerMargin || (other.IsUnusual && !IsUnusual) || (other.Result.MayDependOnSubstitution && IsError);
+        bool isMoreUsual = other.IsUnusual && !IsUnusual;
+        bool isMoreCertain = other.Result.MayDependOnSubstitution && IsError;
+        return hasSmallerMargin || isMoreUsual || isMoreCertain;
     }
 }
