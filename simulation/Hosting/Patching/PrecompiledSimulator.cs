@@ -8,9 +8,11 @@ namespace SimGraph.Hosting.Patching;
 internal static class PrecompiledSimulator
 {
     /// <summary>Returns the path of the precompiled copy, or of the original if no copy can be made.</summary>
-    public static string Ensure(PrivateRuntime runtime, CancellationToken cancellation)
+    /// <param name="runtime">The runtime that keeps the copy.</param>
+    /// <param name="simulator">This assembly, or one that extends it. An extension reuses what has been compiled for this one.</param>
+    /// <param name="cancellation">Cancels the compilation.</param>
+    public static string Ensure(PrivateRuntime runtime, Assembly simulator, CancellationToken cancellation)
     {
-        Assembly simulator = typeof(PrecompiledSimulator).Assembly;
         if (runtime.Compiler is not { } compiler)
         {
             return simulator.Location;
@@ -26,6 +28,7 @@ internal static class PrecompiledSimulator
         // A tool that instruments an assembly, such as one for code coverage, keeps its module version.
         string content = FileContent.KeyOf(modules.Select(static module => Assembly.Load(module.Key).Location));
         string folder = Path.Join(root, "simulators", $"{runtime.Version}-{content[..16]}");
+        Assembly own = typeof(PrecompiledSimulator).Assembly;
         try
         {
             CachedFolder.Ensure(folder, CacheLimits.Simulators, Fill);
@@ -40,13 +43,20 @@ internal static class PrecompiledSimulator
 
         void Fill(string temporary)
         {
-            foreach ((string name, _) in modules)
+            string shared = simulator == own ? own.Location : Ensure(runtime, own, cancellation);
+            foreach (string compiled in shared == own.Location ? [] : Directory.GetFiles(Path.GetDirectoryName(shared)!, "*.dll"))
             {
-                File.Copy(Assembly.Load(name).Location, Path.Join(temporary, $"{name}.dll"));
+                File.Copy(compiled, Path.Join(temporary, Path.GetFileName(compiled)));
+            }
+
+            string[] missing = [.. modules.Select(module => Path.Join(temporary, $"{module.Key}.dll")).Where(file => !File.Exists(file))];
+            foreach (string file in missing)
+            {
+                File.Copy(Assembly.Load(Path.GetFileNameWithoutExtension(file)).Location, file);
             }
 
             // Only the parent process reads YAML.
-            string[] used = [.. Directory.GetFiles(temporary).Where(static file => Path.GetFileName(file) != "YamlDotNet.dll")];
+            string[] used = [.. missing.Where(static file => Path.GetFileName(file) != "YamlDotNet.dll")];
 
             // The framework of a private runtime never changes, so its generic code may be compiled into these assemblies.
             compiler.Compile(used, ["--reference", Path.Join(framework, "*.dll"), "--inputbubble"], static _ => { }, cancellation);

@@ -2,7 +2,7 @@ using System.Security;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Adapter;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Logging;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.TestRunner.MSTest;
 

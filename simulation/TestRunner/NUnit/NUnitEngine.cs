@@ -4,8 +4,8 @@ using NUnit.Framework;
 using NUnit.Framework.Api;
 using NUnit.Framework.Interfaces;
 using NUnit.Framework.Internal;
-using SimGraph.Hosting.Model.Suites;
-using TestMethod = SimGraph.Hosting.Model.Suites.TestMethod;
+using SimGraph.Hosting.Testing.Model;
+using TestMethod = SimGraph.Hosting.Testing.Model.TestMethod;
 
 namespace SimGraph.TestRunner.NUnit;
 

@@ -1,5 +1,5 @@
 using NUnit.Framework.Interfaces;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.TestRunner.NUnit;
 

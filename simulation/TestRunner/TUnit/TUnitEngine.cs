@@ -1,5 +1,5 @@
 using Microsoft.Testing.Platform.Builder;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Model;
 using TUnit.Core;
 using TUnit.Engine.Extensions;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Model;
 using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;

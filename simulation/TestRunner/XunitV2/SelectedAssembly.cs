@@ -1,5 +1,5 @@
 using System.Reflection;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Model;
 using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;

@@ -1,6 +1,6 @@
 using System.CommandLine;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Driver.Tests.Suites.Series;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
 namespace SimGraph.Soak.Commands;
 

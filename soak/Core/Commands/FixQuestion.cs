@@ -1,8 +1,9 @@
-using SimGraph.Hosting.Driver.Fixes;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Fixes;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
@@ -21,11 +22,11 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
         Lacks = [.. MachineCheck.Lacks()],
     };
 
-    private readonly HostedPlan _plan = scenario.Plans[0];
+    private readonly TestPlan? _tests = scenario.Plans[0] as TestPlan;
     private readonly Violation _recorded = artifact.Violation!;
 
     /// <summary>Whether the answer does not need the replay, which says little about changed tests.</summary>
-    public bool SkipsReplay => _plan.Test is not null && HasCodeChanged;
+    public bool SkipsReplay => _tests is not null && HasCodeChanged;
 
     private bool HasCodeChanged => _changes.Code is not [];
 
@@ -72,15 +73,15 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
         if (ViolationSignature.AreSame(violation, _recorded) || replay is { ViolationCameBack: true, Artifact.Violation.Detail: null })
         {
             string steps = replay.HashCameBack ? "and every step is as recorded" : "with other steps";
-            string name = _plan.Test?.Requests?.Trial is null ? violation.Name : $"'{violation.Detail}'";
+            string name = _tests?.Test.Requests?.Trial is null ? violation.Name : $"'{violation.Detail}'";
             return FixAnswer.StillFails($"{name} came back, {steps}.", violation.Class);
         }
 
-        return _plan.Test is null && violation.Class != ViolationClass.Harness
+        return _tests is null && violation.Class != ViolationClass.Harness
             ? FixAnswer.StillFails($"the recorded run now fails with {ViolationSignature.Of(violation)}.", violation.Class) : null;
     }
 
-    private FixAnswer Search() => _plan.Test is null ? SearchSystem() : SearchTests();
+    private FixAnswer Search() => _tests is null ? SearchSystem() : SearchTests(_tests);
 
     private FixAnswer SearchSystem()
     {
@@ -95,11 +96,11 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
         return answer;
     }
 
-    private FixAnswer SearchTests()
+    private FixAnswer SearchTests(TestPlan plan)
     {
-        var known = KnownFailure.Of(_plan, _recorded);
+        var known = KnownFailure.Of(plan, _recorded);
         Announce($"Trying {(known.IsSwept ? FindingText.List(known.Context.Routes) : FindingText.List(known.Tests))} again.");
-        var options = new SuiteOptions { Jobs = Environment.ProcessorCount, AcceptedTables = _plan.Test!.Requests?.AcceptedTables ?? [] };
+        var options = new SuiteOptions { Jobs = Environment.ProcessorCount, AcceptedTables = plan.Test.Requests?.AcceptedTables ?? [] };
         using var assembly = new TestAssembly(scenario, terminal.Interrupted);
         FixAnswer answer = new TestFixCheck(known, assembly, options).Run(terminal.Interrupted);
         if (answer.Found is { } found)

@@ -1,11 +1,11 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Strategies;
 using SimGraph.Soak.Scenarios;

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using System.Globalization;
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
@@ -58,7 +58,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     public int OfArtifact(RunArtifact artifact, string path)
     {
         string title = RunCapture.TitleOf(scenario, artifact.Profile, artifact.Seed);
-        string heading = scenario is HostedScenario { Plans: [{ Test: { } run }, ..] }
+        string heading = scenario is HostedScenario { Plans: [TestPlan { Test: { } run }, ..] }
             ? TestText.Line($"A recorded run of {FindingText.List([.. run.Tests.Select(static test => test.Name)])}")
             : FormattableString.Invariant($"{title}, recorded: {artifact.Choices.Count} choices");
         Begin(heading, ReproduceCommand.For(path, scenario));
@@ -211,7 +211,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     {
         RunResult result = outcome.Result;
         ShownFailure? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
-        TestFinding? ofTests = TestRecording.FindingOf(failure, (scenario as HostedScenario)?.Plans[0]);
+        TestFinding? ofTests = TestRecording.FindingOf(failure, (scenario as HostedScenario)?.Plans[0] as TestPlan);
         failure = ofTests is null ? failure : failure! with { Run = TestRecording.Of(ofTests, failure.Run.Break) };
         RecordedRun run = failure?.Run ?? _capture.ToRun(violation: null, _commands);
         if (options.Trace is not null && _capture.IsTooLong)

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.States;
 using SimGraph.Soak.Scenarios;
@@ -93,7 +94,7 @@ internal static class ReproCommand
                 throw new UsageException("--stacks does not work with hosted programs");
             }
 
-            options = scenario is HostedScenario { Plans: [{ Test: not null }, ..] } && !options.StopsEarly
+            options = scenario is TestRunScenario && !options.StopsEarly
                 ? options with { Events = options.AreEventsRequested } : options;
             return new Repro(scenario, options, terminal).OfArtifact(artifact, wanted);
         });

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
@@ -21,7 +21,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
     {
         terminal.Out.WriteLine($"{RunCapture.TitleOf(target.Scenario, target.Profile, target.Case.Seed)}: "
             + $"for {Quantity.Time(options.Time)} at most, {options.Jobs} at a time");
-        if (testFile is not null && target.Case.Plan is HostedPlan { Test: not null })
+        if (testFile is not null && target.Case.Plan is TestPlan)
         {
             throw new UsageException("--test: this run is a test already; `simgraph test` checks its repair");
         }
@@ -60,7 +60,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
             OutputFile.Write("--test", testFile, test);
         }
 
-        TestFinding? ofTests = TestRecording.FindingOf(shown, report.Smallest.Plan as HostedPlan);
+        TestFinding? ofTests = TestRecording.FindingOf(shown, report.Smallest.Plan as TestPlan);
         shown = shown.With("recording", shown.Recording!).WithOrigin(report);
         SuiteView.WriteReplay(testFile is null ? shown : shown.With("test", testFile), ofTests, terminal);
         if (IsVerbose)

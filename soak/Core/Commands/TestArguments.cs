@@ -1,10 +1,10 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;

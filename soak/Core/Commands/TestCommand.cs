@@ -1,6 +1,6 @@
 using System.CommandLine;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Results;

@@ -1,8 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing;
 using SimGraph.Soak.UserScenarios;
@@ -22,8 +21,8 @@ internal static class ReproduceCommand
 
     public static string For(IScenario scenario, string profile, ulong seed) => scenario switch
     {
-        HostedScenario { Plans: [{ Test: not null } plan] } =>
-            ForTests(TestPlan.AssemblyOf(plan)!, TestPlan.RunOf(plan), [.. plan.System.Files])
+        HostedScenario { Plans: [TestPlan plan] } =>
+            ForTests(plan.WorkloadPath()!, TestPlan.RunOf(plan), [.. plan.System.Files])
             + SettingsSuffix([.. RunSettings.OverridesOf(plan)]),
         HostedScenario hosted => FormattableString.Invariant($"{Invocation()} host --seed {seed} --profile {profile} {hosted.ToOptions()}"),
         _ => FormattableString.Invariant(

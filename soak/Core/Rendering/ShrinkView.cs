@@ -1,6 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Soak.Results;
@@ -40,7 +41,7 @@ internal static class ShrinkView
         terminal.Out.WriteLine();
         terminal.Out.WriteLine(report.Smallest.Plan switch
         {
-            HostedPlan { Test: { } run } tests =>
+            TestPlan { Test: { } run } tests =>
                 string.Join<object>('\n', [.. run.Tests.Select(static test => test.Name), .. tests.Faults, .. tests.Interruptions ?? []]),
             HostedPlan => HostedTest.CaseOf(report.Smallest),
             _ => RegressionTest.PlanOf(report.Smallest),

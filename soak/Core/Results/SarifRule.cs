@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 

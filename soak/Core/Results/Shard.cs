@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Soak.Results;
 

@@ -1,5 +1,4 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Driver.Systems.Aspire;
@@ -7,6 +6,9 @@ using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 
@@ -36,7 +38,7 @@ internal static class HostedPrograms
         ShippedScenario.CheckRecording(artifact);
         try
         {
-            if (!scenarios.SkipsBuild && PlanText.Read(artifact.Plan!, typeof(HostedPlan)) is HostedPlan { Test: not null } plan)
+            if (!scenarios.SkipsBuild && RecordedPlans.Read(artifact.Plan!) is TestPlan plan)
             {
                 plan = RecordedBuild.Run(plan, Environment.CurrentDirectory, Console.Error.WriteLine, cancellation);
                 artifact = artifact with { Plan = PlanText.Write(plan) };
@@ -62,7 +64,7 @@ internal static class HostedPrograms
             return null;
         }
 
-        HostedScenario recorded = HostedScenario.Of(artifact.Plan!, print: print, label: artifact.Scenario);
+        HostedScenario recorded = RecordedPlans.ScenarioOf(artifact.Plan!, print: print, label: artifact.Scenario);
         recorded.Programs.SkipsBuild = skipsBuild;
         bool isShipped = artifact.Scenario == ShippedScenario.ShippedName;
         if (isShipped && !skipsBuild)

@@ -1,12 +1,13 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Systems.Compose;
-using SimGraph.Hosting.Driver.Tests.Applications;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Applications;
+using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;

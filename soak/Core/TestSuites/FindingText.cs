@@ -1,12 +1,12 @@
 using System.Globalization;
-using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;

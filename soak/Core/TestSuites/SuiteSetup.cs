@@ -1,8 +1,9 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;

@@ -1,5 +1,5 @@
 using System.Data.Common;
-using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.ExistingTests;

@@ -1,12 +1,12 @@
 using System.Globalization;
 using SimGraph.FaultWitness;
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;

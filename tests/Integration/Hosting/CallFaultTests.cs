@@ -1,10 +1,10 @@
 using SimGraph.Hosting.Driver.Systems.Sweeps;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Faults;
 using Xunit;
 

@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
-using SimGraph.Hosting.Driver.Tests.Suites.Series;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using Xunit;
@@ -54,7 +54,8 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
             string.Join('\n', TestRecording.Of(shared).Story.Lines.Select(static line => line.Text)));
 
         // A recording from a warm process repeats in a new one.
-        ReplayReport replay = Replay.Run(HostedScenario.Of(shared.Artifact!.Plan!, fixture.Runtime), shared.Artifact, new() { Seed = 0 });
+        ReplayReport replay =
+            Replay.Run(RecordedPlans.ScenarioOf(shared.Artifact!.Plan!, fixture.Runtime), shared.Artifact, new() { Seed = 0 });
         Assert.Equal((true, true), (replay.HashCameBack, replay.ViolationCameBack));
 
         IEnumerable<string> NamesOf(Func<FindingRank, bool> selects) => report.Findings.Where(finding => selects(finding.Rank))

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
@@ -124,7 +125,7 @@ public sealed class HostedProgramTests(PatchingFixture fixture)
     {
         HostedScenario scenario = ScenarioOf($"m={Programs} exit 3");
         RunArtifact artifact = RunRecorder.Record(scenario, new ScenarioRequest { Seed = Seed, Profile = Profiles.Brutal }, out _);
-        HostedScenario recorded = HostedScenario.Of(artifact.Plan!, fixture.Runtime);
+        HostedScenario recorded = RecordedPlans.ScenarioOf(artifact.Plan!, fixture.Runtime);
         var events = new List<TraceRecord>();
         ReplayReport replay = Replay.Run(recorded, artifact, new ScenarioRequest { Seed = 0, TraceListener = events.Add });
         Assert.True(replay is { HashCameBack: true, ViolationCameBack: true, ChangedAssemblies: [] });

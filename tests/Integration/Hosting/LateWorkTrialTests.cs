@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Simulation.Reports;
 using Xunit;
 

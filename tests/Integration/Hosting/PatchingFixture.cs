@@ -3,6 +3,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Tests.Hosting;
 using Xunit;
 
@@ -51,7 +52,7 @@ public sealed class PatchingFixture : IDisposable
         PrivateRuntime runtime = PrivateRuntime.Ensure(static _ => { }, CancellationToken.None, Cache);
 
         // Otherwise each of the tests that wait for the runtime would precompile the simulator at the same time.
-        _ = PrecompiledSimulator.Ensure(runtime, CancellationToken.None);
+        _ = PrecompiledSimulator.Ensure(runtime, typeof(TestPlan).Assembly, CancellationToken.None);
         return runtime;
     }
 }

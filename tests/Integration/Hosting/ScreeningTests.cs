@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

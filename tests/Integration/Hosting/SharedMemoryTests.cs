@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Soak.TestSuites;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using Xunit;
 
@@ -33,7 +33,8 @@ public sealed class StopCheckTests(PatchingFixture fixture)
         TestFinding withOptions = report.Findings.Single(static found => found.Test == "StopTests.Arguments.Options");
         foreach (TestFinding found in new[] { early, gone, withOptions })
         {
-            ReplayReport replay = Replay.Run(HostedScenario.Of(found.Artifact!.Plan!, fixture.Runtime), found.Artifact, new() { Seed = 0 });
+            ReplayReport replay =
+                Replay.Run(RecordedPlans.ScenarioOf(found.Artifact!.Plan!, fixture.Runtime), found.Artifact, new() { Seed = 0 });
             Assert.Equal((true, true), (replay.HashCameBack, replay.ViolationCameBack));
         }
 

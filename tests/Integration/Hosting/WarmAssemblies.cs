@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,9 +1,8 @@
 using System.Text;
-using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,10 +1,11 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

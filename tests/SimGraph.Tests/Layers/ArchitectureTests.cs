@@ -31,6 +31,9 @@ public sealed class ArchitectureTests
         ("SimGraph.Hosting.Requests", ["SimGraph.Runtime", "SimGraph.Simulation"]),
         ("SimGraph.Hosting",
         ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests"]),
+        ("SimGraph.Hosting.Testing",
+        ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests",
+        "SimGraph.Hosting"]),
     ];
 
     private static readonly Dictionary<string, string[]> HostingLayers = new()
@@ -51,6 +54,16 @@ public sealed class ArchitectureTests
             "ThreadControl", "UsedInputs", "VolumeContent",
         ],
     };
+
+    // The code that the threads of programs call. The rewriter, the race detector, the supervisor of systems and the search are not.
+    private static readonly string[] Adapters =
+    [
+        "Hosting/Guest/Calls/", "Hosting/Guest/Running/HostedRun.cs", "Hosting/Guest/Runtime/Channel/", "Hosting/Guest/Runtime/Processes/",
+        "Hosting/Guest/Runtime/Reuse/", "Hosting/Guest/Runtime/Sqlite/", "Hosting/Guest/Runtime/SystemCalls/",
+        "Hosting/Guest/Runtime/Threads/", "Hosting/Guest/Runtime/Verdicts/", "Hosting/Guest/Stops/", "Hosting/Guest/Systems/Faults/",
+        "Testing/Guest/Applications/", "Testing/Guest/Calls/", "Testing/Guest/Containers/", "Testing/Guest/Faults/", "Testing/Guest/Hosts/",
+        "Testing/Guest/Rows/", "Testing/Guest/Session/",
+    ];
 
     public static TheoryData<string> Projects => [.. Dependencies.Select(rule => rule.Project)];
 
@@ -95,12 +108,36 @@ public sealed class ArchitectureTests
         IEnumerable<string> wrongImports =
             from type in SourceType.AllIn("simulation/Hosting")
             from import in type.Imports
-            let layer = import.Split('.') is ["SimGraph", "Hosting", var name, ..] ? name : null
+            let layer = LayerOf(import)
             where layer is "Driver" or "Guest" && !MayUse(type, layer)
             select $"{type.Name} imports {layer}";
 
         // The public method HostedSystem.Load reads Compose files.
         Assert.Equal(["HostedSystem uses SystemReader", "HostedSystem imports Driver"], wrongUses.Concat(wrongImports));
+    }
+
+    [Fact]
+    public void The_layers_of_Testing_use_only_the_layers_below_them_in_both_projects() => AssertNone(
+        from type in SourceType.AllIn("simulation/Testing")
+        from import in type.Imports
+        let layer = LayerOf(import)
+        where layer is "Driver" or "Guest" && !MayUse(type, layer)
+        select $"{type.Name} imports {import}");
+
+    [Fact]
+    public void Only_the_adapters_of_the_guest_leave_the_simulation()
+    {
+        string root = RepositoryFiles.Find("simulation");
+        string[] users =
+        [
+            .. from project in (string[])["Hosting", "Testing"]
+               from file in Directory.GetFiles(Path.Join(root, project), "*.cs", SearchOption.AllDirectories)
+               where File.ReadLines(file).Any(static line => line.Split("//")[0].Contains("Caller.Unsimulated", StringComparison.Ordinal))
+               select Path.GetRelativePath(root, file).Replace('\\', '/'),
+        ];
+
+        Assert.NotEmpty(users);
+        AssertNone(users.Where(static file => !Adapters.Any(adapter => file.StartsWith(adapter, StringComparison.Ordinal))));
     }
 
     [Fact]
@@ -120,7 +157,7 @@ public sealed class ArchitectureTests
     public void The_command_does_not_use_the_guest() => AssertNone(
         from type in SourceType.AllIn("soak")
         from import in type.Imports
-        where import.StartsWith("SimGraph.Hosting.Guest", StringComparison.Ordinal)
+        where LayerOf(import) == "Guest"
         select $"{type.Name} imports {import}");
 
     // AMQP has no turns, and so no conversation. The guest follows its commands itself.
@@ -137,6 +174,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
     [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
+    [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
     [InlineData("soak/Core", "SimGraph.Soak.Core")]
     [InlineData("soak/Full", "SimGraph.Soak.Full")]
     public void Folders_form_exactly_the_listed_cycles(string project, string assembly)
@@ -159,6 +197,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
     [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
+    [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
     [InlineData("soak/Core", "SimGraph.Soak")]
     [InlineData("soak/Full", "SimGraph.Soak")]
     public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(
@@ -168,6 +207,13 @@ public sealed class ArchitectureTests
         select $"{type.Name} belongs in {expected}");
 
     private static string LayerOf(SourceType type) => type.Folders.FirstOrDefault(EntryPoints);
+
+    private static string? LayerOf(string import) => import.Split('.') switch
+    {
+        ["SimGraph", "Hosting", "Testing", var layer, ..] => layer,
+        ["SimGraph", "Hosting", var layer, ..] => layer,
+        _ => null,
+    };
 
     private static bool MayUse(SourceType type, string layer) => HostingLayers[LayerOf(type)].Contains(layer);
 

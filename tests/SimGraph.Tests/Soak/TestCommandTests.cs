@@ -1,7 +1,8 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;

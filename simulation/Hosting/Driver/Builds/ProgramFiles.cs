@@ -49,10 +49,10 @@ internal sealed class ProgramFiles(Action<string> progress, IReadOnlyDictionary<
     {
         lock (_gate)
         {
-            // A test assembly needs no Main.
-            if (TestPlan.AssemblyOf(plan) is { } tests && !_assemblies.ContainsKey(tests))
+            // Such an assembly needs no Main.
+            if (plan.ReplacesMain && plan.WorkloadPath() is { } library && !_assemblies.ContainsKey(library))
             {
-                _assemblies[tests] = File.Exists(tests) ? tests : throw new UsageException($"{tests} does not exist");
+                _assemblies[library] = File.Exists(library) ? library : throw new UsageException($"{library} does not exist");
             }
 
             return PlanPaths.Replace(

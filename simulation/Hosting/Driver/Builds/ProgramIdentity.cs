@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
@@ -14,10 +15,10 @@ namespace SimGraph.Hosting.Driver.Builds;
 internal static partial class ProgramIdentity
 {
     /// <summary>The result covers both the simulator and the programs.</summary>
-    public static BuildIdentity Of(IEnumerable<string> machines)
+    public static BuildIdentity Of(IEnumerable<string> machines, Assembly? simulator = null)
     {
         var modules = new SortedDictionary<string, Guid>(StringComparer.Ordinal);
-        foreach (KeyValuePair<string, Guid> module in BuildIdentity.Of(typeof(ProgramIdentity).Assembly).Modules)
+        foreach (KeyValuePair<string, Guid> module in BuildIdentity.Of(simulator ?? typeof(ProgramIdentity).Assembly).Modules)
         {
             modules.Add(module.Key, module.Value);
         }

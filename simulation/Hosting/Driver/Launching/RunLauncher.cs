@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Globalization;
+using System.Reflection;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -14,9 +15,10 @@ namespace SimGraph.Hosting.Driver.Launching;
 
 /// <summary>Starts processes for runs on the private runtime.</summary>
 /// <param name="runtime">A private runtime that matches this version of the simulator.</param>
+/// <param name="guest">The assembly whose entry point executes the runs.</param>
 /// <param name="machines">The commands, in text form.</param>
 /// <param name="cancellation">Cancels the preparation.</param>
-internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> machines, CancellationToken cancellation)
+internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadOnlyList<string> machines, CancellationToken cancellation)
 {
     // Each hosted process needs its own processor, and the first is reserved for the simulator.
     private const int SpareProcessors = 9;
@@ -32,7 +34,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
     private readonly IReadOnlyList<string> _machines = machines;
     private readonly Lock _repair = new();
     private readonly ConcurrentDictionary<string, SemaphoreSlim> _rewrites = [];
-    private string _simulator = Prepare(runtime, machines, cancellation);
+    private string _simulator = Prepare(runtime, guest, machines, cancellation);
     private int _hasPrecompiled;
 
     public SecretValues Secrets { get; init; } = SecretValues.None;
@@ -90,7 +92,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         lock (_repair)
         {
             runtime.Repair(Console.Error.WriteLine, CancellationToken.None);
-            _simulator = File.Exists(_simulator) ? _simulator : Prepare(runtime, _machines, CancellationToken.None);
+            _simulator = File.Exists(_simulator) ? _simulator : Prepare(runtime, guest, _machines, CancellationToken.None);
         }
 
         return new RunProcess(StartInfoOf(request), new RewriterProcess(StartInfoOfRewriter, _rewrites)) { Secrets = Secrets };
@@ -101,11 +103,11 @@ internal sealed class RunLauncher(PrivateRuntime runtime, IReadOnlyList<string> 
         $"{request.Plan.FindsRaces} {request.Plan.ChecksLeaks} {string.Join('\n', StartInfoOf(request).Environment)}";
 
     /// <summary>Adds what the runs need to the private runtime. Returns the path of the simulator.</summary>
-    private static string Prepare(PrivateRuntime runtime, IReadOnlyList<string> machines, CancellationToken cancellation)
+    private static string Prepare(PrivateRuntime runtime, Assembly guest, IReadOnlyList<string> machines, CancellationToken cancellation)
     {
         IEnumerable<string> programs = machines.Select(static machine => HostedCommandText.Parse(machine).Program);
         new EarlierFrameworks(Path.GetDirectoryName(runtime.Dotnet)!).Ensure(programs, Console.Error.WriteLine, cancellation);
-        return PrecompiledSimulator.Ensure(runtime, cancellation);
+        return PrecompiledSimulator.Ensure(runtime, guest, cancellation);
     }
 
     private ProcessStartInfo Command(string dotnet, params string[] arguments) =>

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -50,14 +49,14 @@ internal sealed class RunProcess : IDisposable
     /// Receives events and supplies choices, if the request enables them. Cancelling its token kills the process.
     /// </param>
     /// <param name="print">Receives each line of program output.</param>
-    /// <param name="prepare">Prepares the containers that tests start.</param>
+    /// <param name="prepare">Prepares the containers that the workload starts.</param>
     public RunResult Run(
         HostedRequest request, ScenarioRequest caller, Action<string> print, Func<ContainerRequest, PreparedContainer>? prepare = null)
     {
         AcceptsMore = false;
 
-        // The result of the tests; until that arrives, the name of the test that began last.
-        object? tests = null;
+        // The result of the workload; until that arrives, its latest progress.
+        object? workload = null;
         Violation? stuck = null;
         SecretValues secrets = Secrets;
         using CancellationTokenRegistration kill = caller.Abort.Register(_process.Kill);
@@ -68,7 +67,7 @@ internal sealed class RunProcess : IDisposable
             {
                 case [ChannelMarks.Mark, ChannelMarks.Result or ChannelMarks.LastResult, .. var content, ChannelMarks.Mark]:
                     AcceptsMore = line[1] == ChannelMarks.Result && (kill.Unregister() || !caller.Abort.CanBeCanceled);
-                    return secrets.Hide(RecordCodec.Decode<RunResult>(content)) with { Workload = tests };
+                    return secrets.Hide(RecordCodec.Decode<RunResult>(content)) with { Workload = workload };
                 case [ChannelMarks.Mark, ChannelMarks.Event, .. var content, ChannelMarks.Mark]:
                     caller.TraceListener!(secrets.Hide(RecordCodec.Decode<TraceRecord>(content)));
                     break;
@@ -88,11 +87,11 @@ internal sealed class RunProcess : IDisposable
                 case [ChannelMarks.Mark, ChannelMarks.Stuck, .. var content, ChannelMarks.Mark]:
                     stuck = RecordCodec.Decode<Violation>(content);
                     break;
-                case [ChannelMarks.Mark, ChannelMarks.Tests, .. var content, ChannelMarks.Mark]:
-                    tests = new ResultSecrets(secrets).Hide(RecordCodec.Decode<TestRunResult>(content));
+                case [ChannelMarks.Mark, ChannelMarks.Workload, .. var content, ChannelMarks.Mark]:
+                    workload = RecordCodec.Decode<WorkloadMessage>(content).Result.Hide(secrets);
                     break;
-                case [ChannelMarks.Mark, ChannelMarks.TestBegan, .. var content, ChannelMarks.Mark]:
-                    tests = content;
+                case [ChannelMarks.Mark, ChannelMarks.Progress, .. var content, ChannelMarks.Mark]:
+                    workload = content;
                     break;
                 case [ChannelMarks.Mark, ChannelMarks.Loading or ChannelMarks.Loaded, ChannelMarks.Mark]:
                     caller.LoadListener?.Invoke(line[1] == ChannelMarks.Loading);
@@ -106,7 +105,7 @@ internal sealed class RunProcess : IDisposable
             }
         }
 
-        return secrets.Hide(ResultOfExit(request.Seed, stuck, caller.Abort)) with { Workload = tests };
+        return secrets.Hide(ResultOfExit(request.Seed, stuck, caller.Abort)) with { Workload = workload };
     }
 
     public void Dispose()

@@ -4,7 +4,6 @@
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Launching;

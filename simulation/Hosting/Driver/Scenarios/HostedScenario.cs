@@ -1,7 +1,7 @@
+using System.Reflection;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
-using SimGraph.Hosting.Driver.Results;
 using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Coverage;
@@ -9,7 +9,6 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
@@ -20,31 +19,20 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;
 
 // Hosted programs are an ordinary scenario, so they get the same campaigns, recordings, replays, shrinking, event logs and diagrams. The
-// only difference is that the world runs in a child process.
+// only difference is that the world runs in a child process. A project that extends runs derives its scenario from this one.
 
 namespace SimGraph.Hosting.Driver.Scenarios;
 
 /// <summary>The scenario that runs unmodified .NET programs.</summary>
 /// <param name="plans">The base configurations, of which the seed picks one. The profile of each request sets the faults.</param>
-internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
+internal class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     : PlannedScenario<HostedPlan>, IShrinkingScenario, ISweptScenario, IProtocolSource, ISecretPlans
 {
     public const string ScenarioName = "host";
 
-    private static readonly string TestRunner =
-        Path.Join(Path.GetDirectoryName(typeof(HostedScenario).Assembly.Location), "SimGraph.TestRunner.dll");
-
     private readonly Lock _gate = new();
-    private readonly PresetServices _presets = new(Console.Error.WriteLine);
-    private readonly RequestedImages _images =
-        new(plans is [var first, ..] ? first.ContainerImages : null, Environment.GetEnvironmentVariable, Console.Error.WriteLine);
-
-    private readonly TestPaths _testPaths = new();
-    private readonly ExpectedServers _expected = new();
-    private readonly SubstitutionReview _substitution = new();
     private CertificateValidity? _certificates;
     private RunLauncher? _launcher;
-    private ContainerServices? _containers;
     private IReadOnlyList<string>? _probes;
 
     public IReadOnlyList<HostedPlan> Plans => plans;
@@ -71,9 +59,6 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
     /// <summary>Executes the runs of a campaign, or the variants of a failure, if set. The caller disposes it.</summary>
     public WarmPool? Warm { get; set; }
 
-    /// <summary>Answers the runs in warm processes whose inputs have not changed, if set.</summary>
-    public ResultCache? Results { get; set; }
-
     /// <summary>Whether shrinking starts warm processes of its own if <see cref="Warm"/> is null, as after a short campaign.</summary>
     public bool ShrinksWarm { get; set; }
 
@@ -98,30 +83,22 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
     bool IPlannedScenario.IsPlanRecorded => true;
 
-    // Tests run in a few warm processes, so precompiling takes minutes and saves each command only seconds. Their user has to ask for it.
-    private bool Precompiles => plans[0].Test is null;
+    BuildIdentity IScenario.Build =>
+        Presets.Identify(MachineCheck.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None), GuestAssembly)), plans);
 
-    BuildIdentity IScenario.Build => _presets.Identify(MachineCheck.Identify(ProgramIdentity.Of(BuildAll(CancellationToken.None))), plans);
+    protected PresetServices Presets { get; } = new(Console.Error.WriteLine);
 
-    /// <summary>Creates the scenario from a recorded plan.</summary>
-    /// <exception cref="UsageException">A program does not exist, or the plan belongs to another scenario.</exception>
-    public static HostedScenario Of(string plan, PrivateRuntime? runtime = null, Action<string>? print = null, string label = ScenarioName)
-    {
-        var recorded = (HostedPlan)PlanText.Read(plan, typeof(HostedPlan));
-        foreach (string machine in recorded.Machines)
-        {
-            HostedCommandText.Parse(machine);
-        }
+    /// <summary>Whether the framework and the rewritten assemblies are precompiled without the user asking for it.</summary>
+    protected virtual bool Precompiles => true;
 
-        return new HostedScenario(recorded) { Runtime = runtime, Print = print, Label = label };
-    }
+    /// <summary>The assembly whose entry point executes the runs.</summary>
+    protected virtual Assembly GuestAssembly => typeof(HostedScenario).Assembly;
 
     /// <summary>Returns the <c>simgraph host</c> options that reproduce this plan.</summary>
     public string ToOptions() => Arguments ?? PlanOptions.ToArguments(Secrets.Conceal(plans[0]));
 
     // The tool generates the credentials of a built-in system, so a user could not supply them.
-    object ISecretPlans.Conceal(object plan) => Arguments is not null ? plan
-        : Secrets.Conceal((HostedPlan)plan) with { ContainerImages = _images.Digests.IsEmpty ? null : _images.Digests };
+    public virtual object Conceal(object plan) => Arguments is not null ? plan : Secrets.Conceal((HostedPlan)plan);
 
     object ISecretPlans.Reveal(object plan) => Secrets.Reveal((HostedPlan)plan);
 
@@ -138,58 +115,38 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         RunLauncher launcher = GetLauncher(cancellation);
         foreach (HostedPlan plan in plans)
         {
-            _presets.Prepare(Programs.Resolve(plan, cancellation), launcher, cancellation);
+            Presets.Prepare(Programs.Resolve(plan, cancellation), launcher, cancellation);
         }
     }
 
     public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan) => Run(request, plan, Warm, Print);
 
     /// <summary>Runs a plan with other values for <see cref="Warm"/> and <see cref="Print"/>.</summary>
-    public ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
-    {
-        if (plan.Test is null)
-        {
-            var standIns = new StandInEvidence();
-            ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, static _ => PortSetup.Closed);
-            RunResult result = standIns.Annotate(outcome.Result);
-            if (RunGaps.PremisesOf(result.Counters) is [_, ..] unmet)
-            {
-                result = result with { Counters = Premises.Sum(result.Counters.Concat(unmet)) };
-            }
-
-            return outcome with { Result = MustBeComplete ? RunGaps.Forbid(result) : result };
-        }
-
-        var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = request.Abort };
-        plan = RequestResults.WithReferences(plan, references => Run(quiet, references, Warm, static _ => { }));
-        bool isWatched = warm is null || request.TraceListener is not null;
-        ExpectedServers.Execution execute = Tests(request, warm, print), probe = Tests(quiet, Warm, null);
-        return _testPaths.Run(
-            plan, isWatched, chosen => _expected.Run(chosen, isWatched, execute, probe),
-            chosen => _expected.Run(chosen, isWatched: false, probe, probe));
-
-        ExpectedServers.Execution Tests(ScenarioRequest asked, WarmPool? pool, Action<string>? output) =>
-            (chosen, setupOf) => RunTests(asked, chosen, pool, output, setupOf);
-    }
-
-    private ScenarioOutcome RunTests(
-        ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, Func<int, PortSetup> setupOf)
+    public virtual ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print)
     {
         var standIns = new StandInEvidence();
-        ScenarioOutcome outcome = TestResults.Collect(request, plan, (view, given) => Execute(view, given, warm, print, standIns, setupOf));
-        return outcome with { Result = standIns.Judge(_substitution.Review(outcome.Result), TestPlan.RunOf(plan)) };
+        ScenarioOutcome outcome = Execute(request, plan, warm, print, standIns, static run => run.Launch(run.Request, null));
+        RunResult result = standIns.Annotate(outcome.Result);
+        if (RunGaps.PremisesOf(result.Counters) is [_, ..] unmet)
+        {
+            result = result with { Counters = Premises.Sum(result.Counters.Concat(unmet)) };
+        }
+
+        return outcome with { Result = MustBeComplete ? RunGaps.Forbid(result) : result };
     }
 
-    private ScenarioOutcome Execute(
+    /// <summary>Prepares a run, lets the caller launch it, and adds its output and its history to the result.</summary>
+    protected ScenarioOutcome Execute(
         ScenarioRequest request, HostedPlan plan, WarmPool? warm, Action<string>? print, StandInEvidence standIns,
-        Func<int, PortSetup> setupOf)
+        Func<PreparedRun, RunResult> execute)
     {
         RunLauncher launcher = GetLauncher(request.Abort);
-        HostedPlan built = _presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort);
-        standIns.Add(built.System.Services.SelectMany(service => _presets.DifferencesOf(service)));
+        HostedPlan built = Presets.Prepare(Programs.Resolve(plan, request.Abort), launcher, request.Abort);
+        standIns.Add(built.System.Services.SelectMany(service => Presets.DifferencesOf(service)));
         standIns.Add(launcher.Differences);
         HostedRequest wanted = RequestOf(request, built, ForwardsChoices);
-        bool isOfCampaign = print is null && request.Choices is SeededChoices && wanted == new HostedRequest(request.Seed, built);
+        bool isPlain = !plan.ReplacesMain && wanted == new HostedRequest(request.Seed, built);
+        bool isOfCampaign = isPlain && print is null && request.Choices is SeededChoices;
 
         // Only variants have a step limit. The failure itself, which is counted and described, runs in a new process.
         bool isVariant = wanted is { SendsEvents: false, StopAtStep: < long.MaxValue };
@@ -201,23 +158,19 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
 
         wanted = wanted with { SendsEvents = wanted.SendsEvents || plan.ListsCalls };
         var observed = new ObservedRun(request, plan, print, standIns) { IsVariant = isVariant };
-        RunResult result =
-            pool is not null && Results is { } cache ? cache.Run(wanted, launcher.Identity, Start, Launch) : Launch(wanted, Start).Result;
+        RunResult result = execute(new PreparedRun(wanted, launcher, IsWarm: pool is not null, Launch));
         (result, IReadOnlyList<ServiceCall>? calls) = observed.Complete(RunGaps.Add(result, launcher.Gaps), Protocols);
         return new ScenarioOutcome(result, List(plan)) { Details = calls };
 
-        PreparedContainer Start(ContainerRequest wish) => StartContainer(wish, standIns, setupOf, request.Abort);
-
-        (RunResult Result, bool MayBeKept) Launch(HostedRequest run, Func<ContainerRequest, PreparedContainer> start)
+        RunResult Launch(HostedRequest run, Func<ContainerRequest, PreparedContainer>? start)
         {
             RunResult RunIn(RunProcess process, HostedRequest sent) => observed.RunIn(process, sent, start);
-            return (pool?.Run(run, launcher, RunIn, request.Abort) ?? launcher.RunOnce(run, RunIn), !standIns.HasSeenError);
+            return pool?.Run(run, launcher, RunIn, request.Abort) ?? launcher.RunOnce(run, RunIn);
         }
     }
 
     private static HostedRequest RequestOf(ScenarioRequest request, HostedPlan built, bool forwardsChoices) => new(request.Seed, built)
     {
-        TestRunner = built.Test is null ? null : TestRunner,
         StopAtStep = request.StopAtStep,
         BreakAtStep = request.BreakAtStep,
         Variation = request.Variation,
@@ -226,28 +179,6 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         AsksForChoices = forwardsChoices && request.Choices is not null,
     };
 
-    private PreparedContainer StartContainer(
-        ContainerRequest request, StandInEvidence standIns, Func<int, PortSetup> setupOf, CancellationToken cancellation)
-    {
-        PortSetup? setup = request.LocalPort is { } port ? setupOf(port) : null;
-        if (setup == PortSetup.Closed)
-        {
-            return new PreparedContainer(Service: null, Problem: null);
-        }
-
-        PreparedContainer container = _containers!.Prepare(request, _launcher!, cancellation);
-
-        // A test may pass without its server, which says nothing about a recorded failure.
-        bool isReplay = plans[0].ContainerImages is not null;
-        if (isReplay && container.IsBroken)
-        {
-            throw new BrokenServerException($"the recorded tests need {request.Image}, but {container.Problem}");
-        }
-
-        standIns.Add(_presets.DifferencesOf(container.Service, isLocal: setup is not null));
-        return container with { CreatesDatabases = setup == PortSetup.WithDatabases };
-    }
-
     public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation)
     {
         WarmPool? ofCampaign = Warm;
@@ -255,7 +186,7 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         Warm = ofCampaign ?? own;
         try
         {
-            return loop.Run(HostedPasses.PlanOf(loop).Test is null ? new HostedPasses() : new TestPasses(), cancellation);
+            return RunPasses(loop, cancellation);
         }
         finally
         {
@@ -263,15 +194,21 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
         }
     }
 
-    public ISweepPlanner? CreatePlanner(string profile) => plans[0] switch
+    public virtual ISweepPlanner? CreatePlanner(string profile) => plans[0] switch
     {
-        { Test: not null } => null,
         _ when profile is Profiles.Swarm or Profiles.Brutal => new ReversalPlanner(new HostedSweepPlanner()),
         { FindsRaces: true } => new ReversalPlanner(others: null),
         _ => null,
     };
 
     public object AddSweep(object plan, string sweep) => HostedSweep.Parse(sweep).ApplyTo((HostedPlan)plan);
+
+    protected virtual ShrinkReport? RunPasses(ShrinkLoop loop, CancellationToken cancellation) =>
+        loop.Run(new HostedPasses(), cancellation);
+
+    /// <summary>Called once, before the first run.</summary>
+    protected virtual RunLauncher CreateLauncher(PrivateRuntime runtime, string[] commands, CancellationToken cancellation) =>
+        new(runtime, GuestAssembly, commands, cancellation) { Secrets = Secrets.Values };
 
     protected override HostedPlan Draw(PlanChoices choices, string profile)
     {
@@ -334,15 +271,8 @@ internal sealed class HostedScenario(params IReadOnlyList<HostedPlan> plans)
                 int major = RuntimeProperties.MajorOf(commands.Select(static command => HostedCommandText.Parse(command).Program));
                 PrivateRuntime runtime = Runtime?.Major >= major ? Runtime
                     : PrivateRuntime.Ensure(Console.Error.WriteLine, cancellation, precompile: Precompiles, major: major);
-                _images.UnpackRecorded(cancellation);
-                _containers = new ContainerServices(_images, _presets);
-                _launcher = new RunLauncher(runtime, commands, cancellation) { Secrets = Secrets.Values };
+                _launcher = CreateLauncher(runtime, commands, cancellation);
                 PresetServices.RemoveUnfinished(_launcher);
-                foreach (string command in plans[0].Test is null ? [] : commands)
-                {
-                    var provider = new PostgresProvider(HostedCommandText.Parse(command).Program, _launcher.Cache);
-                    provider.Ensure(Console.Error.WriteLine, cancellation);
-                }
             }
 
             return _launcher;

@@ -1,16 +1,10 @@
-using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -31,7 +25,7 @@ internal sealed class ObservedRun(ScenarioRequest request, HostedPlan plan, Acti
     /// <summary>Whether it is a variant of a failure, whose choices each execution must get again.</summary>
     public bool IsVariant { get; init; }
 
-    public RunResult RunIn(RunProcess process, HostedRequest run, Func<ContainerRequest, PreparedContainer> start)
+    public RunResult RunIn(RunProcess process, HostedRequest run, Func<ContainerRequest, PreparedContainer>? start)
     {
         _printed.Clear();
         ScenarioRequest caller =

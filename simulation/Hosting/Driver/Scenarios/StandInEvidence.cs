@@ -1,8 +1,6 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Scenarios;
@@ -12,11 +10,12 @@ internal sealed class StandInEvidence
 {
     private readonly List<ServerDifference> _differences = [];
     private readonly Dictionary<string, string> _lastLines = [];
-    private string? _printed;
     private string? _printedLack;
 
-    /// <summary>Whether the output has shown such an error, so that the verdict may depend on that output.</summary>
-    public bool HasSeenError => _printed is not null;
+    public IReadOnlyList<ServerDifference> Differences => _differences;
+
+    /// <summary>Explains the latest such error in the output. Unless it is null, the verdict may depend on that output.</summary>
+    public string? PrintedCause { get; private set; }
 
     /// <summary>Adds the differences of a server that the run starts.</summary>
     public void Add(IEnumerable<ServerDifference> differences) => _differences.AddRange([.. differences.Except(_differences)]);
@@ -27,7 +26,7 @@ internal sealed class StandInEvidence
         _lastLines[OutputLine.Parse(line).Machine] = line;
         if (Explain(line) is { } cause)
         {
-            _printed = cause;
+            PrintedCause = cause;
             _printedLack ??= FindLack(line);
         }
     }
@@ -45,34 +44,8 @@ internal sealed class StandInEvidence
             return result with { Violation = new(ViolationClass.Harness, "hosted.environment", lack, violation.Step, violation.At) };
         }
 
-        return _printed is { } cause ? result with { Violation = violation.With(SectionKind.Note, $"Possible cause: {cause}") } : result;
-    }
-
-    /// <summary>Turns the failure of a test into <see cref="TestVerdict.NotSimulated"/> if a difference explains it.</summary>
-    public RunResult Judge(RunResult result, TestRun run)
-    {
-        // No other version of PostgreSQL would accept the T-SQL that this one has refused.
-        if (result.Workload is not TestRunResult { HasFaults: false, Substitution: null or { Refused: [] } } tests
-            || tests.Verdict is not (TestVerdict.Failed or TestVerdict.Hung or TestVerdict.UnobservedException or TestVerdict.NotSimulated))
-        {
-            return result;
-        }
-
-        // A program may tolerate a printed error, which then must not excuse a flaky test or another test.
-        bool isQuietAndAlone = run is { Seed: TestRun.QuietSeed, Tests: [_], Interruptions: null or [] };
-        if ((Explain(tests.Message) ?? (isQuietAndAlone ? _printed : null)) is not { } cause)
-        {
-            string[] possible =
-                [.. _differences.Where(static one => one.ChangesAnswers).Select(static one => $"{one.Text}: {one.Remedy}")];
-            return result with { Workload = tests with { Differences = [.. tests.Differences, .. possible] } };
-        }
-
-        return TestResults.Judge(result, tests with
-        {
-            Verdict = TestVerdict.NotSimulated,
-            Signature = "stand-in server",
-            Message = $"In the simulator, {cause}\n{tests.Message}",
-        });
+        return PrintedCause is null ? result
+            : result with { Violation = violation.With(SectionKind.Note, $"Possible cause: {PrintedCause}") };
     }
 
     /// <summary>Returns the difference, its error and its remedy; null if the text has no error of a difference.</summary>

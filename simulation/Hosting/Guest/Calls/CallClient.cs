@@ -12,12 +12,12 @@ namespace SimGraph.Hosting.Guest.Calls;
 /// <summary>A .NET or native program whose calls can get faults.</summary>
 /// <param name="program">The program.</param>
 /// <param name="injector">The faults of its run.</param>
-/// <param name="watch">Null unless the program runs tests whose requests are observed.</param>
-internal sealed class CallClient(MachineProgram program, CallInjector injector, CallWatch? watch)
+/// <param name="watch">Null unless an extension keeps the calls of the program.</param>
+internal sealed class CallClient(MachineProgram program, CallInjector injector, ICallWatch? watch)
 {
     public MachineProgram Program => program;
 
-    public CallWatch? Watch => watch;
+    public ICallWatch? Watch => watch;
 
     /// <summary>Watches the connections that the program opens from now on, unless they are watched already.</summary>
     public void TapConnections() => program.CreateTap ??= (server, port) =>

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Calls;
 
@@ -24,9 +25,9 @@ internal sealed class ClientLibrary(Assembly assembly)
         .Any(module => module.Assembly != assembly && !IsOfRuntime(module));
 
     private static bool IsOfRuntime(Module module) =>
-        module == typeof(ClientLibrary).Module || module.ScopeName.StartsWith("System.", StringComparison.Ordinal);
+        GuestModules.Contains(module) || module.ScopeName.StartsWith("System.", StringComparison.Ordinal);
 
-    /// <param name="Context">The caller's <see cref="CallWatch.Owner"/>.</param>
+    /// <param name="Context">The owner of the caller's work.</param>
     /// <param name="At">When it has woken the other work.</param>
     /// <param name="Origin">Returns its origin. The first call may block.</param>
     internal sealed record Handover(int Context, TimeSpan At, Func<CallOrigin> Origin);

@@ -35,7 +35,7 @@ internal sealed class RunningCall(Machine client, ObservedCall call)
     /// <summary>Set when its fault is reported.</summary>
     public FaultMark? Mark { get; set; }
 
-    /// <summary>Whether the <see cref="CallWatch"/> of a test keeps it.</summary>
+    /// <summary>Whether an <see cref="ICallWatch"/> keeps it.</summary>
     public bool IsLogged => Call.Owner != 0;
 
     public bool IsDecoded => Call.Protocol != TurnConversation.Traits;

@@ -9,7 +9,8 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Guest.Tests.Suites.Stops;
+using SimGraph.Hosting.Guest.Stops;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
@@ -72,7 +73,7 @@ internal sealed class SimulatorErrors : IDisposable
     private static bool IsOfSimulator(Exception exception)
     {
         MethodBase? origin = MethodsOf(exception).TakeWhile(IsOfSimulator)
-            .FirstOrDefault(static method => method.Module == typeof(SimulatorErrors).Module);
+            .FirstOrDefault(static method => GuestModules.Contains(method.Module));
         return origin is not null && !IsOnBehalfOfRuntime(exception, origin.DeclaringType?.Namespace);
     }
 

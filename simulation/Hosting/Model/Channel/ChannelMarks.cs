@@ -9,8 +9,8 @@ internal static class ChannelMarks
     public const char Result = 'r';
     public const char LastResult = 'l';
     public const char Stuck = 's';
-    public const char Tests = 't';
-    public const char TestBegan = 'b';
+    public const char Workload = 't';
+    public const char Progress = 'b';
     public const char Container = 'n';
     public const char Loading = 'a';
     public const char Loaded = 'd';

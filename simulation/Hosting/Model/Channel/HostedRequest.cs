@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Model.Channel;
@@ -31,7 +30,7 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>Whether the process keeps its assemblies for more runs.</summary>
     public bool IsWarm { get; init; }
 
-    /// <summary>Whether the result of its tests has the <see cref="TestRunResult.Inputs"/>.</summary>
+    /// <summary>Whether the result of its workload has the <see cref="RunInputs"/>.</summary>
     public bool ListsInputs { get; init; }
 
     /// <summary>The files to keep after the run, if any.</summary>
@@ -40,8 +39,8 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     /// <summary>If set, the run only starts and stops its one service, and saves a <see cref="Images.FirstBoot"/> there.</summary>
     public string? FirstBootFolder { get; init; }
 
-    /// <summary>The path of the assembly that executes <see cref="HostedPlan.Test"/>.</summary>
-    public string? TestRunner { get; init; }
+    /// <summary>The folder from which the parent process has loaded the simulator. The child may run a precompiled copy.</summary>
+    public string SimulatorFolder { get; init; } = Path.GetDirectoryName(typeof(HostedRequest).Assembly.Location)!;
 
     /// <summary>The .NET installation of the parent process. The child knows only its private runtime.</summary>
     public string DotnetFolder { get; init; } = Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());

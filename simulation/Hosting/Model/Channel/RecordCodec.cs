@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Model.Channel;
 
 /// <summary>
 /// Encodes records field by field, as one line, for another process of the same build. System.Text.Json would have to compile hundreds of
-/// methods in every run. A field or an item of an abstract type also carries the name of its actual type.
+/// methods in every run. A value whose declared type is not sealed also carries the name of its actual type.
 /// </summary>
 internal static class RecordCodec
 {
@@ -56,7 +56,7 @@ internal static class RecordCodec
                 WriteItems(writer, type.GenericTypeArguments[0], items);
                 break;
             default:
-                if (type.IsAbstract)
+                if (!type.IsSealed)
                 {
                     type = value.GetType();
                     writer.Write(type.AssemblyQualifiedName!);
@@ -99,7 +99,7 @@ internal static class RecordCodec
             return type.GenericTypeArguments is [Type item] ? ReadItems(reader, item) : ReadMap(reader, type.GenericTypeArguments);
         }
 
-        type = type.IsAbstract ? Type.GetType(reader.ReadString(), throwOnError: true)! : type;
+        type = type.IsSealed ? type : Type.GetType(reader.ReadString(), throwOnError: true)!;
         object record = RuntimeHelpers.GetUninitializedObject(type);
         foreach (FieldInfo field in FieldsOf(type))
         {

@@ -1,7 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -9,8 +8,11 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Model.Plans;
 
+// A project above this one extends a run by deriving from its plan. The derived record keeps its type in every copy and on its way to the
+// guest, and its properties become part of the same JSON object in a recording.
+
 /// <summary>The configuration of a run of hosted programs.</summary>
-internal sealed record HostedPlan : IJsonOnDeserialized
+internal record HostedPlan : IJsonOnDeserialized
 {
     private IReadOnlyList<HostedFault>? _faults;
 
@@ -92,37 +94,27 @@ internal sealed record HostedPlan : IJsonOnDeserialized
     [JsonInclude]
     internal HostedSystem System { get; init => field = value ?? field; } = MachineList.ToSystem([]);
 
-    /// <summary>The tests that run in place of the <c>Main</c> of the workload, or null. Listings omit it.</summary>
-    [JsonInclude]
-    internal TestRun? Test { get; init; }
-
-    /// <summary>Where the assembly of <see cref="Test"/> comes from; null in older recordings. Listings omit it.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal TestSource? Source { get; init; }
-
-    /// <summary>Null unless the workload is a web application, whose tests are <c>.http</c> files. Listings omit it.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal HttpSuite? Http { get; init; }
-
     /// <summary>Null in older recordings, and unless the tool has read tests or Compose files. Listings omit it.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal InputChecksums? Inputs { get; init; }
 
-    /// <summary>Only the recording of a finding of tests has it. Listings omit it.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal FindingContext? Context { get; init; }
+    /// <summary>Whether the workload is an assembly whose methods an extension calls and observes, in place of its <c>Main</c>.</summary>
+    internal virtual bool ReplacesMain => false;
 
-    /// <summary>In a recording, the digests of the images that tests have started, by their names. Listings omit it.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal IReadOnlyDictionary<string, string>? ContainerImages { get; init; }
+    /// <summary>Whether the workload sees its repository at the real path, in place of /app.</summary>
+    internal virtual bool ShowsRealPaths => false;
 
-    /// <summary>Where the threads of <see cref="Test"/> are interrupted; null if its seed decides.</summary>
-    public IReadOnlyList<Interruption>? Interruptions { get; init; }
+    /// <summary>Whether the run is expected to be so short that it gets lower limits.</summary>
+    internal virtual bool IsShort => false;
+
+    /// <summary>Whether the guest reports the calls between the machines.</summary>
+    internal virtual bool SurveysCalls => ListsCalls;
+
+    internal virtual bool HasRaceDetector => FindsRaces;
+
+    /// <summary>The labels of the two accesses of a data race that record their stacks; usually empty.</summary>
+    internal virtual IReadOnlyList<string> WatchedAccesses => Scheduling.ReversedRace ?? [];
 
     // Older recordings of machines imply their recurring faults.
     void IJsonOnDeserialized.OnDeserialized() =>
@@ -130,4 +122,10 @@ internal sealed record HostedPlan : IJsonOnDeserialized
 
     /// <summary>Returns the model of the options or else that of the system; null if the run has no history.</summary>
     public string? EffectiveHistoryModel() => HistoryModel ?? System.HistoryModel;
+
+    /// <summary>Returns the path of the workload's program; null if the system has no workload.</summary>
+    public string? WorkloadPath() => System.Services.FirstOrDefault(service => service.Name == System.Workload)?.Program.Path;
+
+    /// <summary>Hides secrets in the properties that a derived plan adds, before the plan is recorded.</summary>
+    public virtual HostedPlan Hide(SecretValues secrets) => this;
 }

@@ -47,12 +47,7 @@ internal sealed partial class PlanSecrets
     public HostedPlan Conceal(HostedPlan plan)
     {
         plan = PlanSetting.Replace(plan, one => IsSecret(one) ? $"${{secret {VariableOf(one)} {CheckOf(one.Value)}}}" : one.Value);
-        if (plan.Test is { Requests: { } requests } run)
-        {
-            requests = requests with { Partners = [.. requests.Partners.Select(static partner => partner.WithoutContent())] };
-            plan = plan with { Test = Values.Hide(run with { Requests = requests }) };
-        }
-
+        plan = plan.Hide(Values);
         return plan with { System = plan.System with { Notes = [.. plan.System.Notes.Select(note => Secrets.Hide(Values.Hide(note)))] } };
     }
 

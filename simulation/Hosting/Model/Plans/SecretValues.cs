@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -60,10 +59,6 @@ internal sealed class SecretValues(IEnumerable<string> values, params string[] n
 
     public RunResult Hide(RunResult result) => result with { Violation = Hide(result.Violation) };
 
-    /// <summary>Hides them in the names of calls. See <see cref="Requests.Calls.CallNames"/> for how a replay finds those.</summary>
-    public TestRun Hide(TestRun run) =>
-        run.Requests is { Trial: { } trial } plan ? run with { Requests = plan with { Trial = Hide(trial) } } : run;
-
     /// <summary>Also hides the fresh keys that trials derive from a secret, which differ from it only at the end.</summary>
     public string HideWithVariants(string text) => Hide(_values.Aggregate(text, static (rest, value) =>
     {
@@ -89,7 +84,8 @@ internal sealed class SecretValues(IEnumerable<string> values, params string[] n
         _ => Regex.Escape($"{character}"),
     };
 
-    private RequestTrial Hide(RequestTrial trial) => trial with
+    /// <summary>Hides them in the names of calls. See <see cref="Requests.Calls.CallNames"/> for how a replay finds those.</summary>
+    public RequestTrial Hide(RequestTrial trial) => trial with
     {
         Call = Hide(trial.Call),
         SecondSwitch = trial.SecondSwitch is { } second ? second with { Call = Hide(second.Call) } : null,

@@ -1,6 +1,3 @@
-using SimGraph.Hosting.Model.Description;
-using SimGraph.Hosting.Model.Suites;
-using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Model.Violations;
@@ -82,16 +79,6 @@ internal static class TestFailureText
 
     /// <summary>Whether a line of a test's message is a frame of its stack. The user's own text is not indented in this way.</summary>
     public static bool IsOfStack(string line) => line.StartsWith($"{FrameIndent}at ", StringComparison.Ordinal);
-
-    public static TestVerdict VerdictOf(Violation violation) => violation switch
-    {
-        { Name: HostedChecks.CollectionRace } => TestVerdict.CollectionRace,
-        { Name: UnfinishedRun.Stuck or UnfinishedRun.EndlessRun } => TestVerdict.NotSimulated,
-        { Class: ViolationClass.Liveness } => TestVerdict.Hung,
-        { Class: ViolationClass.Leak } => TestVerdict.Leak,
-        { Class: ViolationClass.Harness, Name: not UnfinishedRun.EndedWithoutResult } => TestVerdict.NotSimulated,
-        _ => TestVerdict.Failed,
-    };
 
     public static bool IsFrame(string line) => line.TrimStart().StartsWith("at ", StringComparison.Ordinal);
 

@@ -1,8 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Viewer;
 using SimGraph.Simulation.Viewer.Suites;

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Tests.Requests;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Faults;
 using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Soak.TestSuites.Pages;

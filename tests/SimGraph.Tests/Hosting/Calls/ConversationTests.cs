@@ -1,10 +1,10 @@
 using System.Text;
-using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Testing.Guest.Calls;
 using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgresFrames;

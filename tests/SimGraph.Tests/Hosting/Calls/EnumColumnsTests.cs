@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using SimGraph.Hosting.Guest.Tests.Rows;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Testing.Guest.Rows;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Calls;

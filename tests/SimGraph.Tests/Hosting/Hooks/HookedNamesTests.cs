@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Hosting.Hooks;
 public sealed partial class HookedNamesTests
 {
     private static readonly string[] Folders =
-        ["Hosting/Guest", "Hosting/Driver/Systems/Aspire/Inspection", "TestRunner", "SqlServerStandIn"];
+        ["Hosting/Guest", "Testing/Guest", "Hosting/Driver/Systems/Aspire/Inspection", "TestRunner", "SqlServerStandIn"];
 
     // The engine for containers reads JSON with similar calls.
     private static readonly string[] Skipped = ["obj", "Containers"];
@@ -47,7 +47,8 @@ public sealed partial class HookedNamesTests
     [InlineData("StartAsync>")]
     [InlineData("WaitForShutdownAsync")]
     public void The_guest_takes_the_names_of_threads_and_frames_from_the_hooks(string name) =>
-        Assert.DoesNotContain(SourcesIn("Hosting/Guest"), code => code.Contains(name, StringComparison.Ordinal));
+        Assert.DoesNotContain(
+            SourcesIn("Hosting/Guest").Concat(SourcesIn("Testing/Guest")), code => code.Contains(name, StringComparison.Ordinal));
 
     private static IEnumerable<string> SourcesIn(string folder) =>
         Directory.EnumerateFiles(RepositoryFiles.Find(["simulation", .. folder.Split('/')]), "*.cs", SearchOption.AllDirectories)

@@ -11,9 +11,10 @@ public sealed partial class CheckLimitTests
     // The folders of simulation/ whose code decides what is checked.
     private static readonly string[] Folders =
     [
-        "Hosting/Driver/Systems/Sweeps", "Hosting/Driver/Tests", "Hosting/Guest/Calls", "Hosting/Guest/Runtime/Races",
-        "Hosting/Guest/Runtime/Rewriting", "Hosting/Guest/Runtime/Verdicts", "Hosting/Guest/Tests/Hosts", "Hosting/Guest/Tests/Requests",
-        "Hosting/Guest/Tests/Applications", "Hosting/Guest/Tests/Rows", "Hosting/Guest/Tests/Suites", "Requests",
+        "Hosting/Driver/Systems/Sweeps", "Hosting/Guest/Calls", "Hosting/Guest/Runtime/Races", "Hosting/Guest/Runtime/Rewriting",
+        "Hosting/Guest/Runtime/Verdicts", "Hosting/Guest/Stops", "Testing/Driver/Applications", "Testing/Driver/Campaigns",
+        "Testing/Driver/Faults", "Testing/Guest/Applications", "Testing/Guest/Calls", "Testing/Guest/Faults", "Testing/Guest/Hosts",
+        "Testing/Guest/Rows", "Testing/Guest/Session", "Requests",
     ];
 
     private static IEnumerable<(string Name, CheckLimit Limit)> All =>

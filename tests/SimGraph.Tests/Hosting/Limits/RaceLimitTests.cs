@@ -5,10 +5,10 @@ using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
-using SimGraph.Hosting.Guest.Tests.Requests;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Testing.Guest.Faults;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;

@@ -1,15 +1,14 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Systems.Sweeps;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Guest.Tests.Requests;
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Testing.Guest.Faults;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Requests;

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Driver.Tests.Requests;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Faults;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Tests.Hosting.Suites;
 using Xunit;
 

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Driver.Tests.Requests;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Faults;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Requests;

@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Fixes;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Driver.Fixes;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Driver.Fixes;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Fixes;
+using SimGraph.Hosting.Testing.Model;
 using Xunit;
 using static SimGraph.Tests.Hosting.Suites.ScriptedSuite;
 

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Guest.Tests.Suites.Observations;
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Guest.Session.Observations;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 using Xunit.Sdk;

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Testing.Guest.Session.Schedules;
+using SimGraph.Hosting.Testing.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

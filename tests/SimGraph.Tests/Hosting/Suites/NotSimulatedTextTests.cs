@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Guest.Tests.Suites.Observations;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Guest.Session.Observations;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.TestSuites;
 using Xunit;

@@ -1,11 +1,11 @@
 using System.Text.Json;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;

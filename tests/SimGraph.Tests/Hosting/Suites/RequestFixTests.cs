@@ -1,6 +1,3 @@
-using SimGraph.Hosting.Driver.Fixes;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -8,6 +5,9 @@ using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Fixes;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;

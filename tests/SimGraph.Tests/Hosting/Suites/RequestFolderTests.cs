@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Driver.Tests.Applications;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Applications;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,13 +1,12 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Driver.Results;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Results;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -101,7 +100,7 @@ public sealed class ResultCacheTests : IDisposable
 
         TestRunResult Run(RequestPlan plan, TestRunResult result)
         {
-            var request = new HostedRequest(0, new HostedPlan { Test = new([test], TestRun.QuietSeed) { Requests = plan } });
+            var request = new HostedRequest(0, new TestPlan { Test = new([test], TestRun.QuietSeed) { Requests = plan } });
             return (TestRunResult)cache.Run(request, _runtime, static _ => new(null, null), (_, _) => (WorldOf(result), true)).Workload!;
         }
     }

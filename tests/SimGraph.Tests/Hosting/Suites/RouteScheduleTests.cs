@@ -1,8 +1,7 @@
-using SimGraph.Hosting.Driver.Tests.Requests;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Driver.Tests.Suites.Series;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;

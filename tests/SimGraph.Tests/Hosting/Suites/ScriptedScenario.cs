@@ -1,7 +1,6 @@
-using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -9,7 +8,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Tests.Hosting.Suites;
 
 /// <summary>Stands in for the hosted scenario of a <see cref="ScriptedSuite"/>.</summary>
-internal sealed class ScriptedScenario(Func<TestRun, TestRunResult> script) : PlannedScenario<HostedPlan>
+internal sealed class ScriptedScenario(Func<TestRun, TestRunResult> script) : PlannedScenario<TestPlan>
 {
     public override string Name => HostedScenario.ScenarioName;
 
@@ -38,11 +37,11 @@ internal sealed class ScriptedScenario(Func<TestRun, TestRunResult> script) : Pl
         },
         tests);
 
-    public override ScenarioOutcome Run(ScenarioRequest request, HostedPlan plan)
+    public override ScenarioOutcome Run(ScenarioRequest request, TestPlan plan)
     {
-        RunResult world = WorldOf(plan.Test!, script(TestPlan.RunOf(plan)));
-        return new(world with { Stopped = Spin?.Invoke(plan.Test!, request) == true }, []);
+        RunResult world = WorldOf(plan.Test, script(TestPlan.RunOf(plan)));
+        return new(world with { Stopped = Spin?.Invoke(plan.Test, request) == true }, []);
     }
 
-    protected override HostedPlan Draw(PlanChoices choices, string profile) => new();
+    protected override TestPlan Draw(PlanChoices choices, string profile) => new();
 }

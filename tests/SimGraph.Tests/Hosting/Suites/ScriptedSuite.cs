@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
-using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Tests.Hosting.Suites;
@@ -29,7 +28,7 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
 
     public SuiteProgress? LatestOfFirstPass { get; private set; }
 
-    public HostedPlan Plan { get; } = new();
+    public TestPlan Plan { get; } = new();
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;

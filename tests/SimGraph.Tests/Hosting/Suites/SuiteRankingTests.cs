@@ -1,7 +1,7 @@
 using System.Net.Sockets;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Guest.Tests.Suites.Observations;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Guest.Session.Observations;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.TestSuites;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Driver.Tests.Applications;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Applications;
+using SimGraph.Hosting.Testing.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

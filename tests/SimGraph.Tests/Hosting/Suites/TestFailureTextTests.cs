@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -59,7 +59,7 @@ public sealed class TestFailureTextTests
             + "main waits\n   at SimGraph.TestRunner.Blocking.Wait(Task task)";
         var hang = new Violation(ViolationClass.Liveness, "hosted.hang", Waits, 0, TimeSpan.Zero);
 
-        Assert.Equal(TestVerdict.Hung, TestFailureText.VerdictOf(hang));
+        Assert.Equal(TestVerdict.Hung, ViolationText.VerdictOf(hang));
         Assert.Equal("no progress\na task waits\n   at Shop.CartTests.Adds", ViolationText.Of(hang));
     }
 
@@ -79,6 +79,6 @@ public sealed class TestFailureTextTests
     {
         var death = new Violation(ViolationClass.Harness, UnfinishedRun.EndedWithoutResult, "Stack overflow.", 0, TimeSpan.Zero);
 
-        Assert.Equal(TestVerdict.Failed, TestFailureText.VerdictOf(death));
+        Assert.Equal(TestVerdict.Failed, ViolationText.VerdictOf(death));
     }
 }

@@ -1,7 +1,6 @@
 using System.Text;
-using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -22,13 +21,13 @@ public sealed class TestPathsTests
         using var folder = new TemporaryFolder();
         string assembly = Path.Join(Directory.CreateDirectory(Path.Join(folder.Path, "shop/.git")).Parent!.FullName, "Tests.dll");
         File.WriteAllText(assembly, literal, Encoding.Unicode);
-        HostedPlan listing = TestPlan.Of(new([TestPlan.ServiceOf(assembly)], TestPlan.MachineName));
+        TestPlan listing = TestPlan.Of(new([TestPlan.ServiceOf(assembly)], TestPlan.MachineName));
         var paths = new TestPaths();
         List<string> runs = [];
 
         foreach (ulong seed in (ulong[])[0, 7])
         {
-            var plan = (HostedPlan)TestPlan.CaseOf(listing, new TestRun([ScriptedSuite.Test($"Cart.{method}")], seed)).Plan;
+            var plan = (TestPlan)TestPlan.CaseOf(listing, new TestRun([ScriptedSuite.Test($"Cart.{method}")], seed)).Plan;
             ScenarioOutcome outcome = paths.Run(plan, isReplay, one => Execute("run", one.Test!), one => Execute("probe", one.Test!));
             Assert.Equal(method is "Broken" or "FailsLater", outcome.Result.Violation is not null);
         }

@@ -1,8 +1,8 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration.Shrinking;
 using Xunit;
 
@@ -13,7 +13,7 @@ public sealed class TestPlanTests
     [Fact]
     public void The_first_run_of_a_test_under_faults_has_the_time_of_a_screening()
     {
-        HostedPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll")], TestPlan.MachineName));
+        TestPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll")], TestPlan.MachineName));
         var plain = new TestRun([ScriptedSuite.Test("Cart.Adds")], TestRun.QuietSeed);
 
         TimeSpan first = TimeoutOf(plain with { Requests = new() });
@@ -21,7 +21,7 @@ public sealed class TestPlanTests
         Assert.Equal(TimeoutOf(plain with { Requests = new() { Target = 0 } }), first);
         Assert.True(first > TimeoutOf(plain));
 
-        TimeSpan TimeoutOf(TestRun run) => ((HostedPlan)TestPlan.CaseOf(listing, run).Plan).RunTimeout;
+        TimeSpan TimeoutOf(TestRun run) => ((TestPlan)TestPlan.CaseOf(listing, run).Plan).RunTimeout;
     }
 
     [Fact]
@@ -38,14 +38,14 @@ public sealed class TestPlanTests
         static TimeSpan TimeoutOf(params HostedService[] services)
         {
             var run = new TestRun([ScriptedSuite.Test("Cart.Adds")], TestRun.QuietSeed);
-            return ((HostedPlan)TestPlan.CaseOf(TestPlan.Of(new(services, TestPlan.MachineName)), run).Plan).RunTimeout;
+            return ((TestPlan)TestPlan.CaseOf(TestPlan.Of(new(services, TestPlan.MachineName)), run).Plan).RunTimeout;
         }
     }
 
     [Fact]
     public void A_recorded_plan_has_every_field_that_the_process_of_its_run_receives()
     {
-        HostedPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll") with { Ports = [new(80, 81)] }], TestPlan.MachineName));
+        TestPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll") with { Ports = [new(80, 81)] }], TestPlan.MachineName));
         for (ulong seed = 0; seed < 100; seed++)
         {
             var run = new TestRun([ScriptedSuite.Test("Cart.Adds")], seed)
@@ -55,7 +55,7 @@ public sealed class TestPlanTests
             };
             object plan = TestPlan.CaseOf(listing, run).Plan;
 
-            Assert.Equal(RecordCodec.Encode(plan), RecordCodec.Encode(PlanText.Read(PlanText.Write(plan), typeof(HostedPlan))));
+            Assert.Equal(RecordCodec.Encode(plan), RecordCodec.Encode(RecordedPlans.Read(PlanText.Write(plan))));
         }
     }
 }

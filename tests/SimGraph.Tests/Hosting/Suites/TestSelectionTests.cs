@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Driver.Tests.Suites.Selection;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Driver.Tests.Suites;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Commands;

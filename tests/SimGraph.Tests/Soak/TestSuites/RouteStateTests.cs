@@ -1,7 +1,7 @@
 using System.Xml.Linq;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;

@@ -1,8 +1,8 @@
 using System.Text.Json.Nodes;
 using System.Xml.Linq;
-using SimGraph.Hosting.Driver.Tests.Suites;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

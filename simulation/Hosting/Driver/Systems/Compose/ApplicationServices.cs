@@ -1,5 +1,4 @@
 using SimGraph;
-using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Systems.Compose.Images;
 using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
 using SimGraph.Hosting.Model.Servers;

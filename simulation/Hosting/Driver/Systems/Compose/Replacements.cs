@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Systems.Compose.Images;
 using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Syntax;
 

@@ -6,7 +6,6 @@ using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
@@ -123,11 +122,11 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
 
     public void SendResult(RunResult result, bool isLast) => Send(isLast ? LastResult : Result, RecordCodec.Encode(result));
 
-    /// <summary>Lets the parent name the right test if this process dies or is stuck.</summary>
-    public void SendTestBegan(TestMethod test) => Send(TestBegan, test.Name);
+    /// <summary>Lets the parent name what the workload was doing if this process dies or is stuck.</summary>
+    public void SendProgress(string activity) => Send(Progress, activity);
 
-    /// <summary>Precedes the result of a run of tests.</summary>
-    public void SendTests(TestRunResult result) => Send(ChannelMarks.Tests, RecordCodec.Encode(result));
+    /// <summary>Precedes the result of the run.</summary>
+    public void SendWorkload(IWorkloadResult result) => Send(Workload, RecordCodec.Encode(new WorkloadMessage(result)));
 
     /// <summary>Waits while the parent creates the data folder of a container.</summary>
     public PreparedContainer Prepare(ContainerRequest container)
@@ -145,7 +144,7 @@ internal sealed unsafe partial class ParentChannel : IProgramOutput, IChoiceSour
     private void Send(char kind, string content)
     {
         _unsent.Append(Mark).Append(kind).Append(content).Append(Mark).Append('\n');
-        if (kind is not (Event or ChannelMarks.Tests) || _unsent.Length >= BlockLength)
+        if (kind is not (Event or Workload) || _unsent.Length >= BlockLength)
         {
             Flush();
         }

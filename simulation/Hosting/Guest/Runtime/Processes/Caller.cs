@@ -29,6 +29,21 @@ internal static class Caller
     public static void Begin(ThreadControl threads) => s_threads = threads;
 
     /// <summary>Lets the simulator use the real system on the thread of a program.</summary>
+    /// <remarks>
+    /// <para>
+    /// The runtime cannot tell the simulator's code from the program's. So on such a thread, use this method for work that needs real
+    /// files, or that would leave a trace in the run: loading an assembly, reflection, formatting a stack or an exception, regular
+    /// expressions, JSON, hashing strings or objects, and renting buffers. Much of that happens only once per process, so a warm process
+    /// and a new one would otherwise execute different runs. A dictionary of strings that is filled here must also be read here, because
+    /// each program has its own hash seed.
+    /// </para>
+    /// <para>
+    /// It is not needed between steps, after the run, inside another such call, or for plain fields, lists and arithmetic. It is wrong
+    /// around anything that must be part of the run, such as a call of the program's code, a wait or a socket. To return to the program
+    /// for those, use <see cref="CaptureProgram"/>.
+    /// </para>
+    /// <para>Only adapters call it, where control passes from a program to the simulator. The logic behind them never does.</para>
+    /// </remarks>
     public static T Unsimulated<T>(Func<T> action)
     {
         using AllocationMeter.Exclusion excluded = AllocationMeter.Exclude();

@@ -21,7 +21,7 @@ internal sealed class HookReview
             _scope |= HookScope.Stops;
         }
 
-        if (plan.Test is not null)
+        if (plan.ReplacesMain)
         {
             _scope |= HookScope.Stops | HookScope.Tests;
         }

@@ -5,9 +5,6 @@ using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Guest.Tests.Suites;
-using SimGraph.Hosting.Guest.Tests.Suites.Observations;
-using SimGraph.Hosting.Guest.Tests.Suites.Stops;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Linux.Sockets;
@@ -75,7 +72,6 @@ internal sealed class HostedProcess : MachineProgram
         OwnCode = new OwnCode(command.Program, assemblies);
         Exceptions = new ExceptionCauses(Trails.Origins, OwnCode.Contains);
         TimerStacks = checksLeaks ? new TimerStacks() : null;
-        Stops = checksLeaks ? new StopWatcher(this, new OwnCode(command.Program, assemblies), new AsyncLocal<object?>()) : null;
     }
 
     /// <summary>Raised on the calling thread before it writes to a file.</summary>
@@ -113,14 +109,11 @@ internal sealed class HostedProcess : MachineProgram
     /// <summary>Null unless the run finds races.</summary>
     public RaceDetector? Detector { get; init; }
 
-    /// <summary>Null unless the process runs tests in place of its <c>Main</c>.</summary>
-    public TestSession? Tests { get; set; }
+    /// <summary>Runs in place of <c>Main</c>. When it returns, the process exits without waiting for its threads.</summary>
+    public Action? MainReplacement { get; set; }
 
-    /// <summary>Null unless the process runs tests.</summary>
-    public TestObserver? Observer { get; set; }
-
-    /// <summary>Null without leak checks, in a run of several tests, and in the trials of a request.</summary>
-    public StopWatcher? Stops { get; set; }
+    /// <summary>Set before the process starts, by an extension or for the leak checks of a service.</summary>
+    public IProcessObserver? Observer { get; set; }
 
     public Random Randomness { get; }
 
@@ -176,9 +169,8 @@ internal sealed class HostedProcess : MachineProgram
             Origin = _checksLeaks ? new StackTrace(fNeedFileInfo: true) : null,
         };
         _started.Add(started);
-        Stops?.OnThread(started);
-        Observer?.OnCreated(started);
-        if (Stops?.EarlyStopOfCaller()?.TryHold(() => Wake(started)) != true)
+        Observer?.OnThread(started);
+        if (Observer?.HoldWork?.Invoke(() => Wake(started)) != true)
         {
             Wake(started);
         }
@@ -281,7 +273,7 @@ internal sealed class HostedProcess : MachineProgram
     {
         string stack = StackText.OfCaller();
         Descriptors.Console(ProcessDescriptors.StandardError)!.WriteLine($"Process terminated. {message}\n{stack}");
-        Tests?.OnFailFast(message, stack);
+        Observer?.OnFailFast(message, stack);
         Exit(HostedExit.AbortCode);
     }
 
@@ -299,7 +291,7 @@ internal sealed class HostedProcess : MachineProgram
     {
         Descriptors.FlushConsole();
         HostedExit exit = _exit!;
-        _ended(_checksLeaks && _hasReturned && exit.Code == 0 ? exit with { Leftovers = ProgramRemains.Of(this, _started) } : exit);
+        _ended(_checksLeaks && _hasReturned && exit.Code == 0 ? exit with { Leftovers = Observer!.FindLeftovers(_started) } : exit);
         Machine.ExitHosted(_exit!.Failure);
     }
 
@@ -313,9 +305,9 @@ internal sealed class HostedProcess : MachineProgram
             RuntimeMeter.Disable(Assemblies);
         }
 
-        if (Tests is not null)
+        if (MainReplacement is not null)
         {
-            Tests.Execute();
+            MainReplacement();
             ThreadControl.Self!.HasEnded = true;
             Exit(0);
             return;

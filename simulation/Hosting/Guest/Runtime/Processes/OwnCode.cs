@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Reflection;
+using SimGraph.Hosting.Model.Programs;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 
@@ -11,7 +12,7 @@ internal sealed class OwnCode(string program, ProcessAssemblies assemblies)
     // The assemblies that create threads, timers and descriptors on behalf of their callers.
     private static readonly string[] Primitives =
     [
-        "SimGraph.Hosting.dll", "System.Private.CoreLib.dll", "System.Net.Sockets.dll", "System.ComponentModel.TypeConverter.dll",
+        "System.Private.CoreLib.dll", "System.Net.Sockets.dll", "System.ComponentModel.TypeConverter.dll",
         "System.IO.FileSystem.Watcher.dll", "System.IO.Pipes.dll", "System.IO.MemoryMappedFiles.dll",
     ];
 
@@ -19,7 +20,7 @@ internal sealed class OwnCode(string program, ProcessAssemblies assemblies)
 
     /// <summary>Returns the method that has asked for a thread, a timer or a descriptor.</summary>
     public static MethodBase? CallerIn(StackTrace stack) => stack.GetFrames().Select(static frame => frame.GetMethod())
-        .FirstOrDefault(static method => method is not null && !Primitives.Contains(method.Module.ScopeName));
+        .FirstOrDefault(static method => method?.Module is { } module && !GuestModules.Contains(module) && !IsPrimitive(module));
 
     public bool Contains(MemberInfo? member)
     {
@@ -44,4 +45,6 @@ internal sealed class OwnCode(string program, ProcessAssemblies assemblies)
         return Contains(creator) && !Array.Exists(methods, static method => method.DeclaringType?.Name == typeof(Lazy<>).Name)
             ? creator : null;
     }
+
+    private static bool IsPrimitive(Module module) => Primitives.Contains(module.ScopeName);
 }

@@ -60,7 +60,8 @@ internal static class ProcessCalls
                 ? process.Command.Mounts.Leave(Path.Combine(process.Descriptors.WorkingFolder, path)) ?? path : first,
 
             // Services send and store stack traces, and each clone builds in another folder. Tests find their snapshots by these paths.
-            ProcessCall.SourceFile => process is { Tests: null } && first is string path ? path.Split('/', '\\')[^1] : first,
+            ProcessCall.SourceFile => process is { MainReplacement: null } && first is string path
+                ? path.Split('/', '\\')[^1] : first,
             ProcessCall.StopActivity => ProgramSpans.OnStop(process, second!),
             ProcessCall.SkipActivity => ProgramSpans.OnSkip(process, first!, (string?)second),
             _ => Unanswered,

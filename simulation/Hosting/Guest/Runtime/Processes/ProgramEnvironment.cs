@@ -40,7 +40,7 @@ internal static class ProgramEnvironment
             return command with { Defaults = [SearchPath, .. defaults, $"TZ={zone ?? "UTC"}", .. plan.Variables] };
         }
 
-        bool showsRealPaths = plan.AllowedCalls.Count > 0 || (isWorkload && plan.Test is { SeesRealPaths: true });
+        bool showsRealPaths = plan.AllowedCalls.Count > 0 || (isWorkload && plan.ShowsRealPaths);
         command = command with { Mounts = new FolderMounts([.. command.Mounts.All]) { ShowsRealPaths = showsRealPaths } };
         bool inherits = !plan.System.Rules.HasContainers;
         defaults.AddRange(inherits ? [$"USER={ProgramUser.Name}", $"LOGNAME={ProgramUser.Name}"] : [SearchPath]);

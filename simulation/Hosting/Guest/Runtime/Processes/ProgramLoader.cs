@@ -13,7 +13,7 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
     private readonly Dictionary<string, RewrittenAssemblies> _rewritten = new(StringComparer.Ordinal);
     private readonly List<Copy> _copies = [];
     private readonly HookReview _hooks = new(plan);
-    private readonly bool _resetsStatics = isWarm || plan.Test is not null;
+    private readonly bool _resetsStatics = isWarm || plan.ReplacesMain;
 
     /// <summary>See <see cref="ProcessAssemblies.LoadListener"/>.</summary>
     public Action<bool>? LoadListener { get; init; }
@@ -48,13 +48,12 @@ internal sealed class ProgramLoader(HostedPlan plan, bool isWarm)
 
     private RewrittenAssemblies RewrittenFor(ProgramFrameworks frameworks)
     {
-        bool isOfTests = plan.Test is not null;
         var patcher = new ProgramPatcher(frameworks.All)
         {
             FindsRaces = plan.FindsRaces,
             ResetsStatics = _resetsStatics,
-            KeepsFrames = isOfTests,
-            ShowsOwners = isOfTests || plan.ChecksLeaks,
+            KeepsFrames = plan.ReplacesMain,
+            ShowsOwners = plan.ReplacesMain || plan.ChecksLeaks,
         };
         if (!_rewritten.TryGetValue(patcher.Versions, out RewrittenAssemblies? rewritten))
         {

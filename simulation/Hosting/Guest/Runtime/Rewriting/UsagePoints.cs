@@ -5,7 +5,6 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Model.Suites;
 using SimGraph.Hosting.Patching;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
@@ -95,17 +94,11 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
     private void ShowCall(ILProcessor il, Instruction call, MethodReference called)
     {
         TypeReference owner = called.DeclaringType;
-        TestUsage usage = UsesClock(called, owner) ? TestUsage.Clock
-            : UsesRandomness(called, owner) ? TestUsage.Randomness
-            : UsesHashOrder(called, owner, il.Body.Method) ? TestUsage.HashOrder : TestUsage.None;
-        if (usage != TestUsage.None)
+        ThreadCall? usage = UsesClock(called, owner) ? ThreadCall.UseClock
+            : UsesRandomness(called, owner) ? ThreadCall.UseRandomness
+            : UsesHashOrder(called, owner, il.Body.Method) ? ThreadCall.UseHashOrder : null;
+        if (usage is { } kind)
         {
-            ThreadCall kind = usage switch
-            {
-                TestUsage.Clock => ThreadCall.UseClock,
-                TestUsage.Randomness => ThreadCall.UseRandomness,
-                _ => ThreadCall.UseHashOrder,
-            };
             bool isLocal = !isPackage && UsesLocalTime(called, owner);
             il.Precede(call, il.Notify(hook, kind, isLocal ? il.Create(OpCodes.Ldstr, called.Name) : il.Create(OpCodes.Ldnull)));
         }

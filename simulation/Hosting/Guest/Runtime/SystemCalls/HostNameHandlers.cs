@@ -76,14 +76,14 @@ internal static unsafe class HostNameHandlers
         *entry = default;
         string hostName = Marshal.PtrToStringUTF8((nint)name)!;
         uint[]? addresses = NameServer.Resolve(process, hostName, () => process.WaitDuring(SystemCallFault.DnsStall));
-        if (addresses is [] && process.Observer?.Outside.TryRedirect(hostName) == true)
+        if (addresses is [] && process.Observer?.Network.TryRedirect(hostName) == true)
         {
             addresses = [MachineAddresses.Loopback];
         }
 
         if (addresses is null or [])
         {
-            process.Observer?.Outside.OnUnknownName(hostName);
+            process.Observer?.Network.OnUnknownName(hostName);
             return addresses is null ? TryAgain : HostNotFound;
         }
 

@@ -47,7 +47,7 @@ internal static unsafe class SocketHandlers
     public static int Listen(nint socket, int backlog, ref bool real)
     {
         Caller.Process?.OnListen();
-        Caller.Process?.Stops?.OnListen();
+        Caller.Process?.Observer?.Network.OnListen();
         return CallerSockets.Find(socket, ref real) is { } found ? Errno.SocketResult(found.Listen(backlog)) : CallerSockets.Missing(real);
     }
 
@@ -97,21 +97,19 @@ internal static unsafe class SocketHandlers
     private static int BindTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
         int error = socket.Bind(address);
-        Caller.Process!.Observer?.Outside.OnBound(socket.LocalPort);
+        Caller.Process!.Observer?.Network.OnBound(socket.LocalPort);
         return error;
     }
 
     internal static int ConnectTcp(TcpSocket socket, ReadOnlySpan<byte> address)
     {
-        Caller.Process!.Stops?.OnOutput("connects to a server");
-        if (Caller.Process.Stops?.OnSocket(socket) == false)
+        if (Caller.Process!.Observer?.Network.OnConnecting(socket, address) == false)
         {
             return ErrorNumber.ConnectionRefused;
         }
 
-        Caller.Process.Observer?.Outside.OnConnecting(socket, SocketAddress.ReadTarget(address));
         int error = socket.Connect(address);
-        Caller.Process!.Observer?.Outside.OnConnect(SocketAddress.ReadTarget(address), error);
+        Caller.Process!.Observer?.Network.OnConnect(address, error);
         return error == ErrorNumber.InProgress
             && CallerSockets.WaitUntil(socket, () => !socket.IsConnecting, socket.SendTimeout, "a peer to answer")
             ? socket.Connect(address)

@@ -31,7 +31,7 @@ internal static unsafe class SocketTransferHandlers
     public static int SendMessage(nint socket, MessageHeader* message, int flags, long* sent, ref bool real)
     {
         *sent = 0;
-        Caller.Process?.Stops?.OnOutput("sends on a socket");
+        Caller.Process?.Observer?.Network.OnMessage();
         HostedSocket? any = CallerSockets.Find(socket, ref real);
         if (any is not StreamSocket found)
         {
@@ -105,8 +105,7 @@ internal static unsafe class SocketTransferHandlers
     {
         sent = 0;
         UnixSocketHandlers.RequireStream(socket);
-        Caller.Process?.Stops?.OnSocket(socket);
-        Caller.Process?.Observer?.Outside.OnSending(socket, bytes);
+        Caller.Process?.Observer?.Network.OnSending(socket, bytes);
         Caller.Process?.Detector?.Order.Send(ThreadControl.Self!.Actor!, socket.LocalPort, socket.RemotePort);
         int error;
         do
@@ -122,7 +121,7 @@ internal static unsafe class SocketTransferHandlers
     /// <summary>Returns an errno, or 0.</summary>
     internal static int ReceiveBytes(StreamSocket socket, Span<byte> target, int flags, out int received)
     {
-        Caller.Process?.Stops?.OnSocket(socket);
+        Caller.Process?.Observer?.Network.OnReceiving(socket);
         int error;
         do
         {

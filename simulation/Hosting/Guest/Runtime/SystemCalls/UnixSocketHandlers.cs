@@ -76,7 +76,7 @@ internal static unsafe class UnixSocketHandlers
         while (error == ErrorNumber.TryAgain
             && CallerSockets.WaitUntil(socket, () => !listener!.IsBacklogFull, socket.SendTimeout, "a peer to accept"));
 
-        if (error == ErrorNumber.NoSuchFile && Caller.Process!.Observer?.Outside.PortFor(name) is { } port)
+        if (error == ErrorNumber.NoSuchFile && Caller.Process!.Observer?.Network.PortFor(name) is { } port)
         {
             return ConnectToPort(descriptor, socket, name, port);
         }
@@ -84,7 +84,7 @@ internal static unsafe class UnixSocketHandlers
         // The named pipes of .NET are Unix sockets, and their clients try until the server exists.
         if (error == ErrorNumber.NoSuchFile && !name.StartsWith(Path.GetTempPath(), StringComparison.Ordinal))
         {
-            Caller.Process!.Observer?.Outside.OnMissingSocket(name);
+            Caller.Process!.Observer?.Network.OnMissingSocket(name);
         }
 
         return error == ErrorNumber.NoSuchFile && name is [not '\0', ..] && CallerPaths.Exists(MachineFiles.PathOf(name))

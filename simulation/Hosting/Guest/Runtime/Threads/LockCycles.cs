@@ -11,7 +11,7 @@ internal static class LockCycles
     public static void Check(HostedThread self)
     {
         HostedProcess process = self.Process!;
-        if (process.Tests is null || self is not { AwaitedLock: not null, Actor.Locks: [_, ..] })
+        if (process.MainReplacement is null || self is not { AwaitedLock: not null, Actor.Locks: [_, ..] })
         {
             return;
         }

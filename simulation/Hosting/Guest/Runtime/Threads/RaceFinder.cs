@@ -19,8 +19,8 @@ internal sealed class RaceFinder(HostedProcess process, ThreadControl threads)
 
     public bool ChecksCollections { get; set; }
 
-    /// <summary>Decides on the switches in place of the rates, if the process runs tests.</summary>
-    public TestSchedule? Schedule { get; set; }
+    /// <summary>Null if the rates of the plan decide on the switches.</summary>
+    public IThreadSchedule? Schedule { get; set; }
 
     /// <summary>The threads that <see cref="LockCycles"/> has found, if any.</summary>
     public IReadOnlyList<HostedThread> Deadlocked { get; set; } = [];

@@ -41,7 +41,7 @@ internal sealed class ServiceSwitches(Machine machine, ThreadControl threads)
         if (_places is not null && subject is string && machine.World.Trace.IsRecording)
         {
             _paused.Add((self, place));
-            machine.World.Trace.Note(machine, "switch", $"thread '{self.Name}' pauses before it {SourceAccess.ActionOf(place)}");
+            machine.World.Trace.Note(machine, "switch", $"thread '{self.Name}' pauses before it {LabelText.ActionOf(place)}");
         }
 
         return rate.Pauses();
@@ -62,15 +62,15 @@ internal sealed class ServiceSwitches(Machine machine, ThreadControl threads)
         {
             machine.World.Trace.Note(
                 machine, "overlap",
-                $"thread '{paused.Thread.Name}' pauses before it {SourceAccess.ActionOf(paused.Label)}, "
-                    + $"and meanwhile thread '{other.Thread.Name}' {SourceAccess.ActionOf(other.Label)}");
+                $"thread '{paused.Thread.Name}' pauses before it {LabelText.ActionOf(paused.Label)}, "
+                    + $"and meanwhile thread '{other.Thread.Name}' {LabelText.ActionOf(other.Label)}");
         }
     }
 
     private void NoteOverlap(HostedThread self, string label)
     {
         _paused.RemoveAll(paused => paused.Thread == self);
-        if (_paused.Find(paused => SourceAccess.Conflict(paused.Label, label)) is ({ } other, { } pending))
+        if (_paused.Find(paused => LabelText.Conflict(paused.Label, label)) is ({ } other, { } pending))
         {
             NoteOverlap(machine, (other, pending), (self, label));
         }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
@@ -65,7 +66,7 @@ internal static class StackText
             && !method.StartsWith("Interop.", StringComparison.Ordinal));
 
     private static bool IsOfSimulator(StackFrame frame) =>
-        frame.GetMethod()?.Module is var module && (module == typeof(World).Module || module == typeof(StackText).Module);
+        frame.GetMethod()?.Module is var module && (module == typeof(World).Module || GuestModules.Contains(module));
 
     private static bool IsCallOfMain(string line) => Array.Exists(CallsOfMain, call => line.Contains(call, StringComparison.Ordinal));
 }

@@ -63,10 +63,6 @@ internal static class ThreadCalls
         {
             observer.OnCall(ThreadControl.Self!, (ThreadCall)call, subject, milliseconds);
         }
-        else if (process.Stops is { } stops && Caller.Process is not null)
-        {
-            stops.OnCall(ThreadControl.Self!, (ThreadCall)call, subject, milliseconds);
-        }
 
         switch ((ThreadCall)call)
         {

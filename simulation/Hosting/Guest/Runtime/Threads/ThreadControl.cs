@@ -116,12 +116,12 @@ internal sealed class ThreadControl(World world, int[] processor)
     /// <summary>Like <see cref="Wait"/>, for a thread that is only switched out. It keeps its <see cref="HotPoints"/>.</summary>
     public bool WaitInComputation(Func<bool> until, int milliseconds, string what)
     {
-        TestSchedule? tests = t_self!.Process!.Races.Schedule;
-        tests?.Note(t_self, "blocks");
+        IThreadSchedule? schedule = t_self!.Process!.Races.Schedule;
+        schedule?.Note(t_self, "blocks");
         bool holds = Block(until, milliseconds, what);
         if (!holds)
         {
-            tests?.Note(t_self, "has waited for the whole timeout");
+            schedule?.Note(t_self, "has waited for the whole timeout");
         }
 
         // The shortest waits only let other threads run.

@@ -47,7 +47,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
 
     private Trail Trail => process.Trails.Current;
 
-    private TestSchedule? Schedule => process.Races.Schedule;
+    private IThreadSchedule? Schedule => process.Races.Schedule;
 
     /// <summary>Called on the main thread before the program starts, so that the settings are those of this process.</summary>
     public void Configure()
@@ -73,7 +73,7 @@ internal sealed class WorkerPool(HostedProcess process, ThreadControl threads, S
 
         // The other items continue work that has begun.
         bool isNewTask = work is Task { Status: TaskStatus.WaitingToRun };
-        if (!isNewTask || process.Stops?.EarlyStopOfCaller()?.TryHold(PosterOf(lane, item)) != true)
+        if (!isNewTask || process.Observer?.HoldWork?.Invoke(PosterOf(lane, item)) != true)
         {
             lane.Post(static state => ((WorkItem)state!).Arrive(), item);
         }

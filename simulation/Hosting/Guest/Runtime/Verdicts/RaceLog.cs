@@ -5,7 +5,6 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
@@ -14,8 +13,7 @@ namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 internal sealed class RaceLog(HostedPlan plan)
 {
     private readonly List<(DetectedRace Race, string Machine, TimeSpan At)> _found = [];
-    private readonly IReadOnlyList<string> _watched =
-        plan.Test?.Steering is { } steering ? [steering.Place, steering.Other] : plan.Scheduling.ReversedRace ?? [];
+    private readonly IReadOnlyList<string> _watched = plan.WatchedAccesses;
 
     public void Attach(HostedProcess process)
     {
@@ -24,12 +22,6 @@ internal sealed class RaceLog(HostedPlan plan)
             detector.Reaching = process.Races.Reach;
             detector.Watched = _watched;
             detector.Limited = NotedGaps.Add;
-
-            // Of all trials, only simultaneous copies report data races.
-            detector.NeedsGuide = plan.Test is { IsSimultaneous: true } or { Requests.Target: not null, IsDescribed: false };
-
-            // Screening interrupts no thread, so it can show no race in memory.
-            detector.IsOff = plan.Test?.Requests is { IsScreening: true } requests && requests.Shortcuts.HasFlag(Shortcuts.FewerHooks);
             detector.Found = plan.IgnoredChecks.Contains(HostedChecks.DataRace) ? null : race => Add(process, race);
         }
     }

@@ -51,7 +51,7 @@ internal sealed class RunVerdicts
         _limits = RunWatchdog.Watch(
             world, threads, natives.Activity, parent,
             request.IsDebugged || _plan.RunTimeout == Timeout.InfiniteTimeSpan ? TimeSpan.MaxValue : _plan.RunTimeout,
-            isShort: _plan.Test is { Tests.Count: 1 });
+            isShort: _plan.IsShort);
         threads.Stepped = OnStep;
         natives.Activity.Stepped = CheckProgress;
     }
@@ -148,8 +148,9 @@ internal sealed class RunVerdicts
             .Concat<MachineProgram>(_natives.Running).OrderBy(program => !_workload.Contains(program.Machine.Name))
             .Where(program => deadlocked is null || program == deadlocked)
             .SelectMany(WaitsOf, static (program, wait) => new ViolationSection(SectionKind.Wait, wait, program.Machine.Name));
-        IEnumerable<ViolationSection> stops = _processes.Where(static process => process is { IsAlive: true, Tests: null })
-            .SelectMany(ProgramRemains.OfPendingStops).Select(static stop => new ViolationSection(SectionKind.Evidence, stop));
+        IEnumerable<ViolationSection> stops = _processes.Where(static process => process.IsAlive)
+            .SelectMany(static process => process.Observer?.DescribePendingStops() ?? [])
+            .Select(static stop => new ViolationSection(SectionKind.Evidence, stop));
         return result with
         {
             Violation = violation with { Sections = [.. violation.Sections, .. stops, .. waits] },
@@ -237,7 +238,7 @@ internal sealed class RunVerdicts
         ProcessActivity activity = process.Activity;
 
         // Tests provoke such exceptions on purpose in the servers that they host themselves.
-        if (_plan.ChecksServices && process.Tests is null)
+        if (_plan.ChecksServices && process.MainReplacement is null)
         {
             activity.Escaped.AddRange(activity.Rethrown.Select(EscapedException.OfRethrown).OfType<EscapedException>());
             activity.Escaped.ForEach(escaped => Judge(process, escaped));

@@ -35,7 +35,7 @@ internal sealed class SystemFaultPlayer : IDisposable
         _kernel = calls;
         _faults = new SystemFaults(world, clock, machines, calls);
         _translation = new FaultTranslation(machines, plan.Unreliable, calls, Calls);
-        _survey = plan.ListsCalls || plan.Test is { ListsCalls: true } ? new CallSurvey(machines, Calls) : null;
+        _survey = plan.SurveysCalls ? new CallSurvey(machines, Calls) : null;
         _clocks = plan.HasClockFaults ? [.. machines.All.Select(machine => new ClockFaults(machine, _faults))] : [];
         _operator = new OperatorActions(world, clock, machines, _faults);
     }

@@ -1,9 +1,0 @@
-namespace SimGraph.Hosting.Driver.Fixes;
-
-/// <summary>Whether a known failure is gone.</summary>
-internal enum FixState
-{
-    Fixed,
-    StillFails,
-    CannotTell,
-}

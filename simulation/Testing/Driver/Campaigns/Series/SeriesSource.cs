@@ -1,0 +1,387 @@
+using System.Runtime.ExceptionServices;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+
+// The Explorer asks for one run at a time, and reports each result. This class decides which series gets that run. First, every test runs
+// once without disturbances, which shows its cost, its requests and the static fields that it uses. The later stages are planned from that:
+// the trials of routes, which may begin among those first runs, then further seeds and combinations of tests, and last the variants of
+// suspicious runs. Within a stage, each kind of series has a share of the time, so that a few slow tests cannot use it all.
+/// <summary>Supplies the runs of series to a campaign, in stages. Only the trials of routes overlap with the previous stage.</summary>
+internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, SuiteOptions options, TimeProvider clock, TimeSpan startUp)
+    : ICaseSource
+{
+    private const double SoloShare = 0.6;
+    private const double OrderShare = 0.08;
+    private const double PairShare = 0.32;
+    private const double FaultShare = 3;
+    private const double SuspectShare = 0.1;
+    private const double MarginShare = 0.5;
+    private const double PreemptionShare = 3;
+    private const double RetryPart = 0.3;
+
+    private readonly StageClock _time = new(options, clock);
+    private readonly RunTimeouts _timeouts = new(options, startUp);
+    private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunTimeouts.LeastOf(options), options.InjectsFaults);
+    private readonly ILookup<TestMethod, SoloSeries> _solos = tests.ToLookup(static test => test.Test);
+    private readonly FirstPassTurns _turns = new();
+    private readonly SeriesShare _seeds = new(SoloShare, []);
+    private readonly SeriesShare _margins = new(MarginShare, []);
+    private readonly List<(RunSeries Origin, RunSeries Variant)> _variants = [];
+    private readonly List<SeriesRun> _running = [];
+    private readonly HashSet<string?> _failing = [];
+    private readonly HashSet<(string? Test, string Signature)> _reported = [];
+    private Stage _stage;
+    private SeriesShare[] _shares = [];
+    private long _started;
+    private long _runs;
+    private (string Test, string Message)? _obstacle;
+
+    private enum Stage
+    {
+        Quiet,
+        TryingRoutes,
+        Exploring,
+        Suspects,
+    }
+
+    /// <summary>Is called after each run, and at short intervals.</summary>
+    public Action<SuiteProgress>? Progressed { get; init; }
+
+    /// <summary>Is called for the first run in which a test fails in each way.</summary>
+    public Action<TestRun, TestRunResult>? Failed { get; init; }
+
+    /// <summary>Is called after each run that has confirmed a failure of a request.</summary>
+    public Action<RequestSearches>? Confirmed { get; init; }
+
+    /// <summary>The tests to explore and report. The others, which belong to other shards, only show their requests.</summary>
+    public SoloSeries[] OwnTests { get; } = Array.FindAll(tests, test => options.Selects(test.Test));
+
+    /// <summary>A process that Ctrl-C has ended is not a failure of its test, so no run counts after this is cancelled.</summary>
+    public CancellationToken Cancellation { get; init; }
+
+    /// <summary>Each series orders its own results.</summary>
+    public bool IsOrdered => false;
+
+    /// <summary>The series of several tests, and those with faults.</summary>
+    public RunSeries[] Further { get; private set; } = [];
+
+    public RequestSearches Searches { get; } = new(assembly.Path, tests, options);
+
+    /// <summary>One for each test that has had its first run, if the campaign has a bound on preemptions.</summary>
+    public PreemptionSeries[] Bounded { get; private set; } = [];
+
+    /// <summary>Whether a search has replaced the seeds of the passing tests.</summary>
+    public bool OmitsSeeds => (options.OnlyTrials && !Searches.IsEmpty) || options.Routes is not [] || options.OnlyPreemptions
+        || (options.InjectsFaults && assembly.Plan.Http is not null);
+
+    public IReadOnlyList<SharedField> Fields { get; private set; } = [];
+
+    /// <summary>The latest passing run that the campaign has repeated with another result; null if there is none.</summary>
+    public TestRun? Unrepeated { get; private set; }
+
+    public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false)
+    {
+        Reached = _stage == Stage.Quiet ? tests.Count(static test => test.Quiet is not null) : null,
+        Search = _stage == Stage.TryingRoutes ? Searches.Progress().Within(_time.TimeLeft) : null,
+        Obstacle = _obstacle,
+        Slow =
+        [
+            .. _running.Where(static run => run is { Tests.Tests: [_], Tests.Requests: not { Target: not null } })
+                .Where(run => run.WarmAge >= RunTimeouts.Slow + startUp)
+                .Select(static run => run.Tests.Tests[0].Name).Distinct(),
+        ],
+    };
+
+    /// <summary>Stops the runs that take too long. The campaign calls it at short intervals.</summary>
+    public void Watch()
+    {
+        bool isOverdue = options.StopsSlowRuns && _time.CheckOverdue();
+        _running.FindAll(run => isOverdue || run.WarmAge >= run.TimeLimit).ForEach(static run => run.Stop());
+        Progressed?.Invoke(Progress);
+    }
+
+    /// <summary>After the campaign: adds the runs that have varied those of a series, such as for its margin, to that series.</summary>
+    public void IncludeVariants() => _variants.ForEach(static one => one.Origin.Include(one.Variant));
+
+    public RunCase? Next()
+    {
+        // The campaign does not pass a run without a result to Observe.
+        _running.FindAll(static run => run.HasStopped).ForEach(Withdraw);
+        if (_stage == Stage.Quiet && _first.IsEmpty && _running.TrueForAll(static run => run.IsTrial))
+        {
+            BeginStage(Stage.TryingRoutes);
+        }
+
+        RunCase? next = NextOfStage();
+        while (next is null && _running is [] && _stage != Stage.Suspects)
+        {
+            BeginStage(_stage + 1);
+            next = NextOfStage();
+        }
+
+        return next;
+    }
+
+    public IReadOnlyList<RunCase> Observe(RunDigest run)
+    {
+        if (Cancellation.IsCancellationRequested)
+        {
+            return [];
+        }
+
+        SeriesRun tried = ((SeriesCase)run.Case).Tried;
+        if (run.Exception is OperationCanceledException && tried.IsStopRequested)
+        {
+            Withdraw(tried);
+            return [];
+        }
+
+        if (run.Exception is { } exception)
+        {
+            ExceptionDispatchInfo.Throw(exception);
+        }
+
+        End(tried, () => Count(tried, run));
+        Progressed?.Invoke(Progress);
+        return [];
+    }
+
+    private void Count(SeriesRun tried, RunDigest run)
+    {
+        TestRunResult result = TestResults.Of(run.Result)!;
+        tried.Series.Complete(tried.Number, tried.Tests, result, tried.Elapsed!.Value);
+        if (tried is { Series: SoloSeries test, Number: 0 })
+        {
+            Admit(test);
+        }
+
+        if (tried.IsTrial && Searches.Update())
+        {
+            Confirmed?.Invoke(Searches);
+        }
+
+        if (tried.Series is SharedSeries shared)
+        {
+            Separate(shared);
+        }
+        else if (tried.Series is RequestSeries
+            ? result.Verdict == TestVerdict.Request
+            : result is { IsFailure: true, Verdict: not TestVerdict.ServerError })
+        {
+            _failing.Add(result.Test);
+            if (!tried.IsTrial && result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
+            {
+                Failed?.Invoke(tried.Tests, result);
+            }
+        }
+        else if (run.Violation is { Class: ViolationClass.Nondeterminism })
+        {
+            Unrepeated = tried.Tests;
+        }
+
+        if (run.Violation is { Class: ViolationClass.Nondeterminism })
+        {
+            Array.ForEach(Array.FindAll(Bounded, one => tried.Tests.Tests.Contains(one.Origin.Test)), static one => one.Retract());
+        }
+
+        _runs++;
+    }
+
+    private void End(SeriesRun run, Action count)
+    {
+        _running.Remove(run);
+        run.Share?.Elapsed += run.Elapsed ?? run.Age;
+        run.Dispose();
+        if (run is { Series: SoloSeries test, Number: 0 })
+        {
+            _first.End(test, count);
+        }
+        else
+        {
+            count();
+        }
+
+        _turns.Count(run);
+    }
+
+    private void Withdraw(SeriesRun run)
+    {
+        _timeouts.OnStopped();
+        End(run, () => CountStopped(run));
+    }
+
+    private void CountStopped(SeriesRun run)
+    {
+        run.Series.Withdraw(run.Number, run.Age);
+        run.Series.IsSlow |= run.WarmAge >= (run.TimeLimit ?? RunTimeouts.Slow);
+        if (_stage == Stage.Quiet && run.Series is SoloSeries test)
+        {
+            _first.SetAside(test);
+        }
+        else if (run.Series is SharedSeries shared)
+        {
+            Separate(shared);
+        }
+    }
+
+    // A test that has passed has its own quiet run among the seeds, as time permits.
+    private void Separate(SharedSeries shared)
+    {
+        foreach (SoloSeries test in shared.Tests.Where(one => one.Quiet is null || options.Selects(one.Test)))
+        {
+            Action<SoloSeries> schedule = test.Quiet is null ? _first.RunAlone : _seeds.Add;
+            schedule(test);
+        }
+    }
+
+    private void Admit(SoloSeries test)
+    {
+        test.IsSlow = false;
+        _first.Observe(test);
+        if (!options.Selects(test.Test))
+        {
+            return;
+        }
+
+        if (test.Quiet is { Verdict: TestVerdict.NotSimulated } refused && tests.Length > 1)
+        {
+            _obstacle ??= (test.Test.Name, refused.Message);
+        }
+
+        if (test.Predecessors is null)
+        {
+            _seeds.Add(test);
+        }
+
+        if (test.Quiet is { Verdict: TestVerdict.Passed or TestVerdict.Leak, TimedPoints.Count: > 0 })
+        {
+            var margin = new MarginSeries(test, options);
+            _margins.Add(margin);
+            _variants.Add((test, margin));
+        }
+
+        if (test.Quiet is { HasPassed: true, Stop: not { IsError: true }, StopMoments.Count: > 0 })
+        {
+            var stops = new StopSeries(test);
+            _margins.Add(stops);
+            _variants.Add((test, stops));
+        }
+    }
+
+    private SeriesCase? NextOfStage() => _stage switch
+    {
+        _ when _time.IsOver => null,
+        Stage.Quiet => Start(_turns.Next(_first, Searches, _running)),
+        Stage.TryingRoutes => Start(Searches.Next()),
+        Stage.Exploring when IsRetryDue() && _first.NextAside() is { } slow => Start(slow),
+        Stage.Exploring => NextOfShares() ?? Start(_first.Next() ?? _first.NextAside()),
+        _ => NextOfShares(),
+    };
+
+    // Near the end, one worker gives the tests that were set aside a second chance.
+    private bool IsRetryDue() => _running.TrueForAll(static run => run.Share is not null) && _time.HasAtMost(RetryPart);
+
+    private SeriesCase? NextOfShares() => _shares.OrderBy(static share => share.Load).Select(share => Start(share.Next(), share))
+        .FirstOrDefault(static next => next is not null);
+
+    private void BeginStage(Stage stage)
+    {
+        _stage = stage;
+        bool areTrialsTimed = options is { InjectsFaults: true, OnlyTrials: false };
+        if (stage == Stage.TryingRoutes)
+        {
+            Searches.AdmitAll(_first.OrderBefore(_running));
+            if (areTrialsTimed)
+            {
+                _time.Begin(1);
+            }
+
+            return;
+        }
+
+        if (stage == Stage.Exploring && areTrialsTimed)
+        {
+            _time.KeepRest();
+        }
+
+        _shares = stage == Stage.Exploring ? PlanExploration() : PlanSuspects();
+        _time.Begin(stage == Stage.Exploring ? 1 - SuspectShare : SuspectShare);
+    }
+
+    private SeriesShare[] PlanExploration()
+    {
+        // Each .http file expects an empty database, so none runs with another.
+        var combinations = new Combinations(assembly.Plan.Http is null ? OwnTests : [], options);
+        RunSeries[] orders = [.. combinations.Prerequisites(), .. combinations.Orders()], pairs = [.. combinations.Pairs()];
+        RunSeries[] faults =
+        [
+            .. OwnTests.Where(test => options.InjectsFaults && test.Quiet?.Verdict is TestVerdict.Passed or TestVerdict.Leak)
+                .Where(test => options.Routes is [] && Searches.LeavesOut(test.Test, assembly.Plan.System))
+                .Select(test => new FaultSeries(test.Test, assembly, options)),
+        ];
+        (Further, Fields) = ([.. orders, .. pairs, .. faults], combinations.Fields);
+
+        if (options.Preemptions is { } bound)
+        {
+            Bounded = [.. OwnTests.Where(static test => test.Quiet is not null).Select(test => new PreemptionSeries(test, bound))];
+            _variants.AddRange(Bounded.Select(static series => ((RunSeries)series.Origin, (RunSeries)series)));
+        }
+
+        // Only further runs show whether a test that has failed is flaky.
+        IEnumerable<RunSeries> failing =
+            orders.OfType<PrerequisiteSeries>().SelectMany(series => _solos[series.Test].Prepend<RunSeries>(series));
+        SeriesShare[] searches = [new(FaultShare, faults), new(PreemptionShare, Bounded)];
+        return OmitsSeeds ? [.. searches, new(SoloShare, failing)]
+            : [.. searches, _margins, _seeds, new(OrderShare, orders), new(PairShare, pairs)];
+    }
+
+    // A test that has failed beside another may simply be flaky, and in a large suite it has had too few seeds alone to show that.
+    // A data race that has failed no test so far may do so in its other order.
+    private SeriesShare[] PlanSuspects()
+    {
+        var victims = Further.SelectMany(static series => series.Failures).Select(static failure => failure.Result.Test).ToHashSet();
+        ReversalSeries[] reversals =
+        [
+            .. OwnTests.Where(test => !test.AlwaysFails && !OmitsSeeds).Concat<RunSeries>(Further.OfType<CombinedSeries>())
+                .Where(static series => series.RacingPairs.Count > 0 && !series.Failures.Any(static failure => failure.IsError))
+                .Select(static series => new ReversalSeries(series)),
+        ];
+        _variants.AddRange(reversals.Select(static reversal => (reversal.Origin, (RunSeries)reversal)));
+        return [new(1, reversals), new(1, tests.Where(test => victims.Contains(test.Test.Name)))];
+    }
+
+    private SeriesCase? Start(RunSeries? series, SeriesShare? share = null)
+    {
+        if (series is null)
+        {
+            return null;
+        }
+
+        var run = new SeriesRun(series, share, clock);
+        _running.Add(run);
+        run.TimeLimit = TimeLimitOf(run);
+        return new SeriesCase(++_started, run) { Plan = TestPlan.CaseOf(assembly.Plan, run.Tests).Plan };
+    }
+
+    private TimeSpan? TimeLimitOf(SeriesRun run)
+    {
+        if (run.Share is null)
+        {
+            return _stage == Stage.Quiet && run.Series is SoloSeries && tests.Length > 1 && !options.OnlyTrials
+                ? _timeouts.TakeForFirstRun() : null;
+        }
+
+        return _timeouts.ForFurtherRun(new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks)));
+    }
+
+    // All tests have the same seeds, so the campaign samples the runs that it repeats by their position instead.
+    private sealed record SeriesCase(long Position, SeriesRun Tried) : RunCase((ulong)Position)
+    {
+        public override ScenarioOutcome Run(IScenario scenario, ScenarioRequest request) =>
+            Tried.Execute((IPlannedScenario)scenario, request, Plan!);
+    }
+}

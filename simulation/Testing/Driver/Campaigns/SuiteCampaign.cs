@@ -1,0 +1,213 @@
+using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Model.Coverage;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Reports;
+
+namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+
+// A campaign is all that `simgraph test` does with one assembly:
+//
+//   1. It lists the tests.
+//   2. SeriesSource supplies runs to the Explorer, which executes them on its workers as it does for any scenario.
+//   3. SuiteFindings and RequestSearches turn the failed runs into one finding for each cause.
+//   4. FindingReview shrinks, repeats and records the findings.
+//
+// It prints nothing and starts no process itself, so its tests replace ITestAssembly with a script.
+//
+// One run is one test with one seed, so a failure repeats alone. Running the whole suite for each seed would spend most of the time on
+// tests that cannot vary. The first run of each test has no disturbance; it shows whether the test can be simulated, and whether other
+// seeds could change it. Isolation hides shared state, so later runs combine tests that touch the same static fields. Fixtures are created
+// again for each run, so in the first pass the tests whose fixture has servers share a run.
+/// <summary>Explores the tests of one assembly: runs their series as a campaign, and turns the failures into findings.</summary>
+/// <param name="assembly">Executes the runs.</param>
+/// <param name="options">What to explore.</param>
+/// <param name="clock">Measures the cost of runs.</param>
+/// <param name="progress">Is called after each run, by one thread at a time.</param>
+internal sealed class SuiteCampaign(
+    ITestAssembly assembly, SuiteOptions options, TimeProvider clock, Action<SuiteProgress>? progress = null)
+{
+    private readonly SuiteOptions _options = options.Validated();
+    private readonly HashSet<(FindingRank Rank, string? Cause)> _announced = [];
+    private BuildIdentity? _build;
+
+    private string Name => Path.GetFileNameWithoutExtension(assembly.Path);
+
+    /// <summary>Lists the tests of an assembly, in the order of its framework.</summary>
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
+    public static IReadOnlyList<TestMethod> List(ITestAssembly assembly, CancellationToken cancellation)
+    {
+        TestRunResult listing = assembly.Run(new TestRun([], TestRun.QuietSeed), cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        if (listing.Found.Count > 0 || listing.Verdict is TestVerdict.Passed or TestVerdict.Skipped)
+        {
+            return listing.Found;
+        }
+
+        IEnumerable<string> gaps = listing.World is { } world ? RunGaps.In(world.Counters).Select(RunGaps.LineOf) : [];
+        throw new UsageException(string.Join("\n  ", [$"the tests of {assembly.Path} cannot be listed:", .. gaps, listing.Message]));
+    }
+
+    /// <summary>After a cancellation of the runs, the report has what was found until then.</summary>
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
+    public SuiteReport Run(CancellationToken cancellation)
+    {
+        if (_options.InjectsFaults && assembly.Plan.System.Services.Count > 1)
+        {
+            SystemSwarm.Checked(assembly.Plan);
+        }
+
+        long start = clock.GetTimestamp();
+        IReadOnlyList<TestMethod>? listed = null;
+        Within(_options.Deadline?.Listing, token => listed = List(assembly, token), cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        if (listed is null)
+        {
+            return new SuiteReport([], [], clock.GetElapsedTime(start)) { Skipped = [SkippedProject.Late(Name)] };
+        }
+
+        Dictionary<string, TestMemory> known = _options.Memory?.Read(assembly.Path) ?? [];
+        IEnumerable<TestMethod> running = _options.RouteShard is null ? listed.Where(_options.Selects) : listed;
+        SoloSeries[] tests = [.. running.Select(test => new SoloSeries(test, _options, known.GetValueOrDefault(test.Name) ?? new()))];
+        var source = new SeriesSource(assembly, tests, _options, clock, startUp: clock.GetElapsedTime(start))
+        {
+            Progressed = progress,
+            Failed = Keep,
+            Confirmed = _options.Confirmed is null ? null : Announce,
+            Cancellation = cancellation,
+        };
+
+        // The source divides the time among its stages, and a hosted run limits its own CPU time.
+        var campaign = new ExplorerOptions
+        {
+            Seeds = long.MaxValue,
+            Jobs = _options.Jobs,
+            KeepGoing = true,
+            RunTimeMax = TimeSpan.MaxValue,
+            RunTwicePercent = _options.RunTwicePercent,
+        };
+        CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
+        source.IncludeVariants();
+        Remember(listed, tests, known);
+        TestFinding[] findings = Review(FindingsOf(tests, source), source, cancellation);
+        source.Searches.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
+        IEnumerable<CoverageGap> gaps = source.Further.Concat(source.OwnTests).SelectMany(static series => series.Gaps);
+        return new SuiteReport(TotalsOf(source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
+        {
+            CombinedRuns = source.Further.Where(static series => series is not FaultSeries).Sum(static series => (long)series.Runs),
+            Counters = RunGaps.Add(explored.CountersAndFaults(), gaps),
+            Search = _options.InjectsFaults ? source.Searches.Totals() : null,
+            RequestNotes =
+            [
+                .. tests.Where(static one => !HttpSuite.IsGenerated(one.Test))
+                    .SelectMany(static one => one.Quiet?.Http?.Problems ?? []).Distinct(),
+                .. assembly.Plan.Http?.ScriptOmissions ?? [],
+                .. DescribeSubstitution(tests),
+            ],
+            CallsDatabase = tests.Any(static test => test.Quiet is { CallsDatabase: true }),
+            Unfinished = [.. tests.Where(static one => one.Quiet is null).Select(one => new UnfinishedTest(Name, one.Test, one.IsSlow))],
+        };
+    }
+
+    // A suite of generated requests lists this together with its other replacements.
+    private static string[] DescribeSubstitution(SoloSeries[] tests)
+    {
+        string[] parts = [.. tests.SelectMany(static one => one.Quiet?.Substitution?.Replaced ?? []).Distinct()];
+        return parts is [] || tests.Any(static one => HttpSuite.IsGenerated(one.Test)) ? [] : [$"Replaced: {string.Join("; ", parts)}"];
+    }
+
+    private TestFinding[] FindingsOf(SoloSeries[] tests, SeriesSource source)
+    {
+        TestFinding[] ofTests = SuiteFindings.Of(Name, source.OwnTests, source.Further, source.Fields);
+        TestFinding[] ofAllShards = [.. ofTests, .. SuiteFindings.Of(Name, [.. tests.Except(source.OwnTests)], [], [])];
+        return [.. source.Searches.Findings(Name).Where(searched => !ofAllShards.Any(own => own.ShowsStopOf(searched))), .. ofTests];
+    }
+
+    private TestTotals[] TotalsOf(SeriesSource source)
+    {
+        var faults = source.Further.OfType<FaultSeries>().ToDictionary(static series => series.Test, static series => series.Totals);
+        var bounded = source.Bounded.ToDictionary(static series => series.Origin);
+        TestTotals Of(SoloSeries one) => new(Name, one.Test, one.Quiet!.AsReported().Verdict, Math.Max(1, one.Runs), one.Elapsed)
+        {
+            Faults = faults.GetValueOrDefault(one.Test),
+            Schedules = bounded.GetValueOrDefault(one)?.Coverage,
+            IsSetAside = one.IsSlow || bounded.GetValueOrDefault(one) is { IsSlow: true },
+            LacksSeeds = !source.OmitsSeeds && one is { Runs: <= 1, HasMore: true },
+        };
+        return [.. source.OwnTests.Where(static test => test.Quiet is not null).Select(Of)];
+    }
+
+    private void Remember(IReadOnlyList<TestMethod> listed, SoloSeries[] tests, Dictionary<string, TestMemory> known)
+    {
+        long campaign = SuiteMemory.CampaignsOf(known) + 1;
+        Array.ForEach(tests, test => known[test.Test.Name] = test.MemoryAfter(campaign));
+        IEnumerable<string> existing = listed.Select(static test => test.Name);
+        _options.Memory?.Write(assembly.Path, known.IntersectBy(existing, static test => test.Key).ToDictionary());
+    }
+
+    private void Within(TimeSpan? time, Action<CancellationToken> work, CancellationToken cancellation)
+    {
+        using var late = new CancellationTokenSource(time ?? Timeout.InfiniteTimeSpan, clock);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellation);
+        try
+        {
+            work(either.Token);
+        }
+        catch (OperationCanceledException) when (either.IsCancellationRequested)
+        {
+            // The caller continues with what the work has stored so far.
+        }
+    }
+
+    private void Keep(TestRun run, TestRunResult result) =>
+        _options.Found?.Invoke(Recorded(new TestFinding(FindingRank.Error, Name, run, result)));
+
+    private void Announce(RequestSearches searches)
+    {
+        foreach (TestFinding found in searches.Findings(Name).Select(_options.FailOn.Apply))
+        {
+            if (found.IsMinor || _options.Accepts(found))
+            {
+                continue;
+            }
+
+            // A further route can give a finding another signature or another site.
+            (FindingRank, string?)[] keys =
+                [(found.Rank, found.Result.Signature), (found.Rank, found.Request?.Verdict.Site ?? found.Result.Signature)];
+            if (!_announced.Overlaps(keys))
+            {
+                // The other findings of its routes are still unknown.
+                TestFinding placed = found.Among([], searches.Totals().Coverage, searches.SendersOf);
+                _options.Confirmed!(Recorded(placed with { Context = placed.Context! with { Others = null } }));
+            }
+
+            _announced.UnionWith(keys);
+        }
+    }
+
+    private TestFinding Recorded(TestFinding finding) =>
+        finding with { Artifact = TestRecording.ArtifactOf(finding, assembly, _build ??= assembly.Scenario.Build) };
+
+    private TestFinding[] Review(TestFinding[] findings, SeriesSource source, CancellationToken cancellation)
+    {
+        var review = new FindingReview(assembly, _options, clock);
+        TestFinding? unrepeatable = null;
+        void Refine(CancellationToken token)
+        {
+            review.Refine(findings, token);
+            unrepeatable = source.Unrepeated is { } run ? review.CompareNewProcesses(run, token) : null;
+        }
+
+        progress?.Invoke(source.Progress with { IsExplaining = true });
+        Within(_options.Deadline?.Review, Refine, cancellation);
+        IReadOnlyList<RouteCoverage> coverage = source.Searches.Totals().Coverage;
+        TestFinding[][] groups = ColumnGroups.Of(findings.Where(finding => finding.Request is not null && !_options.Accepts(finding)));
+        TestFinding[] JoinedWith(TestFinding finding) => [.. Array.Find(groups, group => group.Contains(finding))?.Except([finding]) ?? []];
+        findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage, source.Searches.SendersOf, JoinedWith(finding)));
+        review.Record(findings);
+        KnownDifferences.AddTo(findings, assembly.Path);
+        return Array.ConvertAll(unrepeatable is null ? findings : [.. findings, unrepeatable], _options.FailOn.Apply);
+    }
+}

@@ -1,0 +1,38 @@
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Testing.Driver.Fixes;
+
+/// <summary>The answer to "is it fixed?".</summary>
+/// <param name="State">The answer.</param>
+/// <param name="Reason">Its evidence, in sentences.</param>
+internal sealed record FixAnswer(FixState State, string Reason)
+{
+    /// <summary>The class of what still fails.</summary>
+    public ViolationClass Class { get; init; } = ViolationClass.Safety;
+
+    /// <summary>The finding of tests that has decided the answer, if any.</summary>
+    public TestFinding? Found { get; init; }
+
+    /// <summary>Further findings of the same tests or routes, which are other defects.</summary>
+    public IReadOnlyList<TestFinding> Others { get; init; } = [];
+
+    /// <summary>Whether it cannot tell although its runs have passed, so that the clean runs of soak sessions may decide.</summary>
+    public bool NeedsMoreRuns { get; init; }
+
+    public int ExitCode => CommandExit.CodeOf(State == FixState.StillFails ? [Class] : [], isInconclusive: State == FixState.CannotTell);
+
+    public static FixAnswer Fixed(string reason) => new(FixState.Fixed, reason);
+
+    public static FixAnswer StillFails(string reason, ViolationClass kind) => new(FixState.StillFails, reason) { Class = kind };
+
+    public static FixAnswer CannotTell(string reason) => new(FixState.CannotTell, reason);
+
+    public override string ToString() => State switch
+    {
+        FixState.Fixed => $"Fixed: {Reason}",
+        FixState.StillFails => $"Still fails: {Reason}",
+        _ => $"Cannot tell: {Reason}",
+    };
+}

@@ -1,0 +1,37 @@
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Hosting.Testing.Driver.Fixes;
+
+/// <summary>A finding of tests, as a recording or the state of soak sessions remembers it.</summary>
+/// <param name="Name">The cause of a request's finding; otherwise the test with the signature.</param>
+/// <param name="Tests">The names of the tests of its run.</param>
+/// <param name="Context">What its search has seen around it.</param>
+internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, FindingContext Context)
+{
+    /// <summary>Whether a search of requests has found it.</summary>
+    public bool IsSwept { get; init; }
+
+    /// <summary>The failing run, if it is known. Its tests are those of an earlier build.</summary>
+    public TestRun? Run { get; init; }
+
+    public static KnownFailure Of(TestPlan recorded, Violation violation)
+    {
+        TestRun run = TestPlan.RunOf(recorded);
+        bool isSearched = run.Requests?.Trial is not null;
+        string name = (isSearched ? violation.Detail : null) ?? ViolationSignature.Of(violation);
+        string[] tests = [.. run.NeededTests()];
+        return new KnownFailure(name, tests, recorded.Context ?? FindingContext.Of(run)) { IsSwept = isSearched, Run = run };
+    }
+
+    /// <summary>Whether a finding is this failure, at any rank.</summary>
+    public bool Is(TestFinding finding) =>
+        finding.Signatures.Any(signature => signature == Name || ViolationSignature.Join(finding.Test, signature) == Name);
+
+    /// <summary>The routes that a check must cover. Older soak state has them only as a part of the name.</summary>
+    public IReadOnlyList<Route> RoutesAmong(IEnumerable<Route> all) => Context.Routes is []
+        ? [.. all.Where(route => $"{Name} ".Contains($" {route} ", StringComparison.Ordinal))]
+        : [.. Context.Routes.SelectMany(known => all.Where(known.Includes).DefaultIfEmpty(known)).Distinct()];
+}

@@ -1,0 +1,260 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Hosting.Testing.Driver.Fixes;
+
+/// <summary>
+/// Decides whether a finding of tests is fixed. An edit moves the calls and switch points to which a recorded run is tied, so this
+/// searches the request or explores the tests again.
+/// </summary>
+/// <param name="known">The finding.</param>
+/// <param name="assembly">The current build of its tests.</param>
+/// <param name="options">The jobs and the accepted tables.</param>
+internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, SuiteOptions options)
+{
+    private const int SeedsMax = 20_000;
+
+    // An older recording has no rate, and gets about a thousand seeds.
+    private const int AssumedRunsPerFailure = 50;
+
+    private static readonly TimeSpan TimeForSchedules = TimeSpan.FromMinutes(1);
+
+    private readonly FindingContext _before = known.Context;
+
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
+    public FixAnswer Run(CancellationToken cancellation)
+    {
+        ILookup<string, TestMethod> listed = SuiteCampaign.List(assembly, cancellation).ToLookup(static test => test.Name);
+        if (known.Tests.FirstOrDefault(name => !listed.Contains(name)) is { } gone)
+        {
+            return FixAnswer.CannotTell($"the test {gone} no longer exists.");
+        }
+
+        TestMethod[] tests = [.. known.Tests.Select(name => listed[name].First())];
+        return known.IsSwept ? SweepRequest(listed, cancellation)
+            : RepeatRun(tests, cancellation) ?? SearchSchedules(cancellation) ?? ExploreTests(cancellation);
+    }
+
+    private static FixAnswer StillFails(string reason, TestFinding found) =>
+        FixAnswer.StillFails(reason, TestResults.ClassOf(found.Result.Verdict)) with { Found = found };
+
+    // Keeping tests apart, or fixing their order, is a repair too.
+    private static bool CanOccur(TestRun run) => run.IsParallel
+        ? run.Tests.Select(static test => test.ParallelGroup).OfType<string>().Distinct().Count() == run.Tests.Count
+        : !run.Tests.Any(static test => test.IsOrdered);
+
+    // A request that is refused for a missing login, or after a refused preparation, has not come as far as the one that got status 500.
+    private static FixAnswer JudgeStatus(Route route, HttpReport sent)
+    {
+        int[] statuses = [.. from answer in sent.Answers where route.Includes(answer.Route) select answer.Status];
+        bool isPrepared =
+            sent.Subject is null || sent.Answers.All(answer => route.Includes(answer.Route) || Statuses.IsSuccess(answer.Status));
+        bool isHandled = statuses is not []
+            && statuses.All(static status => status is not (Statuses.Unauthorized or Statuses.Forbidden or >= RequestOutcome.Threw));
+        return isPrepared && isHandled && sent.Answers.All(static answer => answer.Status != RequestOutcome.Hung)
+            ? FixAnswer.Fixed($"{route} now answers with status {string.Join(" and ", statuses.Distinct())}.")
+            : FixAnswer.CannotTell($"the request to {route} is no longer handled. {string.Join(' ', sent.Problems)}".TrimEnd());
+    }
+
+    /// <summary>Runs the tests with these names, or all tests for null.</summary>
+    private SuiteReport Explore(SuiteOptions campaign, IReadOnlyList<string>? tests, CancellationToken cancellation)
+    {
+        campaign = campaign with { Selects = test => tests is null || tests.Contains(test.Name), Confirmations = 0 };
+        SuiteReport report = new SuiteCampaign(assembly, campaign, TimeProvider.System).Run(cancellation);
+        cancellation.ThrowIfCancellationRequested();
+        return report;
+    }
+
+    private FixAnswer SweepRequest(ILookup<string, TestMethod> listed, CancellationToken cancellation)
+    {
+        string[] patterns = [.. _before.Routes.Select(static route => route.ToString())];
+        SuiteOptions search = options with { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = patterns };
+        string[] tests = [.. known.Tests.Union(_before.Senders)];
+        SuiteReport report = Explore(search, _before.NeedsOtherTests ? null : tests, cancellation);
+
+        // A further sender may have a new name, or need the data of other tests.
+        if (!_before.NeedsOtherTests && JudgeTests(report, tests.Except(known.Tests)) is not null)
+        {
+            report = Explore(search, tests: null, cancellation);
+        }
+
+        IReadOnlyList<RouteCoverage> coverage = report.Search!.Coverage;
+        IReadOnlyList<Route> routes = known.RoutesAmong(from route in coverage where route.IsReached select route.Route);
+        TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
+        FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains))
+            ?? (_before.IsSimultaneous ? JudgeCopies(routes, report.Search) : JudgeCoverage(routes, coverage));
+        return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
+    }
+
+    private FixAnswer? RepeatRun(TestMethod[] tests, CancellationToken cancellation)
+    {
+        TestRun? run = known.Run is null ? null : known.Run with { Tests = tests };
+        if (run is null || !CanOccur(run))
+        {
+            return null;
+        }
+
+        string name = Path.GetFileNameWithoutExtension(assembly.Path);
+        var found = new TestFinding(FindingRank.Error, name, run, assembly.Run(run, cancellation));
+        if (run is { Seed: TestRun.QuietSeed, NeedsRecording: false } && (_before.Routes, found.Result.Http) is ([var route], { } sent)
+            && !route.Includes(sent.Crashed ?? Route.None))
+        {
+            return JudgeStatus(route, sent);
+        }
+
+        if (!found.Result.IsFailure || !known.Is(found))
+        {
+            return null;
+        }
+
+        return StillFails("the recorded run fails as before.", FindingReview.Shrink(assembly, found, options, cancellation));
+    }
+
+    // Seeds may never hit the schedule that the search of a bound has found. They follow, because an edit can move it to a higher bound.
+    private FixAnswer? SearchSchedules(CancellationToken cancellation)
+    {
+        if (known.Run?.Preemptions is not { } bound)
+        {
+            return null;
+        }
+
+        SuiteOptions search = options with { Preemptions = bound, Seeds = null, Time = TimeForSchedules };
+        SuiteReport report = Explore(search, known.Tests, cancellation);
+        FixAnswer? answer = JudgeFindings([.. report.Findings]) ?? JudgeTests(report, known.Tests);
+        if (answer is null && report.Tests.Any(test => test.Schedules?.Covers(bound) != true))
+        {
+            return FixAnswer.CannotTell($"the test has not finished the bound {bound}, within which it failed.");
+        }
+
+        return answer;
+    }
+
+    private FixAnswer ExploreTests(CancellationToken cancellation)
+    {
+        CleanSeeds seeds = _before.Failures > 0 ? new(_before.Failures, _before.Runs, SeedsMax) : new(1, AssumedRunsPerFailure, SeedsMax);
+        bool needsFaults = known.Run is { Faults: not [] };
+        var longestStall = new FailPolicy { Margin = known.Run?.Interruptions?.Max(static one => (TimeSpan?)one.Stall) };
+        SuiteOptions campaign = options with { Seeds = seeds.Count, InjectsFaults = needsFaults, FailOn = longestStall };
+        SuiteReport report = Explore(campaign, known.Tests, cancellation);
+        TestFinding[] findings = [.. report.Findings];
+        FixAnswer? answer = JudgeFindings(findings) ?? JudgeTests(report, known.Tests);
+        if (answer is null && needsFaults && report.Tests.All(static test => test.Faults.Tried == 0))
+        {
+            answer = FixAnswer.CannotTell("no fault was injected between the services of the test.");
+        }
+
+        long runs = report.Tests.Sum(static test => (long)test.Runs + test.Faults.Runs) + report.CombinedRuns;
+        answer ??= runs == 1 ? FixAnswer.Fixed("the test passes, and uses nothing that a seed can vary.")
+            : seeds.AnswerAfter($"none of {runs} runs shows it");
+        return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
+    }
+
+    private FixAnswer? JudgeFindings(TestFinding[] findings)
+    {
+        if (Array.Find(findings, known.Is) is { } same)
+        {
+            string? rank = same.Rank == FindingRank.Warning ? ", as a warning" : null;
+            return StillFails($"a new search has found it again{rank}.", same);
+        }
+
+        if (Array.Find(findings, found => found.Signatures.Intersect(_before.SameColumn ?? []).Any()) is { } joined)
+        {
+            return StillFails($"another error about the same column remains: {joined.Result.Signature}.", joined);
+        }
+
+        TestFinding[] suspects = Array.FindAll(findings, MayBeAnotherForm);
+        if (Array.Find(suspects, found => found.Rank == FindingRank.Error && _before.Others?.ContainsKey(found.Key) == false) is { } error)
+        {
+            return StillFails($"a new error has taken its place: {error.Result.Signature}.", error);
+        }
+
+        return suspects is [var other, ..]
+            ? FixAnswer.CannotTell($"another finding may have the same cause: {other.Result.Signature}.") with { Found = other } : null;
+    }
+
+    private bool MayBeAnotherForm(TestFinding found)
+    {
+        if (found.Rank is not (FindingRank.Error or FindingRank.Warning) || found.Result.IsHarmless)
+        {
+            return false;
+        }
+
+        if (_before.IsSimultaneous != found.Run.IsSimultaneous)
+        {
+            return false;
+        }
+
+        // A race between two requests and a defect under a fault do not turn into each other.
+        if (_before.IsOverlap is { } wasOverlap && found.Context!.IsOverlap != wasOverlap)
+        {
+            return false;
+        }
+
+        if (_before.Others is null || !_before.Others.TryGetValue(found.Key, out int failuresBefore))
+        {
+            return true;
+        }
+
+        // An error that was there before can take over the trials of this one, or end the test before this one occurs.
+        return found.Rank == FindingRank.Error && (!known.IsSwept || found.Failures > failuresBefore);
+    }
+
+    private static FixAnswer? JudgeTests(SuiteReport report, IEnumerable<string> tests)
+    {
+        foreach (string name in tests)
+        {
+            TestVerdict? verdict = report.Tests.FirstOrDefault(test => test.Test.Name == name)?.Quiet;
+            if (verdict is not (TestVerdict.Passed or TestVerdict.Leak or TestVerdict.UnobservedException or TestVerdict.ServerError))
+            {
+                string problem = verdict == TestVerdict.Skipped ? "is skipped" : "does not pass even without faults and interruptions";
+                TestFinding? found = report.Findings.FirstOrDefault(one => one.Test == name);
+                return FixAnswer.CannotTell($"the test {name} {problem}.") with { Found = found };
+            }
+        }
+
+        return null;
+    }
+
+    private static FixAnswer JudgeCopies(IReadOnlyList<Route> routes, RouteTotals search) =>
+        routes.Except(search.SimultaneousRoutes).FirstOrDefault() is { } untried
+            ? FixAnswer.CannotTell($"no simultaneous copy of {untried} has succeeded.")
+            : FixAnswer.Fixed($"simultaneous copies of {string.Join(" and ", routes)} no longer show it.");
+
+    private FixAnswer JudgeCoverage(IReadOnlyList<Route> routes, IReadOnlyList<RouteCoverage> coverage)
+    {
+        RouteCoverage[] states = [.. routes.Select(name => coverage.FirstOrDefault(one => one.Route == name) ?? new RouteCoverage(name))];
+        if (states is [])
+        {
+            return FixAnswer.CannotTell("its route is not known.") with { NeedsMoreRuns = true };
+        }
+
+        if (Array.Find(states, static route => !route.IsReached) is { } unreached)
+        {
+            return FixAnswer.CannotTell($"its test no longer reaches {unreached.Route}.");
+        }
+
+        if (Array.Find(states, route => route.Gaps.Any(MayHideIt)) is { } partial)
+        {
+            CoverageGap gap = partial.Gaps.First(MayHideIt);
+            return FixAnswer.CannotTell($"{partial.Route} is only partly checked. {gap.Reason} {gap.Remedy}");
+        }
+
+        if (Array.Find(states, static route => route.Trials == 0) is { } untried)
+        {
+            return FixAnswer.CannotTell($"no fault was injected into {untried.Route}.");
+        }
+
+        string subject = routes is [var only] ? $"{only} was" : $"{string.Join(" and ", routes)} were";
+        int trials = states.Sum(static route => route.Trials);
+        return FixAnswer.Fixed($"{subject} tried again at every call, and none of {trials} trials shows it.");
+    }
+
+    private bool MayHideIt(CoverageGap gap) =>
+        gap.Kind is GapKind.Unreadable or GapKind.Unfinished || !_before.Gaps.Contains(SafeText.Of(gap.Reason));
+}

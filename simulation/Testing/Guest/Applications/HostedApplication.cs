@@ -1,0 +1,165 @@
+using SimGraph;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Requests.Generation;
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Testing.Guest.Faults;
+
+namespace SimGraph.Hosting.Testing.Guest.Applications;
+
+// Parsing and searching run unsimulated, like all logic of the simulator, so that their caches cannot change the run. Each method here
+// returns to the program for as long as it talks to the application.
+/// <summary>
+/// The started application of a web project. Create it as the program, and use it unsimulated on the same thread.
+/// </summary>
+internal sealed class HostedApplication(RequestRun run, ApplicationControl control, List<(string Name, string Text)> mail) : IWebApplication
+{
+    private const int FileMebibytesMax = 8;
+
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
+
+    // Two tokens of the same second may be equal, and a worker may complete the request.
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    private readonly Action<Action> _asProgram = Caller.CaptureProgram();
+    private HashSet<string> _changed = [];
+    private SecretValues? _secretsOfFiles;
+
+    public DateTimeOffset Now => run.Session.Process.Machine.Clock.WallTime;
+
+    /// <summary>Whether the calls of earlier requests are dropped, since a search sends thousands.</summary>
+    public bool IsSearched { get; init; }
+
+    /// <summary>A search copies words from refusals into its requests, so it must not see the secrets of these files.</summary>
+    public IEnumerable<string> SettingsFiles { get; init; } = [];
+
+    /// <summary>Receives each request after its answer.</summary>
+    public Action<Exchange>? Answered { get; init; }
+
+    public Exchange Send(HttpMessage request)
+    {
+        Exchange exchange = AsProgram(() => SendAsProgram(request));
+        bool mayHaveWritten =
+            exchange.Calls.Any(static call => call.Writes || call.HidesWrites) || (exchange.IsSuccess && request.Method != "GET");
+        if (AsProgram(control.HasStopped))
+        {
+            throw new InvalidOperationException($"The application has stopped after {exchange.Route}.");
+        }
+
+        KeyValuePair<string, string?>[] settings = AsProgram(control.Settings);
+        _secretsOfFiles ??= SecretValues.None.WithFiles(SettingsFiles);
+        IEnumerable<string> secrets = settings.SelectMany(static one => PlanSecrets.SecretsOf(one.Key, $"{one.Value}"));
+        SecretValues? given = null;
+        string Hide(string text) => (given ??= new(secrets)).Hide(_secretsOfFiles.Hide(text));
+        exchange = exchange with
+        {
+            HideSecrets = Hide,
+            Error = exchange.Error is { } error ? error with { Text = Hide(error.Text) } : null,
+            Rows = [.. mayHaveWritten ? NewChanges() : [], .. exchange.SessionWrites.Select(SessionKeys.RowOf)],
+            Lack = run.Session.Observer.Outside.TakeLack($"{exchange.Error?.Text}"),
+        };
+        Answered?.Invoke(exchange);
+        return exchange;
+    }
+
+    public void Reset()
+    {
+        _changed = [];
+        _asProgram(control.ClearCaches);
+        if (!AsProgram(run.Rows.Restore))
+        {
+            throw new InvalidOperationException(run.Rows.Gaps is [.., var gap] ? gap.Reason : "A request has left a lock in the database.");
+        }
+    }
+
+    public string? VariableOf(string name) => AsProgram(() => Environment.GetEnvironmentVariable(name));
+
+    public byte[]? ReadFile(string path)
+    {
+        try
+        {
+            // A device or a pipe has no length, and might never end.
+            string real = Path.Combine(run.Session.Process.Command.WorkingFolder!, path);
+            run.Session.Process.Shared.UsingRealPath?.Invoke(Path.GetFullPath(real));
+            return new FileInfo(real) switch
+            {
+                { Exists: false } => null,
+                { Length: > FileMebibytesMax << 20 } => throw new UsageException($"{path} is larger than {FileMebibytesMax} MiB"),
+                var file => file.Length == 0 ? [] : File.ReadAllBytes(file.FullName),
+            };
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new UsageException($"{path} cannot be read: {exception.Message}", exception);
+        }
+    }
+
+    private T AsProgram<T>(Func<T> action)
+    {
+        T result = default!;
+        _asProgram(() => result = action());
+        return result;
+    }
+
+    private RowChange[] NewChanges()
+    {
+        (RowChange Row, string Text)[] all =
+        [
+            .. from row in AsProgram(run.Rows.Peek)
+               select (row, $"{row.Table}\n{row.Key}\n{string.Join('\n', row.Columns.Select(static column => column.New))}"),
+        ];
+
+        // A row that an earlier request has inserted, and this one has deleted, no longer differs from the mark.
+        IEnumerable<RowChange> undone = _changed.Select(static text => text.Split('\n'))
+            .Select(static parts => new RowChange(parts[0], parts[1]) { Kind = RowChangeKind.Deleted });
+        RowChange[] changes =
+        [
+            .. all.Where(one => !_changed.Contains(one.Text)).Select(static one => one.Row),
+            .. undone.ExceptBy(all.Select(static one => (one.Row.Table, one.Row.Key)), static row => (row.Table, row.Key)),
+        ];
+        _changed = [.. all.Select(static one => one.Text)];
+        return changes;
+    }
+
+#pragma warning disable VSTHRD002 // The main thread of the process has nothing else to do.
+    private Exchange SendAsProgram(HttpMessage request)
+    {
+        if (IsSearched)
+        {
+            run.Calls.Begin();
+        }
+
+        mail.Clear();
+        run.Session.Observer.Hangs.Restart();
+        int previous = run.Latest.Owner;
+        Task<(int Status, string[] Headers, byte[] Body)> answer =
+            control.Send(request.Method, request.Path, request.Headers, request.Body);
+        if (!answer.Wait(TimeLimit))
+        {
+            run.Session.Process.WaitUntil(() => !run.IsHolding, "the trials of its request");
+            var unknown = Route.OfHttp(request.Method, request.Path.Split('?')[0]);
+            return new Exchange(request, RequestOutcome.Hung, new([], [])) { Route = unknown };
+        }
+
+        (int status, string[] headers, byte[] body) = answer.Result;
+        run.Sleep(Statuses.IsSuccess(status) && request.Method != "GET" ? Pause : TimeSpan.FromMilliseconds(1));
+        (int owner, ObservedRequest? observed) = run.Latest.Owner == previous ? default : run.Latest;
+        int meaning = Statuses.IsSuccess(status) ? observed?.Status ?? status : status;
+
+        // The handler of a form may catch an exception, and show a page or redirect.
+        bool mayHaveFailed = !Statuses.IsSuccess(meaning) || Statuses.IsRedirection(meaning) || observed is { Notes: not [] };
+        return new Exchange(request, meaning, new(headers, body))
+        {
+            SentStatus = status,
+            Page = new PageNotes(observed?.Notes ?? []),
+            Route = observed?.Route ?? Route.None,
+            Calls = Array.FindAll(run.Calls.Calls, call => call.Owner == owner),
+            Mail = [.. mail],
+            Error = mayHaveFailed ? run.Errors.Of(owner) : null,
+        };
+    }
+#pragma warning restore VSTHRD002
+}

@@ -1,0 +1,69 @@
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Testing.Guest.Faults;
+
+/// <summary>Observes the time after the trial of a run, in which leases expire and retries become due. It blocks its thread.</summary>
+internal sealed class Convergence(RequestRun run, RequestCopies copies)
+{
+    private const int PollsMax = 700;
+    private const int MinutesMax = 60;
+
+    private static readonly int[] SkippedMinutes = [1, 4, 15, 40, 1];
+    private static readonly TimeSpan Day = TimeSpan.FromHours(25);
+
+    // It is complete after each step, because the process may not survive the next.
+    private TrialResult Result
+    {
+        get => run.Trials[^1];
+        set => run.Trials[^1] = value;
+    }
+
+    public void Await()
+    {
+        run.FrozenGaps = [.. run.Rows.Gaps, .. run.Calls.Gaps];
+        Result = Result with { FrozenClock = copies.Hosts.FindFrozenClock() };
+        if (!Array.TrueForAll(SkippedMinutes, minutes => ObserveAfter(() => copies.Background.Skip(TimeSpan.FromMinutes(minutes)))))
+        {
+            return;
+        }
+
+        Result = Result with { HasWaited = Result.FrozenClock is null };
+
+        // A worker may look for abandoned work only in every hundredth round, or at night.
+        bool hasInterruptedWorker = Result.Trial is { IsBackground: true, UsesReplica: false } or { Kind.ReplacesHost: true };
+        if (hasInterruptedWorker && Result.Second is null && ObserveAfter(Poll))
+        {
+            ObserveAfter(() => copies.Background.Skip(Day));
+        }
+    }
+
+    private void Poll()
+    {
+        int limit = run.Calls.Count + PollsMax;
+        for (int minute = 0, before = -1; minute < MinutesMax && run.Calls.Count > before && run.Calls.Count < limit; minute++)
+        {
+            before = run.Calls.Count;
+            run.Wait(() => run.Calls.Count >= limit, TimeSpan.FromMinutes(1));
+        }
+
+        copies.Background.AwaitQuiet();
+    }
+
+    /// <summary>Returns false if nothing more can be observed.</summary>
+    private bool ObserveAfter(Action wait)
+    {
+        wait();
+        RequestOutcome previous = Result.Later is [.., var last] ? last : Result.Second ?? Result.First;
+        RequestOutcome now = Result.Second is not null && !Statuses.IsSuccess(previous.Status)
+            ? copies.Complete(Result.Trial, CallOwners.Request)
+            : run.Observe(previous.Status, previous.Step) with { Answer = previous.Answer, Calls = [] };
+        if (now.Status == Statuses.Unauthorized || copies.HasHostStopped || now.HasUnknownRows)
+        {
+            return false;
+        }
+
+        Result = Result with { Later = [.. Result.Later, now] };
+        return true;
+    }
+}

@@ -1,0 +1,163 @@
+using System.Text;
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Guest.Hosts;
+
+namespace SimGraph.Hosting.Testing.Guest.Faults;
+
+/// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
+internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, CancellationToken hostStopping)
+{
+    // Above the keys that tests usually choose.
+    private const int FirstSwapKey = 1000;
+
+    private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
+
+    // A pool may still have a broken connection, and a circuit breaker may be open.
+    private static readonly TimeSpan[] RetryPauses = [TimeSpan.FromSeconds(6), TimeSpan.FromSeconds(61)];
+
+    /// <summary>
+    /// Starts a copy of the request or of its partner, and calls the action in the execution context of its handler. Without a host, it
+    /// uses that of the test.
+    /// </summary>
+    public delegate Task<WebAnswer> Sender(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation);
+
+    public BackgroundWork Background { get; } = new(run);
+
+    public Deployment Hosts { get; } = new(run, run.Hosts.Find(hostStopping) ?? run.Hosts.Add());
+
+    /// <summary>The held request; null unless it is one of HTTP.</summary>
+    public RequestMessage? Original { get => field is null ? null : field with { Route = run.Plan.Route }; init; }
+
+    /// <summary>Counts the trials and references.</summary>
+    public int Execution { get; set; }
+
+    public WebAnswer? LatestAnswer { get; private set; }
+
+    public bool HasHostStopped => (Hosts.Current.Parts?.Stopping ?? hostStopping).IsCancellationRequested;
+
+    public static AnswerContent ContentOf(WebAnswer? answer)
+    {
+        byte[] body = answer?.Body ?? [];
+        int kept = Math.Min(body.Length, CheckLimits.AnswerBytes.Max);
+        string? text = kept == 0 ? null : FormTokens.RemoveFrom(Encoding.UTF8.GetString(body, 0, kept));
+        string? messages = answer is { Notes: [_, ..] notes } ? Caller.Unsimulated(() => new PageNotes(notes).Messages) : null;
+        return new AnswerContent(answer?.Location, text) { IsCut = kept < body.Length, Messages = messages };
+    }
+
+    public RequestOutcome Retry(RequestTrial trial, int owner) => Complete(trial, owner, RetryPauses);
+
+    /// <summary>Executes a request without a fault. After a server error, it pauses and repeats the request.</summary>
+    public RequestOutcome Complete(RequestTrial trial, int owner, params ReadOnlySpan<TimeSpan> pauses)
+    {
+        run.Errors.Clear();
+        (long step, int earlierCalls) = (run.World.Scheduler.Steps, run.Calls.Count);
+        int status = StatusOf(SendAsync(trial, owner, CancellationToken.None));
+        if (status < RequestOutcome.Threw || pauses.IsEmpty)
+        {
+            return Observe(trial, status, otherStatus: null, step, earlierCalls);
+        }
+
+        run.Sleep(pauses[0]);
+        return Complete(trial, owner, pauses[1..]);
+    }
+
+    /// <summary>Sends a copy without a fault, and returns its status without observing its effect.</summary>
+    /// <param name="keys">The places that get fresh values; none for a plain copy.</param>
+    /// <param name="number">Selects those values. The partner has number 1.</param>
+    public int SendCopy(IReadOnlyList<string> keys, int number)
+    {
+        RequestMessage? copy = keys is [] ? null : Caller.Unsimulated(() => RequestValues.WithFresh(Original!, keys, number));
+        return StatusOf(SendAsync(copy, Hosts.Current, CallOwners.Request, CancellationToken.None));
+    }
+
+    public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
+    {
+        RequestMessage? message = trial.Partner is { } index ? Caller.Unsimulated(() => MessageOf(run.Plan.Partners[index], owner)) : null;
+        if (trial.FurtherRequest == FurtherRequest.PartnerReads && message is { Role: PartnerRole.OtherUser })
+        {
+            // Only the user differs, so that no parameter can explain another answer.
+            message = message with { Url = Original!.Url };
+        }
+
+        ApplicationHost host = owner == CallOwners.Other && trial.UsesReplica ? Hosts.Replica ?? Hosts.Current : Hosts.Current;
+        return SendAsync(message, host, owner, cancellation);
+    }
+
+    public int StatusOf(Task<WebAnswer> request)
+    {
+#pragma warning disable VSTHRD002 // The task has completed.
+        LatestAnswer = run.Wait(() => request.IsCompleted, TimeLimit) ? request.Result : null;
+#pragma warning restore VSTHRD002
+        return LatestAnswer?.Status ?? RequestOutcome.Hung;
+    }
+
+    /// <summary>Returns the status of a copy whose host has ended.</summary>
+    public int Drop()
+    {
+        LatestAnswer = null;
+        return RequestOutcome.Dropped;
+    }
+
+    public RequestOutcome Observe(RequestTrial trial, int status, int? otherStatus, long step, int earlierCalls)
+    {
+        long answerStep = run.World.Scheduler.Steps;
+        Background.Await(trial);
+        bool hasStopped = HasHostStopped;
+        RequestOutcome outcome = run.Observe(status, step);
+        RequestError?[] errors =
+        [
+            hasStopped ? run.Errors.OfHost() : null,
+            status >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Request) : null,
+            (otherStatus ?? status) >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Other) : null,
+        ];
+        return outcome with
+        {
+            Answer = ContentOf(LatestAnswer),
+            IsAnonymous = LatestAnswer is { IsAnonymous: true },
+            MayHaveNotified = run.Plan.IsHandler && ContentOf(LatestAnswer).Body == HandlerCall.Nothing
+                && run.Errors.Of(CallOwners.Request) is not null,
+            AnswerStep = answerStep,
+            OtherStatus = otherStatus,
+            HasHostStopped = hasStopped,
+            Errors = [.. errors.OfType<RequestError>()],
+            LateErrors = Statuses.IsSuccess(status) ? run.Errors.AfterAnswer() : [],
+            Calls = [.. outcome.Calls.Skip(earlierCalls)],
+        };
+    }
+
+    private Task<WebAnswer> SendAsync(RequestMessage? message, ApplicationHost host, int owner, CancellationToken cancellation)
+    {
+        Task<WebAnswer>? answer = null;
+        run.Errors.AddRequest(() => answer is { IsCompleted: true });
+        return answer = send(host == Hosts.Original ? null : host.Parts, message, Enter, cancellation);
+
+        void Enter() => (run.Calls.Owner.Value, run.Calls.Host.Value) = (owner, host.Life);
+    }
+
+    /// <summary>Returns what an owner sends in a trial with a partner; null for the request as it is.</summary>
+    private RequestMessage? MessageOf(RequestMessage partner, int owner)
+    {
+        if (partner.Role == PartnerRole.Successor)
+        {
+            // Each execution has a key of its own, because the application may remember the earlier ones in memory, as a saga does.
+            RequestMessage request = RequestValues.WithFresh(Original!, partner.Keys, FirstSwapKey + Execution);
+            return owner == CallOwners.Other ? RequestValues.WithKeyOf(partner, request) : request;
+        }
+
+        if (owner != CallOwners.Other)
+        {
+            return null;
+        }
+
+        if (partner.Role == PartnerRole.FreshCopy)
+        {
+            return RequestValues.WithFresh(Original!, partner.Keys, number: 1);
+        }
+
+        bool hasOwnRows = partner.Route == run.Plan.Route && partner.Origin?.Tests[^1] == run.Session.Run.Tests[^1].Name;
+        return hasOwnRows ? partner : partner with { Url = partner.UrlWithKeysOf(run.Plan.Route, Original!.Url) };
+    }
+}

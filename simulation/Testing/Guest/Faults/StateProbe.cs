@@ -1,0 +1,206 @@
+// Many bugs need other data than a test has, such as the last item in stock. A state is a recipe, such as "after four repetitions", so a
+// recording needs no rows. It gets a screening and references of its own, and all rules apply unchanged. Real requests come before edits of
+// rows, because an edited row may be impossible in production, and so gives only a warning.
+
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Testing.Guest.Faults;
+
+/// <summary>Reaches the state of one trial, and sends the request there without a fault. It blocks the calling thread.</summary>
+internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTrial trial)
+{
+    private static readonly TimeSpan BeyondHour = TimeSpan.FromMinutes(61);
+
+    // The timers that a long pause has made due need this time.
+    private static readonly TimeSpan Awakening = TimeSpan.FromSeconds(10);
+
+    private readonly StateSetup _setup = new(run, copies);
+
+    private TrialState State => trial.State!;
+
+    public TrialResult Execute()
+    {
+        TrialResult? result = State.Kind switch
+        {
+            StateKind.Boundary => FindBoundary(),
+            StateKind.ManyRows => WithManyRows(),
+            StateKind.ManyJobs => WithManyJobs(),
+            StateKind.Later => AfterLifetime(),
+            _ => AcrossClockChange(),
+        };
+        return (result ?? new TrialResult(trial, new RequestOutcome(RequestOutcome.Returned)) { IsVoid = true }) with { IsInjected = true };
+    }
+
+    // Only screening does this, so the references are known.
+    private TrialResult? FindBoundary()
+    {
+        if (run.References is [] || !_setup.Edit(State))
+        {
+            return null;
+        }
+
+        RequestOutcome[] usual =
+            run.References.First(one => one.Trial.Kind == Reference.Sequence && one.Trial.Partner == State.Partner).Outcomes();
+        run.Calls.Begin();
+        int successes = 0, status = 0;
+        while (successes < State.Count && IsAccepted(status = _setup.SendRepetition(State, successes)))
+        {
+            run.Calls.Begin();
+            successes++;
+        }
+
+        if (Caller.Unsimulated(() => LaterWork.WritesOf(run.References[0].First)) is not [])
+        {
+            AwaitWorkers(status);
+        }
+
+        if (successes == State.Count)
+        {
+            return new TrialResult(trial, new RequestOutcome(status));
+        }
+
+        // A rate limit in memory refuses the request even with the rows of the test.
+        RequestOutcome? again = run.Rows.Restore() ? Send() : null;
+        bool isInRows = successes > 1 && again is not null && IsAccepted(again.Status);
+        if (successes > 1 && !isInRows)
+        {
+            run.Gaps.Add(RequestGaps.LimitInMemory);
+        }
+
+        return new TrialResult(trial, new RequestOutcome(status))
+        {
+            Second = again,
+            IsVoid = !isInRows,
+            FoundState = isInRows ? State with { Count = successes - 1, Refusal = status } : null,
+        };
+
+        bool IsAccepted(int code) =>
+            Statuses.IsSuccess(code) && Caller.Unsimulated(() => StateChoice.HasUsualWrites(run.Calls.Calls, usual));
+    }
+
+    private TrialResult? WithManyRows()
+    {
+        if (!_setup.Edit(State))
+        {
+            return null;
+        }
+
+        RowChange[] copied = [.. run.Rows.Changes().Where(row => row.Table == State.Table && row.Kind == RowChangeKind.Inserted)];
+        return WithWorkers(Send()) with { CopiedRows = copied };
+    }
+
+    private TrialResult? WithManyJobs()
+    {
+        run.Calls.Arm(CallOwners.Background, trial.Call, occurrence: 0, MachineFaultKind.Hold, duration: null);
+        long step = run.World.Scheduler.Steps;
+        bool areAccepted = _setup.Repeat(State);
+        int status = copies.SendCopy([], 0);
+        run.Calls.Disarm();
+        TrialResult result = WithWorkers(copies.Observe(trial, status, otherStatus: null, step, earlierCalls: 0));
+        return areAccepted ? result.With(ControlKind.WithoutCause, run.Plan.Trial is null ? null : InTwoBatches()) : null;
+    }
+
+    private RequestOutcome? InTwoBatches()
+    {
+        if (!run.Rows.Restore())
+        {
+            return null;
+        }
+
+        run.Calls.Begin();
+        copies.SendCopy([], 0);
+        copies.Background.Settle();
+        return _setup.Repeat(State) ? AwaitWorkers(RequestOutcome.Returned) : null;
+    }
+
+    // A worker may take its time after a full batch, so the run that confirms a finding gives it an hour.
+    private TrialResult WithWorkers(RequestOutcome answered)
+    {
+        var result = new TrialResult(trial, AwaitWorkers(answered.Status) with { Answer = answered.Answer, Step = answered.Step });
+        if (run.Plan.Trial is null)
+        {
+            return result;
+        }
+
+        copies.Background.Skip(BeyondHour);
+        return result with { Later = [AwaitWorkers(answered.Status)] };
+    }
+
+    /// <summary>Returns the outcome when a round of the workers changes nothing more, or when each row has had a round.</summary>
+    private RequestOutcome AwaitWorkers(int status)
+    {
+        RequestOutcome now = run.Observe(status, step: 0);
+        for (int round = 0; round <= State.Count; round++)
+        {
+            RequestOutcome before = now;
+            copies.Background.Settle();
+            now = run.Observe(status, step: 0);
+            if (BackgroundWork.HaveSameChanges(before, now))
+            {
+                break;
+            }
+        }
+
+        return now;
+    }
+
+    private TrialResult? AfterLifetime()
+    {
+        if (copies.Hosts.FindFrozenClock() is not null || !_setup.Age(State))
+        {
+            return null;
+        }
+
+        run.Calls.Begin();
+        RequestOutcome later = copies.Retry(trial, CallOwners.Request);
+
+        // The test's own token has expired.
+        if (later.Status == Statuses.Unauthorized && later.Calls.All(static call => call.SentToken is null))
+        {
+            return null;
+        }
+
+        bool asksNewHost = Statuses.IsServerError(later.Status) && run.Plan.Trial is not null;
+        RequestOutcome? fresh = asksNewHost ? new ControlHosts(run, copies).SendToNewHost(trial, later) : null;
+        return new TrialResult(trial, later).With(ControlKind.NewHost, fresh);
+    }
+
+    // The two copies are as far apart as those of a reference.
+    private TrialResult? AcrossClockChange()
+    {
+        TimeSpan begin = TrialState.UntilClockChange - State.Time;
+        if (run.World.Now > begin - (2 * Awakening))
+        {
+            return null;
+        }
+
+        TrialResult result = SendPairAt(begin);
+
+        // The clocks change at a full hour, at which a quota or a bucket may begin on any day.
+        return result.With(ControlKind.WithoutCause, run.Rows.Restore() ? SendPairAt(begin + TimeSpan.FromHours(2)).Second : null);
+    }
+
+    private TrialResult SendPairAt(TimeSpan begin)
+    {
+        copies.Background.Jump(begin - Awakening - run.World.Now);
+        run.Sleep(begin - run.World.Now);
+        run.Calls.Begin();
+        long step = run.World.Scheduler.Steps;
+        int status = copies.SendCopy([], 0);
+        run.Sleep(State.Time);
+        return new TrialResult(trial, run.Observe(status, step)) { Second = copies.Complete(trial, CallOwners.Other) };
+    }
+
+    private RequestOutcome Send()
+    {
+        run.Calls.Begin();
+        return copies.Complete(trial, CallOwners.Request);
+    }
+}

@@ -1,0 +1,119 @@
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Testing.Guest.Faults;
+
+/// <summary>Brings the application into a <see cref="TrialState"/>. Its methods block, and return false if they fail.</summary>
+internal sealed class StateSetup(RequestRun run, RequestCopies copies)
+{
+    // The request and its partner keep the first two keys.
+    private const int FirstSpareKey = 2;
+    private const int RequestsPerLifetime = 4;
+
+    // A day then passes in steps of two minutes.
+    private const int StepsOfTime = 750;
+
+    private static readonly TimeSpan ShortestStep = TimeSpan.FromSeconds(20);
+
+    /// <summary>Reaches the state of a plan, and makes it the one to which the rows are restored.</summary>
+    public bool Enter(TrialState state)
+    {
+        if (state.Kind == StateKind.BeforeStart)
+        {
+            return true;
+        }
+
+        if (!(state.Kind == StateKind.Later ? Age(state) : Edit(state) && Repeat(state)))
+        {
+            return false;
+        }
+
+        copies.Background.Settle();
+        run.Rows.MarkAgain();
+        return true;
+    }
+
+    /// <summary>Precedes each execution. What the last one has renewed in memory cannot be restored, so it must expire again.</summary>
+    public void Renew()
+    {
+        if (run.Plan.State is { Kind: StateKind.Later, Time: var time })
+        {
+            copies.Background.Skip(time);
+            _ = run.Rows.Restore();
+        }
+    }
+
+    /// <summary>Sends the request once, and lets the time pass.</summary>
+    public bool Age(TrialState state)
+    {
+        int requests = state.HasTraffic ? RequestsPerLifetime : 1;
+        for (int sent = 0; sent < requests; sent++)
+        {
+            bool hasSucceeded = Statuses.IsSuccess(SendOnce().Status);
+            if ((sent == 0 && !hasSucceeded) || (!state.KeepsRows && !run.Rows.Restore()))
+            {
+                return false;
+            }
+
+            LetPass(state.Time / requests);
+        }
+
+        return !copies.HasHostStopped;
+    }
+
+    /// <summary>Changes or copies a row, if the state has such an edit. Only an execution shows the key of that row.</summary>
+    public bool Edit(TrialState state)
+    {
+        if (state.Table is not { } table)
+        {
+            return true;
+        }
+
+        RowChange? row = SendOnce().Rows.Where(one => one.Table == table && StateChoice.IsExisting(one))
+            .FirstOrDefault(one => state.Column is null || one.Columns.Any(column => Moves(column, state)));
+        if (!run.Rows.Restore() || row is null)
+        {
+            return false;
+        }
+
+        return state.Column is { } name
+            ? run.Rows.SetValue(table, row.Key, name, state.Value!)
+            : run.Rows.CopyRow(table, row.Key, state.Count);
+    }
+
+    public bool Repeat(TrialState state) =>
+        Enumerable.Range(0, state.Count).All(number => Statuses.IsSuccess(SendRepetition(state, number)));
+
+    /// <summary>Returns the status.</summary>
+    public int SendRepetition(TrialState state, int number) =>
+        copies.SendCopy(state.Partner is { } index ? run.Plan.Partners[index].Keys : [], FirstSpareKey + number);
+
+    // One long pause is cheap, but a worker that keeps a session alive would miss its rounds. So a finding needs many short ones.
+    private void LetPass(TimeSpan time)
+    {
+        int steps = run.Plan.Trial is { IsProbe: true } ? (int)Math.Clamp(time / ShortestStep, 1, StepsOfTime) : 1;
+        run.Servers.During(() =>
+        {
+            for (int step = 1; step < steps; step++)
+            {
+                run.Servers.Pause();
+                copies.Background.Jump(time / steps);
+            }
+        });
+        copies.Background.Skip(time / steps);
+    }
+
+    // A transfer changes one column in two rows, and only the debit moves toward the boundary.
+    private static bool Moves(ColumnChange column, TrialState state)
+    {
+        return column.Name == state.Column && IsBelowOld(column.New) == IsBelowOld(state.Value);
+
+        bool IsBelowOld(string? value) => Caller.Unsimulated(() => Values.NumberOf(value) < Values.NumberOf(column.Old));
+    }
+
+    private RequestOutcome SendOnce() => copies.Complete(new RequestTrial(Reference.Once), CallOwners.Request);
+}

@@ -1,0 +1,87 @@
+using System.Text.Json.Serialization;
+using SimGraph.Hosting.Faults;
+using SimGraph.Hosting.Model.Faults;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Testing.Model;
+
+/// <summary>One run of tests. Equal values give equal runs.</summary>
+/// <param name="Tests">The tests, in their order. With none, the run lists the tests of the assembly.</param>
+/// <param name="Seed">Determines the schedule and all other choices. Seed 0 is quiet: an ideal machine without interruptions.</param>
+internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
+{
+    public const ulong QuietSeed = 0;
+
+    /// <summary>Whether the tests run at the same time, instead of one after the other.</summary>
+    public bool IsParallel { get; init; }
+
+    /// <summary>Whether the repository has its real path in place of /app. The scenario decides this, also in a replay.</summary>
+    [JsonIgnore]
+    public bool SeesRealPaths { get; init; }
+
+    /// <summary>Replaces the interruptions that the seed would choose; null to keep those.</summary>
+    [JsonIgnore] // A plan has these lists itself.
+    public IReadOnlyList<Interruption>? Interruptions { get; init; }
+
+    [JsonIgnore]
+    public IReadOnlyList<HostedFault> Faults { get; init; } = [];
+
+    /// <summary>Adds interruptions to those of the seed, unless <see cref="Interruptions"/> replaces them all.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Steering? Steering { get; init; }
+
+    /// <summary>Null if the requests of the tests are not observed.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RequestPlan? Requests { get; init; }
+
+    /// <summary>With a moment, only the work of stopped objects is judged, and not the test.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StopMoment? Stop { get; init; }
+
+    /// <summary>Whether its tests and its seed are not enough to repeat it.</summary>
+    internal bool NeedsRecording =>
+        Stop is not null || Faults.Count > 0 || Steering is not null || Interruptions is not null || Requests is { Target: not null };
+
+    /// <summary>Whether only a recording can repeat it, because no command line describes it or its tests.</summary>
+    internal bool HasNoCommand => NeedsRecording || Tests.Any(HttpSuite.IsGenerated);
+
+    /// <summary>The bound of <c>--preemptions</c> that has this run; null if it has no preemption.</summary>
+    internal int? Preemptions => Interruptions is [{ Rival: not null }, ..] ? Interruptions.Count : null;
+
+    internal bool IsSearch => Tests is [var only] && only == HttpSuite.Search;
+
+    internal bool IsSimultaneous => Requests?.Trial?.Kind is SimultaneousTrial;
+
+    /// <summary>The choices that are made as in a quiet run, whatever the seed.</summary>
+    public TestChoice Quiet { get; init; }
+
+    /// <summary>Whether the result has events, stacks and source lines. This is slow, and does not change the run.</summary>
+    [JsonIgnore]
+    public bool IsDescribed { get; init; }
+
+    /// <summary>Whether the result lists the calls between machines. This does not change the run.</summary>
+    [JsonIgnore]
+    public bool ListsCalls { get; init; }
+
+    /// <summary>Whether the result lists the points at which a thread could be preempted. This does not change the run.</summary>
+    [JsonIgnore]
+    public bool ListsPoints { get; init; }
+
+    /// <summary>Whether the tests run together only to save time, and each that fails then runs alone.</summary>
+    [JsonIgnore]
+    public bool IsShared { get; init; }
+
+    /// <summary>The names of its tests, and of the test that sends the second request of its overlap.</summary>
+    public IEnumerable<string> NeededTests()
+    {
+        RequestOrigin? partner = Requests?.Partners.ElementAtOrDefault(Requests.Trial?.Partner ?? -1)?.Origin;
+        return Tests.Select(static test => test.Name).Union(partner?.Tests.TakeLast(1) ?? []);
+    }
+
+    public TestRun Hide(SecretValues secrets) =>
+        Requests is { Trial: { } trial } plan ? this with { Requests = plan with { Trial = secrets.Hide(trial) } } : this;
+
+    public bool IsQuiet(TestChoice choice) => Seed == QuietSeed || Quiet.HasFlag(choice);
+}
