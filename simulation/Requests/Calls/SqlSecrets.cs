@@ -112,13 +112,12 @@ internal sealed partial class SqlSecrets
     /// <param name="bound">The <see cref="Text"/> with the values of the parameters.</param>
     public SqlSecrets With(string bound) => new(bound, Scope);
 
-    /// <summary>Whether a column of the result is hidden. With <c>SELECT *</c>, only the result reveals a secret column.</summary>
-    /// <param name="column">Its name; null if that is unknown.</param>
-    /// <param name="all">The names of all columns.</param>
-    public bool HidesResult(string? column, IEnumerable<string> all)
+    /// <summary>Returns which columns of a result are hidden. With <c>SELECT *</c>, only the result reveals a secret column.</summary>
+    /// <param name="all">The names of all columns. The predicate takes one of them, or null for an unknown one.</param>
+    public Predicate<string?> HiddenAmong(IEnumerable<string> all)
     {
         bool revealsSecret = Scope == SecretScope.None && all.Any(static name => Secrets.AreMentionedIn(name));
-        return Hides(column, revealsSecret ? SecretScope.Columns : Scope);
+        return column => Hides(column, revealsSecret ? SecretScope.Columns : Scope);
     }
 
     /// <summary>Hides the secrets in a row of the result, whose values are literals.</summary>

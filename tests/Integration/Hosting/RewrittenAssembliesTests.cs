@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Reflection.PortableExecutable;
 using System.Runtime.Loader;
+using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Patching;
 using Xunit;
@@ -79,6 +80,38 @@ public sealed class RewrittenAssembliesTests(PatchingFixture fixture) : IDisposa
         }
 
         Assert.Single(Directory.GetFiles(Path.Join(_folder, "rewritten")));
+    }
+
+    [Fact]
+    public void The_rewriter_fills_the_cache_and_the_guest_takes_over_if_it_fails()
+    {
+        CancellationToken abort = TestContext.Current.CancellationToken;
+        using RewriterProcess rewriter = new RunLauncher(fixture.Runtime, typeof(RunLauncher).Assembly, [], abort).CreateRewriter();
+        string library = Copy(Library), damaged = Path.Join(_folder, "Damaged.dll"), cache = Path.Join(_folder, "rewritten");
+        File.WriteAllText(damaged, "no assembly");
+
+        Assert.Throws<BadImageFormatException>(() => Load(damaged));
+
+        // What the guest rewrites itself is loaded from memory, and has no location.
+        string entry = Load(library);
+        Assert.Equal(cache, Path.GetDirectoryName(entry));
+        byte[] ofRewriter = File.ReadAllBytes(entry);
+
+        File.Delete(entry);
+        rewriter.Kill();
+        Assert.Empty(Load(library));
+        Assert.Equal(ofRewriter, File.ReadAllBytes(entry));
+
+        string Load(string path)
+        {
+            var patcher = new ProgramPatcher(fixture.Framework) { ResetsStatics = true, FindsRaces = true };
+            var rewritten = new RewrittenAssemblies(patcher, Path.Join(_folder, "runtime"), job =>
+            {
+                rewriter.Execute(job, abort);
+                return true;
+            });
+            return rewritten.Load(new AssemblyLoadContext(name: null, isCollectible: true), path, [_folder]).Location;
+        }
     }
 
     [Fact]

@@ -95,8 +95,10 @@ internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadO
             _simulator = File.Exists(_simulator) ? _simulator : Prepare(runtime, guest, _machines, CancellationToken.None);
         }
 
-        return new RunProcess(StartInfoOf(request), new RewriterProcess(StartInfoOfRewriter, _rewrites)) { Secrets = Secrets };
+        return new RunProcess(StartInfoOf(request), CreateRewriter()) { Secrets = Secrets };
     }
+
+    public RewriterProcess CreateRewriter() => new(StartInfoOfRewriter, _rewrites);
 
     /// <summary>Describes what is fixed when a process starts. A warm process can execute the requests with an equal description.</summary>
     public string SettingsOf(HostedRequest request) =>
@@ -108,6 +110,19 @@ internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadO
         IEnumerable<string> programs = machines.Select(static machine => HostedCommandText.Parse(machine).Program);
         new EarlierFrameworks(Path.GetDirectoryName(runtime.Dotnet)!).Ensure(programs, Console.Error.WriteLine, cancellation);
         return PrecompiledSimulator.Ensure(runtime, guest, cancellation);
+    }
+
+    private static void TuneRuntime(ProcessStartInfo info, bool isDebugged)
+    {
+        // The runtime's own behavior must not depend on the speed of the machine.
+        info.Environment["DOTNET_TieredPGO"] = "0";
+        info.Environment["DOTNET_EnableDiagnostics"] = isDebugged ? "1" : "0";
+
+        // Most of a run is loading and compiling. So code pages are not remapped for each method, only very hot methods are compiled
+        // twice, and a short run needs no garbage collection. The numbers are hexadecimal.
+        info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
+        info.Environment.TryAdd("DOTNET_GCgen0size", "4000000");
+        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
     }
 
     private ProcessStartInfo Command(string dotnet, params string[] arguments) =>
@@ -124,13 +139,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadO
         string dotnet = runtime.Compiler is null ? Path.Join(InstalledRuntime.Find(runtime.Major).Root, "dotnet") : runtime.Dotnet;
         string program = Path.Join(Path.GetDirectoryName(_simulator), typeof(RunLauncher).Module.Name);
         ProcessStartInfo info = Command(dotnet, "--fx-version", runtime.Version, program, ChannelMarks.RewriterArgument);
-        info.Environment["DOTNET_TieredPGO"] = "0";
-        info.Environment["DOTNET_EnableDiagnostics"] = "0";
-        info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
-
-        // A module stays alive until it is written, so frequent collections would only copy it. The numbers are hexadecimal.
-        info.Environment.TryAdd("DOTNET_GCgen0size", "10000000");
-        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
+        TuneRuntime(info, isDebugged: false);
         return info;
     }
 
@@ -147,16 +156,7 @@ internal sealed class RunLauncher(PrivateRuntime runtime, Assembly guest, IReadO
 
         info.Environment["DOTNET_PROCESSOR_COUNT"] =
             (request.Plan.System.Services.Sum(static one => one.Replicas) + SpareProcessors).ToString(CultureInfo.InvariantCulture);
-
-        // The runtime's own behavior must not depend on the speed of the machine.
-        info.Environment["DOTNET_TieredPGO"] = "0";
-        info.Environment["DOTNET_EnableDiagnostics"] = request.IsDebugged ? "1" : "0";
-
-        // Most of a run is loading and compiling. So code pages are not remapped for each method, only very hot methods are compiled
-        // twice, and a short run needs no garbage collection. The numbers are hexadecimal.
-        info.Environment.TryAdd("DOTNET_EnableWriteXorExecute", "0");
-        info.Environment.TryAdd("DOTNET_GCgen0size", "4000000");
-        info.Environment.TryAdd("DOTNET_TC_CallCountThreshold", "400");
+        TuneRuntime(info, request.IsDebugged);
 
         // Configuration files rarely change in a run, and watching them would list every folder below the content root.
         info.Environment["DOTNET_hostBuilder__reloadConfigOnChange"] = "false";

@@ -146,9 +146,10 @@ internal sealed class MySqlResult
         var reader = new ByteReader(row);
         ReadOnlySpan<byte> nulls = reader.Take(isBinary ? (FirstBit + Columns.Count + 7) / 8 : 0);
         List<string> values = [], names = Columns.ConvertAll(static column => column.Name);
+        Predicate<string?> isHidden = hidden.HiddenAmong(names);
         foreach ((string name, int type) in Columns.Take(ShownColumnsMax))
         {
-            bool isSecret = hidden.HidesResult(name, names);
+            bool isSecret = isHidden(name);
             values.Add(MySqlValue.IsNull(nulls, FirstBit + values.Count) ? "NULL"
                 : isBinary ? MySqlValue.ReadBinary(ref reader, type, isSecret) : MySqlValue.ReadText(ref reader, type, isSecret));
         }

@@ -15,6 +15,12 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
     private long _rowCount;
     private bool _isNo;
 
+    /// <summary>Whether the values of rows are decoded. Most of the time goes into searching them for secrets.</summary>
+    public bool ShowsRows { get; init; } = true;
+
+    /// <summary>Whether a result also lists its rows with the names of their columns. Only a trace shows that.</summary>
+    public bool ShowsDetail { get; init; } = true;
+
     /// <summary>The request that is being answered. The statements of a simple query all belong to one request.</summary>
     private PostgresRequests.Request? Request => batches.ElementAtOrDefault(_batch)?.Requests is { Count: > 0 } requests
         ? requests[Math.Min(_answers, requests.Count - 1)]
@@ -92,25 +98,27 @@ internal sealed class PostgresAnswers(List<ProtocolMessage> messages, List<Postg
 
     private void ReadRow(ref ByteReader body)
     {
-        if (++_rowCount > RowsMax || Request is not { } request)
+        if (++_rowCount > RowsMax || !ShowsRows || Request is not { } request)
         {
             return;
         }
 
         _isNo = IsSingleNo(body.Rest);
         List<string> names = request.Statement.Columns.ConvertAll(static column => column.Name);
+        Predicate<string?> isHidden = request.Hidden.HiddenAmong(names);
         var values = new List<string>();
         for (long count = Math.Min(body.Number(2), ColumnsMax); values.Count < count && !body.IsCut;)
         {
             (string? name, long type) = request.Statement.Columns.ElementAtOrDefault(values.Count);
-            bool isSecret = request.Hidden.HidesResult(name, names);
-            values.Add(PostgresValue.Read(ref body, type, PostgresValue.IsBinary(request.Formats, values.Count), isSecret));
+            values.Add(PostgresValue.Read(ref body, type, PostgresValue.IsBinary(request.Formats, values.Count), isHidden(name)));
         }
 
         values = request.Hidden.HideRow(names, values);
         _rows.Add(values.Count == 1 ? values[0] : $"({string.Join(", ", values)})");
-        _namedRows.Add(string.Join(", ", values.Select((value, i) =>
-            request.Statement.Columns.ElementAtOrDefault(i).Name is { } name ? $"{name} = {value}" : value)));
+        if (ShowsDetail)
+        {
+            _namedRows.Add(string.Join(", ", values.Select((value, i) => i < names.Count ? $"{names[i]} = {value}" : value)));
+        }
     }
 
     private void Complete(int end, string tag)

@@ -93,7 +93,7 @@ internal sealed class PostgresConversation : Conversation
 
     public override void OnAnswered(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer)
     {
-        Statement[] statements = Decode(request, answer, out _);
+        Statement[] statements = Decode(request, answer, out _, showsRows: false);
         _copy = statements is [.., var last] && Has(last.Shape, " FROM STDIN") ? last : null;
         _transaction = statements.Aggregate(_transaction, static (state, next) => state.After(next.Shape));
         if (IsEncrypted)
@@ -159,7 +159,7 @@ internal sealed class PostgresConversation : Conversation
         return PostgresWriteProbe.Around(request, calls[0].Execution.Start, calls[^1].Execution.End);
     }
 
-    protected override string TextOf(ProtocolMessage request) => SqlText.LineOf(request);
+    protected override string TextOf(ProtocolMessage request) => request.Detail is [] ? request.Text : _texts.Calls.Get(request.Detail);
 
     // The startup, the authentication, the data of a COPY and the records of TLS have none.
     private static bool HasStatements(ReadOnlySpan<byte> request) => request is [var type, 0, ..] && "QPBCDE"u8.Contains(type);
@@ -188,14 +188,15 @@ internal sealed class PostgresConversation : Conversation
         };
     }
 
-    private Statement[] Decode(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer, out List<ProtocolMessage> messages)
+    private Statement[] Decode(
+        ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer, out List<ProtocolMessage> messages, bool showsRows = true)
     {
         var requests = new PostgresRequests(messages = []) { Statements = _prepared, Texts = _texts };
         var reader = new ByteReader(HasStatements(request) ? request : []);
         requests.Read(ref reader);
         List<PostgresRequests.Batch> batches = requests.Batches[1..];
         reader = new ByteReader(IsEncrypted ? [] : answer);
-        new PostgresAnswers(messages, batches).Read(ref reader);
+        new PostgresAnswers(messages, batches) { ShowsRows = showsRows, ShowsDetail = false }.Read(ref reader);
         List<(char Type, int Start, int End)> executions = PostgresFrames.In(request).FindAll(static frame => frame.Type is 'E' or 'Q');
         List<Statement> statements = [];
         int start = 0;

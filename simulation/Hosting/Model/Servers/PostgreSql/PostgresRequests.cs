@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Text;
-using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -8,7 +6,7 @@ namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 
 /// <summary>Decodes what a client of PostgreSQL sends after its startup message: one message for each statement that it executes.</summary>
 /// <param name="messages">Receives the messages. Its last element is the startup message.</param>
-internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
+internal sealed class PostgresRequests(List<ProtocolMessage> messages)
 {
     private const int ParametersMax = 100;
     private static readonly Statement Unknown = new(new PostgresSql("(unknown statement)", static sql => sql));
@@ -115,9 +113,7 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
             values.Add(PostgresValue.Read(ref body, type, isBinary, isSecret));
         }
 
-        string text = ParameterOrQuoted().Replace(statement.Sql.Text, match => match.Groups["number"] is { Success: true } number
-            ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
-        SqlSecrets hidden = statement.Sql.Hidden.With(text);
+        SqlSecrets hidden = statement.Sql.Bind(values);
         byte[] sent = [.. parameters[..^body.Rest.Length]];
         List<bool> binaryColumns = PostgresValue.ReadFormats(ref body);
         var request = new Request(-1, statement, binaryColumns) { Hidden = hidden, Parameters = sent, NullParameters = nulls };
@@ -158,13 +154,6 @@ internal sealed partial class PostgresRequests(List<ProtocolMessage> messages)
             Detail = detail == line ? string.Empty : detail,
         });
     }
-
-    // Literals, quoted names and comments are matched too, because a "$1" within them is no parameter.
-    [GeneratedRegex(
-        @"\b[Ee]'(?:[^'\\]|''|\\.)*'?|'[^']*'?|""[^""]*""?|--[^\n]*|/\*.*?(?:\*/|\z)"
-            + @"|(?<![\w$])(?:(?<tag>\$(?:[^\W\d]\w*)?\$).*?(?:\k<tag>|\z)|\$(?<number>[0-9]{1,5}))",
-        RegexOptions.Singleline)]
-    private static partial Regex ParameterOrQuoted();
 
     /// <summary>A statement as it was parsed.</summary>
     internal sealed class Statement(PostgresSql sql)

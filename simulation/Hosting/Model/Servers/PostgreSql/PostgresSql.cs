@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Trace.Messages;
@@ -9,6 +10,7 @@ internal sealed partial class PostgresSql
 {
     private readonly string _whole;
     private readonly string _withoutTexts;
+    private Bound? _bound;
 
     /// <param name="sql">The statement as it was sent.</param>
     /// <param name="shorten">Rewrites it before it is cut off.</param>
@@ -39,7 +41,27 @@ internal sealed partial class PostgresSql
 
     public bool IsSameAs(PostgresSql other) => _whole == other._whole;
 
+    /// <summary>Returns the statement with the values of its parameters. A call is decoded several times with the same ones.</summary>
+    public SqlSecrets Bind(List<string> values)
+    {
+        if (_bound is not { } bound || !bound.Values.SequenceEqual(values))
+        {
+            string text = ParameterOrQuoted().Replace(Text, match => match.Groups["number"] is { Success: true } number
+                ? values.ElementAtOrDefault(int.Parse(number.ValueSpan, CultureInfo.InvariantCulture) - 1) ?? match.Value : match.Value);
+            _bound = bound = new Bound(values, Hidden.With(text));
+        }
+
+        return bound.Statement;
+    }
+
     private static string StartOf(string sql) => sql[..Math.Min(sql.Length, MessageText.ExaminedMax)];
+
+    // Literals, quoted names and comments are matched too, because a "$1" within them is no parameter.
+    [GeneratedRegex(
+        @"\b[Ee]'(?:[^'\\]|''|\\.)*'?|'[^']*'?|""[^""]*""?|--[^\n]*|/\*.*?(?:\*/|\z)"
+            + @"|(?<![\w$])(?:(?<tag>\$(?:[^\W\d]\w*)?\$).*?(?:\k<tag>|\z)|\$(?<number>[0-9]{1,5}))",
+        RegexOptions.Singleline)]
+    private static partial Regex ParameterOrQuoted();
 
     [GeneratedRegex(@"'(?:[^'\\]|''|\\.)*'?")]
     private static partial Regex Literal();
@@ -50,4 +72,6 @@ internal sealed partial class PostgresSql
             + @"|SELECT (?:version|pg_advisory_unlock_all)\(\))|\b(?:FROM|JOIN) (?:pg_catalog\.)?pg_(?:type|enum)\b|__EFSavePoint",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Housekeeping();
+
+    private sealed record Bound(List<string> Values, SqlSecrets Statement);
 }
