@@ -143,6 +143,7 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
         world.Count("cluster.commits", (long)cluster.Checker.CommittedIndex);
         world.Count("consensus.membership-changes", cluster.Checker.MembershipChanges);
         world.Count("consensus.disks-lost", cluster.CountOf(CoreStepKind.LoseDisk));
+        world.Count("consensus.resignations", cluster.CountOf(CoreStepKind.Resign));
         world.Count("consensus.reads", cluster.Checker.ReadsConfirmed);
         world.Count("consensus.reads-failed", cluster.Checker.ReadsFailed);
         world.Count("consensus.reads-by-lease", cluster.Checker.LeaseReads);

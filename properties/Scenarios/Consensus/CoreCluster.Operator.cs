@@ -43,6 +43,20 @@ internal sealed partial class CoreCluster
         return hasBegun;
     }
 
+    private bool Resign(CoreNode node)
+    {
+        ConsensusRole before = node.Core!.Role;
+        node.Core.ResignIfWithoutSuccessor();
+        bool hasResigned = node.Core.Role != before;
+        if (hasResigned)
+        {
+            _trace?.Tell(node.Id, "resigns, because it has found no successor", HeadlineRank.Major, TraceKind.Client);
+            Checker.OnStep(node);
+        }
+
+        return hasResigned;
+    }
+
     private bool ChangeMembership(CoreNode leader, CoreStep step)
     {
         NodeId id = Nodes[step.Peers.First].Id;

@@ -144,6 +144,7 @@ internal sealed partial class CoreCluster
         CoreStepKind.Write => Write(running, step.Number),
         CoreStepKind.Read => Read(running),
         CoreStepKind.Handover => HandOver(running),
+        CoreStepKind.Resign => Resign(running),
         _ when step.Peers.IsEmpty => false,
         CoreStepKind.Unreachable => ReportUnreachable(running, step),
         CoreStepKind.Transfer => Transfer(running, Nodes[step.Peers.First].Id),

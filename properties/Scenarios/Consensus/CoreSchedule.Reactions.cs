@@ -12,6 +12,8 @@ internal sealed partial class CoreSchedule
     // A leader that has just been elected, or has just begun a change of the membership.
     private CoreNode? _exposed;
 
+    private CoreNode? _handingOver;
+
     private bool HasNewLeader => _electionsSeen != _cluster.Checker.Elections;
 
     private bool HasReaction => HasNewLeader || _exposed is not null;
@@ -37,6 +39,24 @@ internal sealed partial class CoreSchedule
         {
             yield return step;
         }
+    }
+
+    private CoreStep BeginHandover(CoreNode leader)
+    {
+        _handingOver = leader.Core is { Role: ConsensusRole.Leader, Membership.Voters.Length: > 1 } ? leader : _handingOver;
+        return Step(Handover, leader);
+    }
+
+    /// <summary>Like a node whose state hangs, a leader that is still in office after its handover tries to resign.</summary>
+    private CoreStep? EndHandover()
+    {
+        if (_handingOver is not { Core: not { IsHandingOver: true } } node)
+        {
+            return null;
+        }
+
+        _handingOver = null;
+        return node.Core is { Role: ConsensusRole.Leader } ? Step(Resign, node) : null;
     }
 
     /// <summary>Makes requests to a leader that has not sent anything yet.</summary>

@@ -55,6 +55,11 @@ internal sealed partial class CoreSchedule
                 yield return isCoarse && !moves[row].SetsTurns ? WithTurns(step) : step;
             }
 
+            if (EndHandover() is { } resignation)
+            {
+                yield return resignation;
+            }
+
             if (HasReaction)
             {
                 foreach (CoreStep step in React())
@@ -105,7 +110,7 @@ internal sealed partial class CoreSchedule
             new(hasLeases ? Pick(0, 2) : 0, Pick(8, 20), static node => Step(CoreStepKind.Timeout, node)),
             new(Pick(0, 5, 20) + disks, Pick(0, 8, 20) + disks, Many: node => ChangeMembership(PreferLeader(node), node)),
             new(Pick(0, 0, 5, 15), Pick(0, 0, 5), node => Step(CoreStepKind.Transfer, PreferLeader(node), node)),
-            new(Pick(0, 0, 0, 3), Pick(0, 0, 0, 3), node => Step(Handover, PreferLeader(node))),
+            new(Pick(0, 0, 0, 3), Pick(0, 0, 0, 3), node => BeginHandover(PreferLeader(node))),
             new(0, Pick(0, 0, 2), Many: node => DelayRequest(PreferLeader(node), node)) { SetsTurns = true },
             new(disks, disks, node => Step(LoseDisk, node, number: _random.Next(6))),
             new(Pick(0, 0, 0, 4), Pick(0, 0, 0, 4), node => Step(CutLog, node, number: _random.Next(4))),

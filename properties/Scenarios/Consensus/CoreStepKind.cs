@@ -86,6 +86,9 @@ internal enum CoreStepKind : byte
 
     Handover,
 
+    /// <summary>The leader steps down, unless its last handover still runs or has found a voter to ask.</summary>
+    Resign,
+
     /// <summary>All faults end, and the cluster must make progress. Here and below, the number 1 means that writes never pause.</summary>
     Recover,
 

@@ -94,6 +94,7 @@ internal static class CoreStepText
         CoreStepKind.Promote => $"the promotion of {step.Peers} by {step.Nodes}",
         CoreStepKind.Remove => $"the removal of {step.Peers} by {step.Nodes}",
         CoreStepKind.Handover => $"a handover by {step.Nodes}",
+        CoreStepKind.Resign => $"the resignation of {step.Nodes}",
         CoreStepKind.Transfer => $"a transfer of leadership from {step.Nodes} to {step.Peers}",
         _ => null,
     };

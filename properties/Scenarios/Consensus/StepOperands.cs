@@ -24,7 +24,7 @@ internal sealed record StepOperands(
         Moment => new(Arity.Any),
         Partition => new(Arity.AtLeastOne),
         Cut => new(Arity.One, Arity.AtLeastOne),
-        CoreStepKind.Timeout or Start or Read or Handover => new(Arity.One),
+        CoreStepKind.Timeout or Start or Read or Handover or Resign => new(Arity.One),
         Jitter or Work or Crash or LoseDisk or CutLog or Write or Snapshot => new(Arity.One, HasNumber: true),
         Unreachable or CoreStepKind.Transfer => new(Arity.One, Arity.One),
         Add or Promote or Remove => new(Arity.One, Arity.One, HasNumber: true),

@@ -74,8 +74,13 @@ internal sealed class HttpInspector(
                 await imports.AbandonIndexAsync(key, stop);
             }
 
-            Task importing = imports.ImportAsync(key, _random, stop);
+            Task<bool> importing = imports.ImportAsync(key, _random, stop);
             await Join.AllAsync([importing, ReadAsync(reads, importing, stop)]);
+            if (plan.FollowsUpserts && await importing)
+            {
+                await new HttpUpsertCheck(World, key, AskMemberAsync).RunAsync(FollowAsync(reads, stop), stop);
+            }
+
             await reads.ExportAsync(_random, stop);
             await (_random.Next(4) switch
             {
@@ -95,8 +100,13 @@ internal sealed class HttpInspector(
         }
     }
 
-    private async Task FollowAsync(HttpGraphCheck reads, CancellationToken stop) => reads.CheckChanges(
-        await _caller.AskAsync(AnyAddress(), new("GET", "/changes") { Token = Token }, Patience * _random.NextDouble(), stop));
+    private async Task<HttpReply> FollowAsync(HttpGraphCheck reads, CancellationToken stop)
+    {
+        var request = new HttpRequest("GET", "/changes") { Token = Token };
+        HttpReply changes = await _caller.AskAsync(AnyAddress(), request, Patience * _random.NextDouble(), stop);
+        reads.CheckChanges(changes);
+        return changes;
+    }
 
     private Task ExportAuditAsync(CancellationToken stop)
     {

@@ -56,6 +56,9 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>Whether another client interrupts imports, compares the entire graph with a model, and uses a changing token.</summary>
     public bool Inspects { get; init; }
 
+    /// <summary>Whether the inspector also upserts nodes while it follows the changes.</summary>
+    public bool FollowsUpserts { get; init; }
+
     /// <summary>
     /// The length of a text that the inspector stores, in characters that exports must escape. The writers of exports have buffers of 6 KiB
     /// (GraphML) and 64 KiB (JSON Lines), so a shorter export is read completely before its head is sent.

@@ -33,6 +33,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         shape = shape with
         {
             Inspects = !shape.LargeElements && Draw("inspects", 3) > 0,
+            FollowsUpserts = shape.AllRoutes,
             SmallLimits = !shape.Imports && !shape.Files && Draw("small-limits", 2) == 1,
         };
         return profile == Profiles.Performance ? shape : AddStalls(BreakStreams(AddFaults(shape)));

@@ -32,7 +32,8 @@ internal sealed class HttpResumeCheck(
     }
 
     /// <summary>Imports a few nodes with an index on their key, and sometimes disconnects after some commands.</summary>
-    public async Task ImportAsync(string key, Random random, CancellationToken stop)
+    /// <returns>Whether the import was acknowledged.</returns>
+    public async Task<bool> ImportAsync(string key, Random random, CancellationToken stop)
     {
         int nodes = random.Next(5);
         string[] lines =
@@ -53,9 +54,11 @@ internal sealed class HttpResumeCheck(
             if (await ask(request, stop) is { } reply)
             {
                 await CheckAsync(key, nodes, reply.Json.GetProperty("index").GetUInt64(), stop);
-                return;
+                return true;
             }
         }
+
+        return false;
     }
 
     private async Task CheckAsync(string key, int nodes, ulong importedAt, CancellationToken stop)

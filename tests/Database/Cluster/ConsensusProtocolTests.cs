@@ -23,6 +23,7 @@ public sealed class ConsensusProtocolTests
         Assert.InRange(report.Counters["cluster.commits"], Schedules * 5, long.MaxValue);
         Assert.InRange(report.Counters["consensus.membership-changes"], Schedules, long.MaxValue);
         Assert.InRange(report.Counters["consensus.disks-lost"], Schedules / 20, long.MaxValue);
+        Assert.InRange(report.Counters["consensus.resignations"], 1, long.MaxValue);
         Assert.InRange(report.Counters["consensus.reads"], Schedules, long.MaxValue);
         Assert.InRange(report.Counters["consensus.reads-failed"], 1, long.MaxValue);
     }

@@ -48,6 +48,17 @@ public sealed class ServiceScenarioTests
         Assert.Contains("http.graphs-compared", result.Counters.Keys);
     }
 
+    [Fact, Slow]
+    public void The_inspector_compares_its_upserts_with_a_change_stream()
+    {
+        var plan = new HttpPlan { Members = 1, Clients = 1, SafetyTime = TimeSpan.FromSeconds(2), Inspects = true, FollowsUpserts = true };
+
+        RunResult result = new HttpScenario().Run(new ScenarioRequest { Seed = 1 }, plan).Result;
+
+        Assert.True(result.Violation is null, result.Violation?.Message);
+        Assert.InRange(result.Counters["http.upserts-followed"], 2, long.MaxValue);
+    }
+
     [Fact]
     public void A_read_replica_without_publications_catches_up_while_a_member_stays_down()
     {
