@@ -55,10 +55,9 @@ together() {
     [ "$code" -eq 0 ] || echo "failed  $2 ended between its steps, with exit code $code" >> "$work/results"
 }
 
-# A step that several parts need.
+# A step that several parts need. Only the first caller runs it, and the others do not wait for its end.
 step_once() {
-    [ ! -e "$work/once-$1" ] || return 0
-    touch "$work/once-$1"
+    mkdir "$work/once-$1" 2> /dev/null || { [ -d "$work/once-$1" ]; return; }
     step "$@"
 }
 

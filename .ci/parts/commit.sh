@@ -3,12 +3,21 @@
 # shellcheck disable=SC2154 # .ci/run and the prelude set root, seed, simgraph, tool and work.
 
 # All parts on one machine. A part that leaves a core free runs beside another. The scenarios have a time budget, so they run alone.
+# The quick tests build again, which replaces files of the Coyote tests, so nothing that starts those can run beside them.
 check_commit() {
     together build_solution part_lint
-    part_quick-tests
-    together part_slow-tests part_container
-    together part_reports part_builds
+    together part_quick-tests build_other_projects
+    together part_slow-tests beside_slow_tests
     part_scenarios
+}
+
+# The integration tests often wait, and each of these parts mostly uses one core. The other slow tests can fill every core, so they come
+# last, and the side that is ready first runs them.
+beside_slow_tests() {
+    part_builds
+    part_reports
+    part_container
+    other_slow_tests
 }
 
 part_lint() {
@@ -26,7 +35,13 @@ part_quick-tests() {
 
 part_slow-tests() {
     prepare
-    step "slow tests" with_test_settings SIMGRAPH_TESTS=slow dotnet test -c Release --no-build
+    step "integration tests" with_test_settings SIMGRAPH_TESTS=slow dotnet test -c Release --no-build --project tests/Integration
+    other_slow_tests
+}
+
+other_slow_tests() {
+    step_once "other slow tests" \
+        with_test_settings SIMGRAPH_TESTS=slow OmittedTestProject=SimGraph.Integration.Tests dotnet test -c Release --no-build
 }
 
 part_container() {
@@ -41,18 +56,22 @@ part_reports() {
 }
 
 part_builds() {
-    local project
     prepare
     step "tutorial" with_shared_compiler .ci/checks/tutorial
 
     # One defect each for a scenario, Coyote and FsCheck. Most of the time goes to the compiler.
     step "planted defects are found" mutants --only W06,T05,T12
+    build_other_projects
+}
+
+build_other_projects() {
+    local project
 
     # The solution lists these but does not build them, because their packages are large. It has built their references.
     for project in tests/Benchmarks/Peers simulation/samples/KnownBugs; do
-        step "build ${project##*/}" .ci/compile build -c Release --no-dependencies -p:RestoreRecursive=false "$project"
+        step_once "build ${project##*/}" .ci/compile build -c Release --no-dependencies -p:RestoreRecursive=false "$project"
     done
-    step "build install.cs" .ci/compile build install.cs -p:RunAnalyzers=true
+    step_once "build install.cs" .ci/compile build install.cs -p:RunAnalyzers=true
 }
 
 part_scenarios() {
