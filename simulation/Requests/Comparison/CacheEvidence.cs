@@ -31,7 +31,7 @@ internal sealed class CacheEvidence
 
     /// <summary>For how long steady reads have got the stale answer; null without such reads, or if the entry has expired.</summary>
     public TimeSpan? TimeInUse =>
-        _evidence.Expected.Plan.ReadPeriod > TimeSpan.Zero && Renewed is null && _evidence.Trial.Later is [.., var last]
+        _evidence.Trial.ReadPeriod > TimeSpan.Zero && Renewed is null && _evidence.Trial.Later is [.., var last]
         ? TimeSpan.FromMinutes(last.MinutesSince(Next))
         : null;
 

@@ -80,6 +80,10 @@ internal static class RequestGaps
         $"a new host of the test's factory {problem}",
         "Let the fixture create what hosts must share, such as tables and signing keys, outside the start of the host.");
 
+    /// <param name="trial">The title of a kind of trial.</param>
+    public static CoverageGap Unsupported(string trial) =>
+        NotTried($"The trial '{trial}' is possible only in the simulator.", "Run simgraph test --faults.");
+
     public static CoverageGap MissingInputs(IEnumerable<string> names) => NotTried(
         $"Its handler never received a value for {string.Join(", ", names)}.",
         "Add that to its generated .http file, and move the file into the folder of the project.");

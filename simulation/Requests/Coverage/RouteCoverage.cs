@@ -11,6 +11,9 @@ internal sealed record RouteCoverage(Route Route)
     /// <summary>The number of trials whose fault was injected.</summary>
     public int Trials { get; init; }
 
+    /// <summary>The last pass that all of its requests have finished.</summary>
+    public Pass FinishedPass { get; init; } = Pass.Last;
+
     /// <summary>Whether this command has executed one of its runs, instead of taking the result from an earlier one.</summary>
     public bool HasNewRun { get; init; }
 
@@ -56,6 +59,7 @@ internal sealed record RouteCoverage(Route Route)
                HasNewRun = route.Any(static one => one.HasNewRun),
                RerunReason = RerunReason.Of(route.Select(static one => one.RerunReason)),
                Trials = route.Sum(static one => one.Trials),
+               FinishedPass = route.Min(static one => one.FinishedPass),
                Scope = [.. route.SelectMany(static one => one.Scope).Distinct()],
                Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
                Gaps = [.. route.SelectMany(static one => one.Gaps).Except(hasCalls ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],

@@ -66,7 +66,7 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>Whether its doubt depends on a retry of the client that the trial has not made.</summary>
     public bool NeedsRetry { get; init; }
 
-    /// <summary>The <see cref="Trials.RequestPlan.ReadPeriod"/> that shows whether its stale entry expires while it is in use.</summary>
+    /// <summary>The <see cref="Trials.TrialResult.ReadPeriod"/> that shows whether its stale entry expires while it is in use.</summary>
     public TimeSpan ReadPeriod { get; init; }
 
     /// <summary>Whether it may become an error when its doubt is tried.</summary>

@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
@@ -142,15 +141,12 @@ internal static class TrialList
     // If the second request has come as far as the first on one host, no lock in memory has kept it back. A second host would add nothing.
     private static IEnumerable<RequestTrial> KeptBackOverlaps(TrialSelection selection)
     {
-        HashSet<RequestTrial> needless = [.. selection.Earlier.Where(HasCaughtUp).Select(static one => one.Trial with { State = null })];
+        HashSet<RequestTrial> needless =
+            [.. selection.Earlier.Where(static one => one.HasCaughtUp).Select(static one => one.Trial with { State = null })];
         return selection.AtCalls(new OverlapTrial(), call => selection.IsAwaited(call) && (call.Writes || selection.ReadsAfterWrite(call)))
             .Select(trial => trial with { Partner = selection.Plan.State?.Partner })
             .Where(trial => !needless.Contains(trial));
     }
-
-    private static bool HasCaughtUp(TrialResult result) => result.First.FaultedCall is { } held && result.First.Calls
-        .Where(call => (call.Owner == CallOwners.Other || call.IsOfReplica) && call.Step <= held.ReleaseStep)
-        .Any(call => call.Name == held.Name || (held.IsInTransaction && Transactions.Changes(call)));
 
     // The held actor has committed something that keeps its copy back, and that may expire.
     private static bool MayHoldLease(TrialResult result)
@@ -162,6 +158,6 @@ internal static class TrialList
             return false;
         }
 
-        return Transactions.HasCommittedBefore(held, result.First.Calls) && !held.IsInTransaction && !HasCaughtUp(result);
+        return Transactions.HasCommittedBefore(held, result.First.Calls) && !held.IsInTransaction && !EarlierTrial.Of(result).HasCaughtUp;
     }
 }

@@ -37,7 +37,7 @@ internal sealed class StaleRead : RequestRule
         }
 
         string? sliding = cache.TimeInUse is { } time
-            ? $"\nEach read extends the entry: with one every {TrialText.Describe(evidence.Expected.Plan.ReadPeriod)}, "
+            ? $"\nEach read extends the entry: with one every {TrialText.Describe(evidence.Trial.ReadPeriod)}, "
                 + $"it is still stale after {TrialText.Describe(time)}."
             : null;
         bool readsBeforeCommit = evidence.Trial.Trial is { Kind: OverlapTrial, IsOfPartner: true, SecondSwitch: null };

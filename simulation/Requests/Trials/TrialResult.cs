@@ -10,7 +10,7 @@ namespace SimGraph.Hosting.Requests.Trials;
 internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 {
     /// <summary>
-    /// Whether it has taken place. False for a reference, if its call has not occurred, and if it is left to a run of its own.
+    /// Whether it has taken place. False for a reference, and if its call has not occurred.
     /// </summary>
     public bool IsInjected { get; init; }
 
@@ -25,6 +25,9 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 
     /// <summary>Whether that whole hour could be observed.</summary>
     public bool HasWaited { get; init; }
+
+    /// <summary>The pause between the reads that have kept a stale entry of a cache in use; zero if the pauses have grown.</summary>
+    public TimeSpan ReadPeriod { get; init; }
 
     /// <summary>A clock of the application that has not seen that time pass.</summary>
     public string? FrozenClock { get; init; }

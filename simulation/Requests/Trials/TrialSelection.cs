@@ -21,7 +21,7 @@ internal sealed record TrialSelection(RequestOutcome Usual)
         Pairs.Prepend(new ActorPair(Partner: null) { Overlaps = Usual.HasEffect }).Where(pair => pair.Overlaps && CanBeJudged(pair));
 
     /// <summary>The results of the trials with one host. They are known only when those with a new host are selected.</summary>
-    public IReadOnlyList<TrialResult> Earlier { get; init; } = [];
+    public IReadOnlyList<EarlierTrial> Earlier { get; init; } = [];
 
     /// <summary>The writes that complete the request after its answer, such as those of an outbox.</summary>
     public ObservedCall[] LaterWrites => LaterWork.WritesOf(Usual);

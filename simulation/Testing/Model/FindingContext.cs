@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Testing.Model;
@@ -42,12 +43,11 @@ internal sealed record FindingContext
     /// <summary>Returns the part that the run alone shows.</summary>
     public static FindingContext Of(TestRun run)
     {
-        if (run.Requests is not { Trial: { } trial } plan)
+        if (run.Job is not ConfirmJob(var plan, var trial) { Partner: var partner })
         {
             return new FindingContext();
         }
 
-        RequestMessage? partner = plan.Partners.ElementAtOrDefault(trial.Partner ?? -1);
         return new FindingContext
         {
             Routes = partner is null || partner.Route == plan.Route ? [plan.Route] : [plan.Route, partner.Route],

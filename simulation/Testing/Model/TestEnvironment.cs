@@ -59,7 +59,7 @@ internal sealed record TestEnvironment(Scheduling Scheduling, RunCalendar Calend
                 ? Pick("zone", "Pacific/Auckland", "America/Los_Angeles", "Asia/Kolkata") : null,
             CultureOfTests = mayBeAbroad && Has(TestChoice.Culture, odds: 8) ? Pick("culture", "de-DE", "tr-TR", "en-US") : null,
         };
-        if (run.Requests?.Trial?.State is { ChangesClocks: true, Kind: var change })
+        if (run.Confirmation?.Trial.State is { ChangesClocks: true, Kind: var change })
         {
             calendar = calendar with
             {

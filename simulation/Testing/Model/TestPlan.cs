@@ -1,6 +1,7 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Hosting.Testing.Model;
@@ -92,13 +93,13 @@ internal sealed record TestPlan : HostedPlan
 
     public override HostedPlan Hide(SecretValues secrets)
     {
-        if (Test.Requests is not { } requests)
+        if (Test.Job is not RequestJob { Plan: var requests } job)
         {
             return this;
         }
 
         requests = requests with { Partners = [.. requests.Partners.Select(static partner => partner.WithoutContent())] };
-        return this with { Test = (Test with { Requests = requests }).Hide(secrets) };
+        return this with { Test = (Test with { Job = job with { Plan = requests } }).Hide(secrets) };
     }
 
     // A run with requests includes the start of its application. With all migrations, that can take a minute in a new process.
@@ -110,7 +111,7 @@ internal sealed record TestPlan : HostedPlan
             return SearchTimeout;
         }
 
-        bool startsApplication = run.Requests is not null || plan.Http is not null;
+        bool startsApplication = run.Job is not null || plan.Http is not null;
         return startsApplication || MayStartServers(plan) ? ApplicationTimeout : plan.RunTimeout;
     }
 

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Testing.Model;
@@ -33,8 +34,14 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     public Steering? Steering { get; init; }
 
     /// <summary>Null if the requests of the tests are not observed.</summary>
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public RequestPlan? Requests { get; init; }
+    [JsonPropertyName("Requests"), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public SearchJob? Job { get; init; }
+
+    /// <summary>The request that its job holds back; null if there is none.</summary>
+    internal RequestPlan? Target => (Job as RequestJob)?.Plan;
+
+    /// <summary>Null unless its job is a single trial.</summary>
+    internal ConfirmJob? Confirmation => Job as ConfirmJob;
 
     /// <summary>With a moment, only the work of stopped objects is judged, and not the test.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -42,7 +49,7 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
 
     /// <summary>Whether its tests and its seed are not enough to repeat it.</summary>
     internal bool NeedsRecording =>
-        Stop is not null || Faults.Count > 0 || Steering is not null || Interruptions is not null || Requests is { Target: not null };
+        Stop is not null || Faults.Count > 0 || Steering is not null || Interruptions is not null || Target is not null;
 
     /// <summary>Whether only a recording can repeat it, because no command line describes it or its tests.</summary>
     internal bool HasNoCommand => NeedsRecording || Tests.Any(HttpSuite.IsGenerated);
@@ -52,7 +59,7 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
 
     internal bool IsSearch => Tests is [var only] && only == HttpSuite.Search;
 
-    internal bool IsSimultaneous => Requests?.Trial?.Kind is SimultaneousTrial;
+    internal bool IsSimultaneous => Confirmation?.Trial.Kind is SimultaneousTrial;
 
     /// <summary>The choices that are made as in a quiet run, whatever the seed.</summary>
     public TestChoice Quiet { get; init; }
@@ -76,12 +83,12 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     /// <summary>The names of its tests, and of the test that sends the second request of its overlap.</summary>
     public IEnumerable<string> NeededTests()
     {
-        RequestOrigin? partner = Requests?.Partners.ElementAtOrDefault(Requests.Trial?.Partner ?? -1)?.Origin;
+        RequestOrigin? partner = Confirmation?.Partner?.Origin;
         return Tests.Select(static test => test.Name).Union(partner?.Tests.TakeLast(1) ?? []);
     }
 
     public TestRun Hide(SecretValues secrets) =>
-        Requests is { Trial: { } trial } plan ? this with { Requests = plan with { Trial = secrets.Hide(trial) } } : this;
+        Job is ConfirmJob { Trial: var trial } job ? this with { Job = job with { Trial = secrets.Hide(trial) } } : this;
 
     public bool IsQuiet(TestChoice choice) => Seed == QuietSeed || Quiet.HasFlag(choice);
 }

@@ -3,8 +3,8 @@ using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Substitution;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
@@ -45,8 +45,8 @@ internal sealed record TestRunResult : IWorkloadResult
     /// <summary>Whether a fault of the plan or of a script has occurred.</summary>
     public bool HasFaults { get; init; }
 
-    /// <summary>Null unless the run has <see cref="TestRun.Requests"/>.</summary>
-    public RequestReport? Requests { get; init; }
+    /// <summary>Null unless the run has a <see cref="TestRun.Job"/>.</summary>
+    public JobReport? Report { get; init; }
 
     /// <summary>Null unless the tests are those of an <see cref="HttpSuite"/>.</summary>
     public HttpReport? Http { get; init; }

@@ -73,7 +73,7 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
         if (ViolationSignature.AreSame(violation, _recorded) || replay is { ViolationCameBack: true, Artifact.Violation.Detail: null })
         {
             string steps = replay.HashCameBack ? "and every step is as recorded" : "with other steps";
-            string name = _tests?.Test.Requests?.Trial is null ? violation.Name : $"'{violation.Detail}'";
+            string name = _tests?.Test.Confirmation is null ? violation.Name : $"'{violation.Detail}'";
             return FixAnswer.StillFails($"{name} came back, {steps}.", violation.Class);
         }
 
@@ -100,7 +100,7 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
     {
         var known = KnownFailure.Of(plan, _recorded);
         Announce($"Trying {(known.IsSwept ? FindingText.List(known.Context.Routes) : FindingText.List(known.Tests))} again.");
-        var options = new SuiteOptions { Jobs = Environment.ProcessorCount, AcceptedTables = plan.Test.Requests?.AcceptedTables ?? [] };
+        var options = new SuiteOptions { Jobs = Environment.ProcessorCount, AcceptedTables = plan.Test.Target?.AcceptedTables ?? [] };
         using var assembly = new TestAssembly(scenario, terminal.Interrupted);
         FixAnswer answer = new TestFixCheck(known, assembly, options).Run(terminal.Interrupted);
         if (answer.Found is { } found)

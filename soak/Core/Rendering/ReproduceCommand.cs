@@ -76,7 +76,7 @@ internal static class ReproduceCommand
     // Only a recording lists faults and interruptions, so such a run gets a short campaign that includes it.
     private static string SelectionOf(TestRun run) => run switch
     {
-        { Requests.Target: not null } => "--faults",
+        { Target: not null } => "--faults",
         { Faults: not [] } => $"--faults --from {Math.Max(1, run.Seed)} --seeds 1",
         { Preemptions: { } bound } => $"--preemptions {bound}",
         { NeedsRecording: true } => $"--from {Math.Max(1, run.Seed)} --seeds {SeedsForInterruptions}",

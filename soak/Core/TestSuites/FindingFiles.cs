@@ -64,7 +64,7 @@ internal sealed class FindingFiles(string folder)
         if (finding.IsOfRequest)
         {
             string cause = finding.Request?.Verdict.Name ?? (finding.Result.IsDeadlock ? "deadlock" : "race");
-            string route = finding.Run.Requests!.Trial!.IsBackground ? "background" : $"{finding.Run.Requests.Route}";
+            string route = finding.Run.Confirmation!.Trial.IsBackground ? "background" : $"{finding.Run.Target!.Route}";
             string words = string.Concat($"{route} {cause}".TakeLast(NameLengthMax)
                 .Select(static one => char.IsAsciiLetterOrDigit(one) ? char.ToLowerInvariant(one) : ' '));
             return string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries));

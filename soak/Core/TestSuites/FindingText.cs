@@ -72,7 +72,7 @@ internal static class FindingText
         { Request: { } request } => request.Verdict.Title,
         { Result.Stop: { } stop } => stop.Title,
         { Result.Verdict: TestVerdict.ServerError } => $"{finding.Routes[0]} answers with status 500",
-        { Run.IsSimultaneous: true } => $"{finding.Run.Requests!.Route} {VerbOf(finding.Result)}",
+        { Run.IsSimultaneous: true } => $"{finding.Run.Target!.Route} {VerbOf(finding.Result)}",
 
         // Such a run does not count as a failure, so it has no frequency.
         { Result.Verdict: TestVerdict.NotSimulated } => $"{finding.Test} {VerbOf(finding.Result)}",
@@ -240,7 +240,7 @@ internal static class FindingText
 
     private static IEnumerable<string> Conditions(TestFinding finding)
     {
-        if (finding.Run.Requests is { Trial: { } trial } plan)
+        if (finding.Run.Confirmation is var (plan, trial))
         {
             yield return $"{plan.Route} {(trial.Kind is OverlapTrial ? "overlaps with a second request" : "meets a fault")}";
         }

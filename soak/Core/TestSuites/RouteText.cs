@@ -34,6 +34,7 @@ internal static class RouteText
                 + $"{states[RouteState.NotReached].Count()} not reached{unselected}{elsewhere}.",
             .. unchanged is [] ? [] : Listed("Unchanged, so their results are reused unless you pass --no-cache", unchanged),
             .. Reruns(routes),
+            .. Passes(routes),
             .. Gaps(routes),
         ];
         if (search.SimultaneousRoutes is [_, ..] copied)
@@ -63,6 +64,15 @@ internal static class RouteText
     public static string? Incomplete(SuiteReport report) => report is { Search: not null, IsInterrupted: false, Remainder: { } remainder }
         ? $"Incomplete: a limit ended the trials before {remainder}." : null;
 
+    public static string Describe(Pass pass) => pass switch
+    {
+        Pass.None => "no pass",
+        Pass.First => "pass 1 of 4, with a concurrent duplicate and a failure at each call",
+        Pass.Second => "pass 2 of 4, with all single faults and other routes",
+        Pass.Third => "pass 3 of 4, which leaves only variants of known errors",
+        _ => "all passes",
+    };
+
     public static string Describe(CoverageGap gap) => $"{gap.Reason} {gap.Remedy}".TrimEnd();
 
     /// <summary>Describes the first value of <c>--route</c> that matches nothing; null if there is none, or tests have not run.</summary>
@@ -86,6 +96,15 @@ internal static class RouteText
 
     private static Route[] AllRoutes(RouteTotals search) =>
         [.. search.Coverage.Select(static one => one.Route), .. search.Unselected, .. search.OfOtherShards];
+
+    // A search without a limit finishes all passes, so only an unfinished one lists them.
+    private static IEnumerable<string> Passes(IReadOnlyList<RouteCoverage> routes) =>
+        from route in routes.All(static one => one.FinishedPass == Pass.Last) ? [] : routes
+        where route is { Trials: > 0, FinishedPass: > Pass.None }
+        orderby route.FinishedPass
+        group route.Route by route.FinishedPass into alike
+        from line in Listed($"Finished {Describe(alike.Key)}", alike)
+        select line;
 
     private static List<string> Reruns(IReadOnlyList<RouteCoverage> routes)
     {

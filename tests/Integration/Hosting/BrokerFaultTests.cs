@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Model;
@@ -16,12 +17,13 @@ public sealed class BrokerFaultTests(PatchingFixture fixture)
         using var assembly = new TestAssembly(path, fixture.Runtime, cancellation);
         var run = new TestRun([new("SimGraph.DatabaseTests.BrokerCallTests", "Publishes")], TestRun.QuietSeed);
 
-        TestRunResult result = assembly.Run(run with { Requests = new() { Target = 0 } }, cancellation);
+        TestRunResult result = assembly.Run(run with { Job = new ScreenJob(new()) }, cancellation);
 
-        Assert.True(result.Requests is { References: [_, ..] }, result.Message);
+        var report = result.Report as ScreenReport;
+        Assert.True(report is { References: [_, ..] }, result.Message);
         Assert.Equal(
             ["RequestLost: 500, 0 messages", "AnswerLost: 500, 1 messages", "TransientError: 500, 0 messages"],
-            from one in result.Requests.Trials
+            from one in report.Trials
             where one.Trial.Kind is CallFailureTrial
             select $"{one.Trial.Kind.Fault}: {one.First.Status}, {one.First.Effects.Count} messages");
     }

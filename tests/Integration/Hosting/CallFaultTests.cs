@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
@@ -22,9 +23,9 @@ public sealed class CallFaultTests(WarmAssemblies assemblies)
     [Fact]
     public void Each_fault_leaves_what_the_real_failure_would()
     {
-        RequestReport web = Run("Web", new() { Target = 0 });
-        RequestReport direct = Run("Direct", new() { Target = 0, IsDirect = true });
-        RequestReport locked = Run("Direct", new() { Target = 0, IsDirect = true, Trial = direct.Remaining[^1] });
+        ScreenReport web = Screen("Web");
+        var direct = new RequestPlan { IsDirect = true };
+        var locked = (ConfirmReport)Run("Direct", new ConfirmJob(direct, Screen("Direct", direct).NeedOwnRuns[^1]));
 
         Assert.Equal(
             [
@@ -39,7 +40,7 @@ public sealed class CallFaultTests(WarmAssemblies assemblies)
                 "TransientError at CallTests.cs:49 (503): 500, 1 rows, 0 calls",
                 "TransientError at Seats.cs:11 (error 5): 500, 1 rows, 0 calls",
             ],
-            from trial in web.Trials.Concat(locked.Trials)
+            from trial in web.Trials.Append(locked.Result!)
             from call in trial.First.Calls
             where call.Fault is not (null or MachineFaultKind.Hold)
             select $"{call.Fault} at {call.Source?.Place} ({call.Answer?.Split(':')[0]}): {trial.First.Status}, "
@@ -50,7 +51,7 @@ public sealed class CallFaultTests(WarmAssemblies assemblies)
     [Fact]
     public void Functions_COPY_multiplexing_and_TLS_get_the_faults_that_are_possible()
     {
-        RequestReport multiplexed = Screen("Multiplexing"), encrypted = Screen("Tls");
+        ScreenReport multiplexed = Screen("Multiplexing"), encrypted = Screen("Tls");
 
         Assert.Equal("RequestLost 0, RequestLost 1, AnswerLost 1, AnswerLost 1, TransientError 0", RowsAfterFailures(Screen("Functions")));
         Assert.Equal("RequestLost 0, RequestLost 0, AnswerLost 0, AnswerLost 1", RowsAfterFailures(Screen("Copy")));
@@ -64,9 +65,7 @@ public sealed class CallFaultTests(WarmAssemblies assemblies)
             multiplexed.Trials.First(static one => one.Trial.Kind is OverlapTrial).First.Calls
                 .Select(static call => (call.Owner, call.Source?.File)));
 
-        RequestReport Screen(string method) => Run(method, new() { Target = 0 });
-
-        static string RowsAfterFailures(RequestReport report) => string.Join(", ", report.Trials
+        static string RowsAfterFailures(ScreenReport report) => string.Join(", ", report.Trials
             .Where(static one => one.Trial.Kind is CallFailureTrial)
             .Select(static one => one.First.Status == 500
                 ? $"{one.Trial.Kind.Fault} {one.First.Rows.Count}"
@@ -76,7 +75,7 @@ public sealed class CallFaultTests(WarmAssemblies assemblies)
     [Fact]
     public void Calls_that_cannot_get_a_fault_are_gaps()
     {
-        string reasons = string.Join('\n', Run("Gaps", new() { Target = 0 }).Gaps.Select(static gap => gap.Reason));
+        string reasons = string.Join('\n', Screen("Gaps").Gaps.Select(static gap => gap.Reason));
 
         Assert.DoesNotContain("share one connection", reasons, StringComparison.Ordinal);
         Assert.Contains("not decoded", reasons, StringComparison.Ordinal);
@@ -105,7 +104,9 @@ public sealed class CallFaultTests(WarmAssemblies assemblies)
 
     private TestRun RunOf(string method) => new([Tests.Single(test => test.Method == method)], TestRun.QuietSeed);
 
-    private RequestReport Run(string method, RequestPlan plan) => Execute(RunOf(method) with { Requests = plan }).Requests!;
+    private ScreenReport Screen(string method, RequestPlan? plan = null) => (ScreenReport)Run(method, new ScreenJob(plan ?? new()));
+
+    private JobReport Run(string method, SearchJob job) => Execute(RunOf(method) with { Job = job }).Report!;
 
     private TestRunResult Execute(TestRun run) => _assembly.Run(run, TestContext.Current.CancellationToken);
 }

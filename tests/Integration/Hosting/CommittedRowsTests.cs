@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
@@ -53,11 +54,12 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         {
             TestMethod test = tests.Single(one => one.Name.EndsWith(name, StringComparison.Ordinal));
             var plan = new RequestPlan { Target = 0, AcceptedTables = ["accepted"] };
-            var run = new TestRun([test], TestRun.QuietSeed) { Requests = plan, IsDescribed = name == "LoginTests.Md5" };
+            var run = new TestRun([test], TestRun.QuietSeed) { Job = new ScreenJob(plan), IsDescribed = name == "LoginTests.Md5" };
             TestRunResult result = assembly.Run(run, cancellation);
 
-            Assert.True(result.Requests is { References: [_, ..] }, result.Message);
-            Check(Cases[name], result.Requests);
+            var report = result.Report as ScreenReport;
+            Assert.True(report is { References: [_, ..] }, result.Message);
+            Check(Cases[name], report);
             if (run.IsDescribed)
             {
                 string sent = string.Concat(result.Events.Select(static one => one.Payload));
@@ -74,12 +76,13 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         InstalledPrograms.RequireTracing();
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         TestAssembly assembly = assemblies.OpenDatabaseTests("mariadb.yaml");
-        var run = new TestRun([new("SimGraph.DatabaseTests.RowTests", "MariaDb")], TestRun.QuietSeed) { Requests = new() { Target = 0 } };
+        var run = new TestRun([new("SimGraph.DatabaseTests.RowTests", "MariaDb")], TestRun.QuietSeed) { Job = new ObserveJob() { Target = 0 } };
 
         TestRunResult result = assembly.Run(run, cancellation);
 
-        Assert.True(result.Requests is { References: [_, _, ..] }, result.Message);
-        Check(new(Awkward.Rows[..4]), result.Requests);
+        var report = result.Report as ScreenReport;
+        Assert.True(report is { References: [_, _, ..] }, result.Message);
+        Check(new(Awkward.Rows[..4]), report);
     }
 
     [Fact]
@@ -111,13 +114,13 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         TestAssembly assembly = assemblies.OpenDatabaseTests(compose);
         Assert.All(methods, method =>
         {
-            var run = new TestRun([new($"SimGraph.DatabaseTests.{type}", method)], TestRun.QuietSeed) { Requests = new() };
+            var run = new TestRun([new($"SimGraph.DatabaseTests.{type}", method)], TestRun.QuietSeed) { Job = new ObserveJob() };
             TestRunResult result = assembly.Run(run, cancellation);
             Assert.True(result.Verdict == TestVerdict.Passed, $"{result.Message} {string.Join(' ', result.Frames)}");
         });
     }
 
-    private static void Check(Expected expected, RequestReport report)
+    private static void Check(Expected expected, ScreenReport report)
     {
         IEnumerable<string> reasons = report.Gaps.Except([RequestGaps.NoFactory]).Select(static gap => gap.Reason);
         Assert.Equal(expected.Gaps, reasons, static (part, reason) => reason.Contains(part, StringComparison.Ordinal));

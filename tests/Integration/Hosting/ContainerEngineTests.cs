@@ -31,7 +31,7 @@ public sealed class ContainerEngineTests(PatchingFixture fixture) : IDisposable
         InstalledPrograms.RequireServer("redis");
         _tool.Variables["SIMGRAPH_IMAGES"] = null;
 
-        // The first pass is not limited by --cpu-time.
+        // Without --faults, the first runs are not limited by --cpu-time.
         string report = await _tool.RunAsync(
             2, "test", Tests, "--filter", "ClassName!~OwnImageTests", "--cpu-time", "1s", "--jobs", "1");
         Assert.Matches(@"(?m)^13 tests, .*: 1 error, 0 warnings, 1 not simulated\.$", report);

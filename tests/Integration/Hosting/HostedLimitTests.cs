@@ -2,6 +2,7 @@ using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Model;
@@ -12,8 +13,8 @@ namespace SimGraph.Tests.Hosting;
 /// <summary>Exceeds those of the <see cref="CheckLimits"/> that need a hosted run, with tests/Programs/LimitTests.</summary>
 public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<WarmAssemblies>
 {
-    private static readonly RequestPlan References = new() { Target = 0, OmitsTrials = true };
-    private static readonly RequestPlan Copies = new() { Target = 0, Trial = new(new SimultaneousTrial()) };
+    private static readonly ScreenJob References = new(new RequestPlan()) { Pass = Pass.None };
+    private static readonly ConfirmJob Copies = new(new(), new(new SimultaneousTrial()));
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -21,7 +22,7 @@ public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<
     public async Task Each_limit_of_a_run_leaves_its_gap()
     {
         TestAssembly assembly = await BuildAsync();
-        (string Test, RequestPlan? Plan, CheckLimit[] Exceeded)[] cases =
+        (string Test, SearchJob? Job, CheckLimit[] Exceeded)[] cases =
         [
             ("Work.Within_all_limits", null, []),
             ("Work.Many_waits", null, [CheckLimits.WaitsOfOwner]),
@@ -33,8 +34,8 @@ public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<
             ("Work.Many_timers", null, [CheckLimits.ThreadsAndTimers]),
             ("Work.Many_failed_tasks", null, [CheckLimits.FailedTasks]),
             ("Work.Large_shared_array", null, [CheckLimits.ArrayElements]),
-            ("Work.Many_services_in_turn", new RequestPlan(), []),
-            ("Work.Many_services_at_once", new RequestPlan(), [CheckLimits.ResolvedServices]),
+            ("Work.Many_services_in_turn", new ObserveJob(), []),
+            ("Work.Many_services_at_once", new ObserveJob(), [CheckLimits.ResolvedServices]),
             ("Requests.Short_loop_and_small_answer", References, []),
             ("Requests.Open_connections", References, [CheckLimits.OpenConnections]),
             ("Requests.Busy_poller", References, [CheckLimits.IdleCalls]),
@@ -44,7 +45,7 @@ public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<
 
         Assert.All(cases, one =>
         {
-            CoverageGap[] gaps = RunGaps.In(Run(assembly, one.Test, one.Plan).World!.Counters);
+            CoverageGap[] gaps = RunGaps.In(Run(assembly, one.Test, one.Job).World!.Counters);
 
             // Thousands of tasks also exceed other limits.
             Assert.All(one.Exceeded, limit => Assert.Contains(limit.Gap, gaps));
@@ -70,7 +71,7 @@ public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<
             {
                 Target = 0, Route = Route.Parse("GET /visits"), Partners = [.. Enumerable.Repeat(writer, writers)],
             };
-            return Run(assembly, "Requests.Cached_read", plan).Requests!.Gaps;
+            return Run(assembly, "Requests.Cached_read", new ScreenJob(plan)).Report!.Gaps;
         }
     }
 
@@ -96,10 +97,10 @@ public sealed class HostedLimitTests(WarmAssemblies assemblies) : IClassFixture<
         Assert.Equal((TestVerdict.CollectionRace, "POST /uploads"), (race.Result.Verdict, $"{Assert.Single(race.Routes)}"));
     }
 
-    private static TestRunResult Run(TestAssembly assembly, string test, RequestPlan? plan)
+    private static TestRunResult Run(TestAssembly assembly, string test, SearchJob? job)
     {
         string[] name = test.Split('.');
-        return assembly.Run(new TestRun([new($"Large.Tests.{name[0]}", name[1])], TestRun.QuietSeed) { Requests = plan }, Cancellation);
+        return assembly.Run(new TestRun([new($"Large.Tests.{name[0]}", name[1])], TestRun.QuietSeed) { Job = job }, Cancellation);
     }
 
     private static SuiteReport Search(TestAssembly assembly, string test)

@@ -1,4 +1,6 @@
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Model;
@@ -20,36 +22,43 @@ public sealed class ScreeningTests(WarmAssemblies assemblies)
         TestAssembly assembly = assemblies.OpenDatabaseTests("compose.yaml");
         var run = new TestRun([new("SimGraph.DatabaseTests.WalletTests", "Sends")], TestRun.QuietSeed);
 
-        RequestReport fee = Screen(0);
+        ScreenReport fee = Screen(0);
         Assert.Equal([("Overlap", 0, "lost-update"), ("Cancellation", null, "no-recovery")], Judge(fee));
         Assert.NotEmpty(fee.Remaining);
 
         // The smallest budget allows one trial, and leaves the others to the next run.
-        RequestReport part = assembly.Run(run with { Requests = Plan with { Target = 0, StepBudget = 1 } }, cancellation).Requests!;
+        ScreenReport part = Run(new ScreenJob(Plan) { StepBudget = 1 });
         Assert.Equal(fee.Trials[0].Trial, Assert.Single(part.Trials).Trial);
-        Assert.Equal(fee.Trials[1].Trial, part.Remaining[0]);
+        Assert.Equal(fee.Trials[1].Trial, part.EndedAt);
 
         // A host with a further timer or an earlier request gets a survey of its own.
-        Assert.Null(SurveyAfter(fee.Survey!));
-        Assert.NotNull(SurveyAfter(fee.Survey! with { Waits = [] }));
-        RequestReport deposit = Screen(1, fee.Survey);
-        Assert.NotNull(deposit.Survey);
+        Assert.Null(SurveyAfter(fee.Idle.Survey!));
+        Assert.NotNull(SurveyAfter(fee.Idle.Survey! with { Waits = [] }));
+        ScreenReport deposit = Screen(1, fee.Idle.Survey);
+        Assert.NotNull(deposit.Idle.Survey);
         Assert.All(deposit.References, static reference => Assert.Equal("accounts", Assert.Single(reference.First.Rows).Table));
         Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
         Assert.Equal([("RequestLost", null, "host-stops")], Judge(deposit));
 
-        RequestReport uncommitted = Screen(2);
+        // A tour holds the first request for longer than the timeout of its client, and still reaches the second.
+        var tour = new TourJob([.. Enumerable.Range(0, 2).Select(target => (run.Tests[0].Name, FirstPassOf(target)))]);
+        var toured = (TourReport)assembly.Run(run with { Job = tour }, cancellation).Report!;
+        Assert.All(toured.Stops, static stop => Assert.True(stop is { Trials: [_, ..], EndedAt: null }));
+
+        ScreenReport uncommitted = Screen(2);
         Assert.Empty(uncommitted.Trials);
         Assert.Contains("transaction of the test", uncommitted.Obstacle?.Reason, StringComparison.Ordinal);
 
-        HostSurvey? SurveyAfter(HostSurvey known) =>
-            assembly.Run(run with { Requests = new() { Target = 0, Survey = known, OmitsTrials = true } }, cancellation).Requests!.Survey;
+        HostSurvey? SurveyAfter(HostSurvey known) => Run(new ScreenJob(new()) { Survey = known, Pass = Pass.None }).Idle.Survey;
 
-        RequestReport Screen(int target, HostSurvey? survey = null) =>
-            assembly.Run(run with { Requests = Plan with { Target = target, Survey = survey } }, cancellation).Requests!;
+        ScreenReport Screen(int target, HostSurvey? survey = null) => Run(new ScreenJob(Plan with { Target = target }) { Survey = survey });
+
+        ScreenReport Run(ScreenJob job) => (ScreenReport)assembly.Run(run with { Job = job }, cancellation).Report!;
     }
 
-    private static IEnumerable<(string Kind, int? Partner, string Rule)> Judge(RequestReport report) =>
+    private static ScreenJob FirstPassOf(int target) => new(new RequestPlan { Target = target }) { Pass = Pass.First };
+
+    private static IEnumerable<(string Kind, int? Partner, string Rule)> Judge(ScreenReport report) =>
         from result in report.Trials
         let verdict = new RequestJudge(Plan with { References = report.References }).Judge(result)
         where verdict is not null

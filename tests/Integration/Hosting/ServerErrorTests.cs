@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Model;
@@ -56,11 +57,12 @@ public sealed class ServerErrorTests(PatchingFixture fixture)
         // A trial that leaves a prepared transaction ends its run.
         while ((outcome = trials.Select(static trial => trial.First).FirstOrDefault(static one => one.Calls.Any(IsVictim))) is null)
         {
-            var plan = new RequestPlan { Target = 0, Skipped = [.. trials.Select(static one => one.Trial)] };
-            var run = new TestRun([method], TestRun.QuietSeed) { Requests = plan };
+            var job = new ScreenJob(new()) { Skipped = [.. trials.Select(static one => one.Trial)] };
+            var run = new TestRun([method], TestRun.QuietSeed) { Job = job };
             TestRunResult result = assembly.Run(run, TestContext.Current.CancellationToken);
-            Assert.True(result.Requests is { Trials: not [] }, result.Message);
-            trials.AddRange(result.Requests.Trials);
+            var report = result.Report as ScreenReport;
+            Assert.True(report is { Trials: not [] }, result.Message);
+            trials.AddRange(report.Trials);
         }
 
         Assert.Equal((500, 0), (outcome.Status, outcome.Rows.Count));

@@ -16,9 +16,9 @@ internal sealed class SimulatorRows
             .Select(static frame => frame.GetMethod()?.Module.Assembly.GetType("SimGraph.Hosting.Guest.Runtime.Processes.Caller"))
             .First(static type => type is not null)!;
         object process = caller.GetProperty("Process")!.GetValue(null)!;
-        object closure = ((Delegate)Read(Read(process, "Observer"), "Intercept")!).Target!;
-        FieldInfo run = closure.GetType().GetFields().Single(static field => field.FieldType.Name == "RequestRun");
-        _rows = Read(run.GetValue(closure), "Rows")!;
+        object execution = ((Delegate)Read(Read(process, "Observer"), "Intercept")!).Target!;
+        FieldInfo observed = execution.GetType().GetField("_process", BindingFlags.Instance | BindingFlags.NonPublic)!;
+        _rows = Read(observed.GetValue(execution), "Rows")!;
     }
 
     public void Mark() => Call(nameof(Mark));

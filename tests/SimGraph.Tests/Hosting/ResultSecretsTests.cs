@@ -2,6 +2,7 @@ using System.Text;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
 using Xunit;
 
@@ -22,7 +23,11 @@ public sealed class ResultSecretsTests
         {
             Differences = [text],
             Substitution = new("Shop.dll", [text]) { Refused = [new(text, 1)] },
-            Requests = new() { IdleChanges = [new($"GET /{text}/updates")], Requests = [new(0, Route.None) { Notes = [text] }] },
+            Report = new ObserveReport
+            {
+                Gaps = [new(default, $"GET /{text}/updates", text)],
+                Requests = [new(0, Route.None) { Notes = [text] }],
+            },
             Http = new()
             {
                 Replaced = [text],
@@ -40,7 +45,7 @@ public sealed class ResultSecretsTests
             Test = Secret,
             Found = [new("Logins", Secret)],
             Inputs = new([1], [Secret]),
-            Requests = new() { Requests = [new(0, route) { Test = Secret, Message = new("POST", Secret, [Secret], Secret) }] },
+            Report = new ObserveReport { Requests = [new(0, route) { Test = Secret, Message = new("POST", Secret, [Secret], Secret) }] },
             Http = new() { Answers = [(route, 200)], Generated = new() { Current = Secret, Files = [new(Secret, route, $"{route}")] } },
         };
 

@@ -20,7 +20,7 @@ namespace SimGraph.Hosting.Testing.Driver.Campaigns;
 // One run is one test with one seed, so a failure repeats alone. Running the whole suite for each seed would spend most of the time on
 // tests that cannot vary. The first run of each test has no disturbance; it shows whether the test can be simulated, and whether other
 // seeds could change it. Isolation hides shared state, so later runs combine tests that touch the same static fields. Fixtures are created
-// again for each run, so in the first pass the tests whose fixture has servers share a run.
+// again for each run, so in the first runs the tests whose fixture has servers share a run.
 /// <summary>Explores the tests of one assembly: runs their series as a campaign, and turns the failures into findings.</summary>
 /// <param name="assembly">Executes the runs.</param>
 /// <param name="options">What to explore.</param>

@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Testing.Driver.Campaigns;
 internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
 {
     // Parts of the overtime. The rest is for shrinking.
-    private const double FirstPassPart = 0.2;
+    private const double FirstRunsPart = 0.2;
     private const double ExplorationPart = 0.25;
 
     private static readonly TimeSpan Overtime = TimeSpan.FromSeconds(25);
@@ -28,10 +28,10 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
     public double Share { get; set; } = 1;
 
     /// <summary>How long listing the tests may take. An assembly that begins later could not run any.</summary>
-    public TimeSpan Listing => Min(TimerMax, Left(FirstPassPart + ExplorationPart));
+    public TimeSpan Listing => Min(TimerMax, Left(FirstRunsPart + ExplorationPart));
 
     /// <summary>A first run matters more than further seeds, so it can use time of the later assemblies.</summary>
-    public TimeSpan FirstPass => Max(Left(FirstPassPart), Listing / 2) * Math.Min(2 * Share, WithHalfOfOthers);
+    public TimeSpan FirstRuns => Max(Left(FirstRunsPart), Listing / 2) * Math.Min(2 * Share, WithHalfOfOthers);
 
     public TimeSpan Review => Min(Min(TimerMax, Max(Overtime, limit / 10)), Left(1) * WithHalfOfOthers);
 
@@ -40,10 +40,10 @@ internal sealed class SuiteDeadline(TimeSpan limit, TimeProvider clock)
 
     private double WithHalfOfOthers => (1 + Share) / 2;
 
-    /// <summary>The time for further runs, after a first pass of this length.</summary>
-    public TimeSpan Exploration(TimeSpan firstPass)
+    /// <summary>The time for further runs, after first runs of this length.</summary>
+    public TimeSpan Exploration(TimeSpan firstRuns)
     {
-        TimeSpan own = ((Left(0) + firstPass) * Share) - firstPass;
+        TimeSpan own = ((Left(0) + firstRuns) * Share) - firstRuns;
         return Max(own, Min(Min(limit, Overtime) / 2, Listing) * Share);
     }
 

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Driver.Faults;
+using SimGraph.Hosting.Requests.Search;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns;
 

@@ -25,6 +25,9 @@ internal sealed record SuiteOptions
     /// <summary>Ends every stage on time, even if tests have not run by then.</summary>
     public SuiteDeadline? Deadline { get; init; }
 
+    /// <summary>Whether the limit may end before all tests have run. The trials of their requests then begin at once.</summary>
+    public bool LimitsFirstRuns => Deadline is not null || (InjectsFaults && CpuTime is not null);
+
     /// <summary>Whether a run is stopped if it is slow, or outlasts its stage. This needs a <see cref="Limit"/>.</summary>
     public bool StopsSlowRuns { get; init; }
 

@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Testing.Driver.Campaigns;
 /// <param name="IsExplaining">Whether the exploration has ended, and the findings are being shrunk and confirmed.</param>
 internal sealed record SuiteProgress(int Tests, long Runs, int Failing, bool IsExplaining)
 {
-    /// <summary>The number of tests that have had their first run, which several may share; null after the first pass.</summary>
+    /// <summary>The number of tests that have had their first run, which several may share; null after the first runs.</summary>
     public int? Reached { get; init; }
 
     /// <summary>Null unless routes are being searched.</summary>

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
@@ -131,7 +132,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
             return request.Causes.Contains(cause) || SameColumn.Any(other => other.Explains(cause));
         }
 
-        return Run is { Requests.Trial: not null, IsSimultaneous: false } && Result.Signature == cause;
+        return Run is { Job: ConfirmJob, IsSimultaneous: false } && Result.Signature == cause;
     }
 
     /// <summary>Whether it shows the same late work as the finding of a restart. The stop at the end of a test has more detail.</summary>
@@ -161,7 +162,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
         // A defect of background work shows at whichever route is searched first.
         bool IsNeighbor(TestFinding other) => routes is [] ? other.Test == Test
-            : other.Routes.Intersect(routes).Any() || other.Run.Requests?.Trial is { IsBackground: true };
+            : other.Routes.Intersect(routes).Any() || other.Run.Confirmation?.Trial is { IsBackground: true };
 
         IEnumerable<TestFinding> others = all.Where(other => IsNeighbor(other) && other.Key != Key).DistinctBy(static other => other.Key);
         IEnumerable<CoverageGap> gaps = coverage.Where(route => routes.Contains(route.Route)).SelectMany(static route => route.Gaps);

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -19,7 +20,7 @@ internal static class TestResults
         ScenarioRequest listening = run.IsDescribed ? request with { TraceListener = request.TraceListener + Keep } : request;
 
         // References can be large, and only this process needs them.
-        TestRun sent = run.Requests is { } requests ? run with { Requests = requests with { References = [] } } : run;
+        TestRun sent = run.Job is ConfirmJob job ? run with { Job = job with { Plan = job.Plan with { References = [] } } } : run;
         ScenarioOutcome outcome = execute(listening, plan with { Test = sent, Interruptions = null });
         RunResult world = outcome.Result;
         if (world.Stopped)

@@ -20,7 +20,7 @@ internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, Fi
     public static KnownFailure Of(TestPlan recorded, Violation violation)
     {
         TestRun run = TestPlan.RunOf(recorded);
-        bool isSearched = run.Requests?.Trial is not null;
+        bool isSearched = run.Confirmation is not null;
         string name = (isSearched ? violation.Detail : null) ?? ViolationSignature.Of(violation);
         string[] tests = [.. run.NeededTests()];
         return new KnownFailure(name, tests, recorded.Context ?? FindingContext.Of(run)) { IsSwept = isSearched, Run = run };

@@ -88,7 +88,7 @@ internal sealed class CurrentInputs
     public string Before(HostedRequest request)
     {
         // The verdict of a handler depends on middleware that its test does not execute.
-        bool skipsMiddleware = ((TestPlan)request.Plan).Test.Requests is { IsHandler: true } or { IsDirect: true };
+        bool skipsMiddleware = ((TestPlan)request.Plan).Test.Target is { IsHandler: true } or { IsDirect: true };
 
         // These two only tell a reader of a recording how it was made.
         string plan = RecordCodec.Encode(request with { Plan = (TestPlan)request.Plan with { Source = null, Inputs = null } });

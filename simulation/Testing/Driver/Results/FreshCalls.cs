@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Results;
@@ -16,7 +17,8 @@ internal sealed class FreshCalls
     /// <summary>Notes the first undisturbed run that a test passes, and ignores all other runs.</summary>
     public void Observe(TestRun run, TestRunResult result)
     {
-        if (run is not { Seed: TestRun.QuietSeed, NeedsRecording: false, IsParallel: false } || result.Requests is not { } report)
+        if (run is not { Seed: TestRun.QuietSeed, NeedsRecording: false, IsParallel: false }
+            || result.Report is not ObserveReport report)
         {
             return;
         }
@@ -39,10 +41,13 @@ internal sealed class FreshCalls
     public string Of(TestRun run)
     {
         IEnumerable<(string, Route)> partners =
-            from partner in run.Requests!.Partners
+            from partner in run.Target!.Partners
             where partner.Origin is not null
             select (partner.Origin!.Tests[^1], partner.Route);
-        return string.Join(' ', partners.Prepend((run.Tests[^1].Name, run.Requests.Route)).Select(_hashes.GetValueOrDefault));
+        IEnumerable<(string, Route)> targets = run.Job is TourJob tour
+            ? tour.Stops.Select(static stop => (stop.Test, stop.Job.Plan.Route))
+            : [(run.Tests[^1].Name, run.Target.Route)];
+        return string.Join(' ', targets.Concat(partners).Select(_hashes.GetValueOrDefault));
     }
 
     private static string HashOf(ObservedRequest request) => ContentCache.KeyOf(

@@ -42,7 +42,7 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
     /// <param name="execute">Executes it.</param>
     public RunResult Run(HostedRequest request, string runtime, Func<ContainerRequest, PreparedContainer> prepare, Execution execute)
     {
-        if (request is not { SendsEvents: false, AsksForChoices: false, Plan: TestPlan { Test: { Requests.Target: not null } run } })
+        if (request is not { SendsEvents: false, AsksForChoices: false, Plan: TestPlan { Test: { Target: not null } run } })
         {
             RunResult other = execute(request, prepare).Result;
             if (other is { Stopped: false, Workload: TestRunResult tests })
@@ -59,7 +59,7 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
         }
 
         string before = runtime + inputs.Value.Before(request), calls = _calls.Of(run);
-        RerunReason whyMissing = _earlier.Value.Exchange(run.Requests.Route, CurrentInputs.SetupOf((TestPlan)request.Plan, runtime));
+        RerunReason whyMissing = _earlier.Value.Exchange(run.Target.Route, CurrentInputs.SetupOf((TestPlan)request.Plan, runtime));
         (RunResult? known, string? change) = Find(before, calls, prepare);
         if (known is not null)
         {

@@ -15,7 +15,8 @@ namespace SimGraph.Hosting.Testing.Guest.Applications;
 /// <summary>
 /// The started application of a web project. Create it as the program, and use it unsimulated on the same thread.
 /// </summary>
-internal sealed class HostedApplication(RequestRun run, ApplicationControl control, List<(string Name, string Text)> mail) : IWebApplication
+internal sealed class HostedApplication(ObservedProcess process, ApplicationControl control, List<(string Name, string Text)> mail)
+    : IWebApplication
 {
     private const int FileMebibytesMax = 8;
 
@@ -28,7 +29,7 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
     private HashSet<string> _changed = [];
     private SecretValues? _secretsOfFiles;
 
-    public DateTimeOffset Now => run.Session.Process.Machine.Clock.WallTime;
+    public DateTimeOffset Now => process.Hosted.Machine.Clock.WallTime;
 
     /// <summary>Whether the calls of earlier requests are dropped, since a search sends thousands.</summary>
     public bool IsSearched { get; init; }
@@ -59,7 +60,7 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
             HideSecrets = Hide,
             Error = exchange.Error is { } error ? error with { Text = Hide(error.Text) } : null,
             Rows = [.. mayHaveWritten ? NewChanges() : [], .. exchange.SessionWrites.Select(SessionKeys.RowOf)],
-            Lack = run.Session.Observer.Outside.TakeLack($"{exchange.Error?.Text}"),
+            Lack = process.Session.Observer.Outside.TakeLack($"{exchange.Error?.Text}"),
         };
         Answered?.Invoke(exchange);
         return exchange;
@@ -69,9 +70,10 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
     {
         _changed = [];
         _asProgram(control.ClearCaches);
-        if (!AsProgram(run.Rows.Restore))
+        if (!AsProgram(process.Rows.Restore))
         {
-            throw new InvalidOperationException(run.Rows.Gaps is [.., var gap] ? gap.Reason : "A request has left a lock in the database.");
+            throw new InvalidOperationException(
+                process.Rows.Gaps is [.., var gap] ? gap.Reason : "A request has left a lock in the database.");
         }
     }
 
@@ -82,8 +84,8 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
         try
         {
             // A device or a pipe has no length, and might never end.
-            string real = Path.Combine(run.Session.Process.Command.WorkingFolder!, path);
-            run.Session.Process.Shared.UsingRealPath?.Invoke(Path.GetFullPath(real));
+            string real = Path.Combine(process.Hosted.Command.WorkingFolder!, path);
+            process.Hosted.Shared.UsingRealPath?.Invoke(Path.GetFullPath(real));
             return new FileInfo(real) switch
             {
                 { Exists: false } => null,
@@ -108,7 +110,7 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
     {
         (RowChange Row, string Text)[] all =
         [
-            .. from row in AsProgram(run.Rows.Peek)
+            .. from row in AsProgram(process.Rows.Peek)
                select (row, $"{row.Table}\n{row.Key}\n{string.Join('\n', row.Columns.Select(static column => column.New))}"),
         ];
 
@@ -129,24 +131,24 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
     {
         if (IsSearched)
         {
-            run.Calls.Begin();
+            process.Calls.Begin();
         }
 
         mail.Clear();
-        run.Session.Observer.Hangs.Restart();
-        int previous = run.Latest.Owner;
+        process.Session.Observer.Hangs.Restart();
+        int previous = process.Requests.Latest.Owner;
         Task<(int Status, string[] Headers, byte[] Body)> answer =
             control.Send(request.Method, request.Path, request.Headers, request.Body);
         if (!answer.Wait(TimeLimit))
         {
-            run.Session.Process.WaitUntil(() => !run.IsHolding, "the trials of its request");
+            process.Hosted.WaitUntil(() => !process.Requests.IsHolding, "the trials of its request");
             var unknown = Route.OfHttp(request.Method, request.Path.Split('?')[0]);
             return new Exchange(request, RequestOutcome.Hung, new([], [])) { Route = unknown };
         }
 
         (int status, string[] headers, byte[] body) = answer.Result;
-        run.Sleep(Statuses.IsSuccess(status) && request.Method != "GET" ? Pause : TimeSpan.FromMilliseconds(1));
-        (int owner, ObservedRequest? observed) = run.Latest.Owner == previous ? default : run.Latest;
+        process.Sleep(Statuses.IsSuccess(status) && request.Method != "GET" ? Pause : TimeSpan.FromMilliseconds(1));
+        (int owner, ObservedRequest? observed) = process.Requests.Latest.Owner == previous ? default : process.Requests.Latest;
         int meaning = Statuses.IsSuccess(status) ? observed?.Status ?? status : status;
 
         // The handler of a form may catch an exception, and show a page or redirect.
@@ -156,9 +158,9 @@ internal sealed class HostedApplication(RequestRun run, ApplicationControl contr
             SentStatus = status,
             Page = new PageNotes(observed?.Notes ?? []),
             Route = observed?.Route ?? Route.None,
-            Calls = Array.FindAll(run.Calls.Calls, call => call.Owner == owner),
+            Calls = Array.FindAll(process.Calls.Calls, call => call.Owner == owner),
             Mail = [.. mail],
-            Error = mayHaveFailed ? run.Errors.Of(owner) : null,
+            Error = mayHaveFailed ? process.Errors.Of(owner) : null,
         };
     }
 #pragma warning restore VSTHRD002

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Guest.Calls;
 using SimGraph.Hosting.Testing.Guest.Faults;
 using SimGraph.Hosting.Testing.Guest.Session;
@@ -31,7 +32,7 @@ internal sealed class HttpEngine
     private readonly List<(Route, int)> _answers = [];
     private readonly Func<SearchLimit>? _timeLeft;
     private HttpReport _report = new();
-    private RequestRun _run = null!;
+    private ObservedProcess _observed = null!;
     private RouteSearch? _search;
 
     /// <param name="session">A session whose process has not started.</param>
@@ -54,14 +55,14 @@ internal sealed class HttpEngine
 
     private bool IsSearch => _session.Run.IsSearch;
 
-    public void Attach(RequestRun run)
+    public void Attach(ObservedProcess process)
     {
-        _run = run;
+        _observed = process;
         _session.Contribute(result => result with
         {
             Found = _session.Run.Tests is [] ? [.. _suite.Tests()] : [],
             IsHarmless = result.IsHarmless || result.Verdict == TestVerdict.ServerError,
-            Requests = IsSearch ? null : result.Requests,
+            Report = IsSearch ? null : result.Report,
             Http = _report with { Sequence = _sequence, Answers = _answers, Replaced = _replaced, Generated = _search?.Result() },
         });
 
@@ -77,14 +78,14 @@ internal sealed class HttpEngine
         }
 
         ApplicationControl control = Create(application);
-        _run.Opening = control.OnOpening;
+        _observed.Opening +=  control.OnOpening;
         if (!TryStart(control))
         {
             return;
         }
 
-        _run.Calls.Owner.Value = CallWatch.Unobserved;
-        _run.Rows.Mark();
+        _observed.Calls.Owner.Value = CallWatch.Unobserved;
+        _observed.Rows.Mark();
         foreach (TestMethod test in _session.Run.Tests)
         {
             _session.Begin(test);
@@ -93,7 +94,7 @@ internal sealed class HttpEngine
             _session.End(test);
         }
 
-        _run.Rows.Close();
+        _observed.Rows.Close();
         control.Stop();
     }
 
@@ -114,7 +115,7 @@ internal sealed class HttpEngine
         own = [application, .. own.Where(one => one != application)];
         return create((
             own, IsSearch, _suite.CreatesOwnSchema, [.. _suite.SqlScripts], OnReplaced, (name, text) => _mail.Add((name, text)),
-            [.. _suite.WithheldSettings], _run.Rows.Prepare));
+            [.. _suite.WithheldSettings], _observed.Rows.Prepare));
 
         Assembly Load(string name) => process.Assemblies.LoadFromAssemblyName(new AssemblyName { Name = name });
     }
@@ -141,7 +142,7 @@ internal sealed class HttpEngine
             // A Main that catches and logs its exception only ends early.
             TestFailure failure = Caller.Unsimulated(() => TestFailureText.Of(exception, omitsPackages: true));
             bool isOfFactory = failure.Frames is [] && exception is InvalidOperationException or ObjectDisposedException;
-            _session.Report(TestVerdict.Failed, isOfFactory && _run.Errors.Of(owner: 0) is { } caught
+            _session.Report(TestVerdict.Failed, isOfFactory && _observed.Errors.Of(owner: 0) is { } caught
                 ? new(caught.Signature, caught.Text)
                 : failure);
         }
@@ -159,7 +160,7 @@ internal sealed class HttpEngine
     private void Search(ApplicationControl control, TestMethod test)
     {
         string routes = control.DescribeRoutes();
-        var application = new HostedApplication(_run, control, _mail) { IsSearched = true, SettingsFiles = SettingsFiles };
+        var application = new HostedApplication(_observed, control, _mail) { IsSearched = true, SettingsFiles = SettingsFiles };
         Caller.Unsimulated(() =>
         {
             RouteShape[] shapes = JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!;
@@ -174,7 +175,7 @@ internal sealed class HttpEngine
 
     private void Play(ApplicationControl control, TestMethod test)
     {
-        var application = new HostedApplication(_run, control, _mail) { Answered = OnAnswer };
+        var application = new HostedApplication(_observed, control, _mail) { Answered = OnAnswer };
         GeneratedFile? generated = _suite.FileOf(test);
         string[] problems = Caller.Unsimulated<string[]>(() =>
         {
@@ -199,7 +200,7 @@ internal sealed class HttpEngine
             return;
         }
 
-        if (!exchange.IsServerError || _run.Plan.Target is not null)
+        if (!exchange.IsServerError || _session.Run.Job is RequestJob)
         {
             _sequence.Add(exchange.Route);
             return;

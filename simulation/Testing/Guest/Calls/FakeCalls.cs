@@ -19,6 +19,13 @@ internal sealed class FakeCalls(CallWatch watch)
     /// <summary>The latest faked type that the target has called.</summary>
     public string? Latest { get; private set; }
 
+    /// <summary>Begins again for another target.</summary>
+    public void Forget()
+    {
+        _opening.Clear();
+        (Guard, Latest) = (null, null);
+    }
+
     /// <summary>Returns whether the call has left a gap.</summary>
     /// <param name="subject">The name of a fake's method, or the invocation of a dynamic proxy.</param>
     public bool Note(object subject)

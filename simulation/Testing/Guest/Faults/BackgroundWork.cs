@@ -6,13 +6,17 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
+// The wait for background work is measured: the idle host is watched for a minute, and later waits last as long as its polls need. Work
+// with a longer period is not awaited.
+
 /// <summary>Waits for the work that a host does after a request, such as sending the messages of an outbox.</summary>
-internal sealed class BackgroundWork(RequestRun run)
+internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
 {
     private const int QuietRoundsMax = 10;
 
@@ -25,36 +29,45 @@ internal sealed class BackgroundWork(RequestRun run)
     // Covers a task that a request starts with a delay, in a host that does not poll.
     private static readonly TimeSpan SettlingMin = TimeSpan.FromSeconds(6);
 
+    private IReadOnlyList<IdleChange> _idleChanges = [];
+    private HostSurvey? _survey;
     private bool _hasReacted;
 
+    /// <summary>See <see cref="IdleHost.Settling"/>. While it is zero, <see cref="Prepare"/> measures it.</summary>
+    public TimeSpan Settling { get; set; } = held.Plan.Settling;
+
+    public IdleHost Idle => new(Settling) { Survey = _survey, Changes = _idleChanges };
+
+    /// <summary>See <see cref="RequestOutcome.Polls"/>.</summary>
+    public IReadOnlyList<string> IdleCalls { get; private set; } = [];
+
     /// <summary>The longest pause between two polls of the idle host.</summary>
-    public TimeSpan Period => (run.Settling - SettlingMin) / Polls;
+    public TimeSpan Period => (Settling - SettlingMin) / Polls;
 
     /// <summary>Lets the work of earlier requests end, and marks the rows.</summary>
     public void Prepare()
     {
-        run.Calls.DefaultOwner = CallOwners.Background;
-        run.Calls.FirstOpenOwner = run.NewOwner();
-        run.EarlierCalls = run.Calls.Calls;
-        run.Calls.Begin();
-        run.Errors.Clear();
-        if (run.Settling == TimeSpan.Zero)
+        process.Calls.DefaultOwner = CallOwners.Background;
+        process.Calls.FirstOpenOwner = process.Requests.NewOwner();
+        process.Calls.Begin();
+        process.Errors.Clear();
+        if (Settling == TimeSpan.Zero)
         {
-            run.Settling = MeasureSettling();
+            Settling = MeasureSettling();
         }
         else
         {
-            run.Sleep(run.Settling);
+            process.Sleep(Settling);
             AwaitQuiet();
         }
 
-        run.Rows.Mark();
-        if (run.Calls.Count > 0)
+        process.Rows.Mark();
+        if (process.Calls.Count > 0)
         {
             FindIdleChanges();
         }
 
-        run.Errors.IgnoreRepeated();
+        process.Errors.IgnoreRepeated();
     }
 
     /// <summary>Screening omits the long wait if the first execution has shown that it changes nothing.</summary>
@@ -63,17 +76,17 @@ internal sealed class BackgroundWork(RequestRun run)
         AwaitQuiet();
 
         // The client of a broker reconnects only after some seconds.
-        if (run.Plan.Trial is not null || trial.IsBackground || trial.Kind.ReplacesHost || _hasReacted
-            || Array.Exists(run.Calls.Calls, static call => call is { Protocol.Role: ServerRole.Broker, Fault: not null }))
+        if (!held.IsScreening || trial.IsBackground || trial.Kind.ReplacesHost || _hasReacted
+            || Array.Exists(process.Calls.Calls, static call => call is { Protocol.Role: ServerRole.Broker, Fault: not null }))
         {
             Settle();
         }
-        else if (run.References is [])
+        else if (held.Plan.References is [])
         {
-            RequestOutcome early = run.Observe(RequestOutcome.Returned, step: 0);
+            RequestOutcome early = held.Observe(RequestOutcome.Returned, step: 0);
             Settle();
             AwaitSlowBuffer();
-            RequestOutcome late = run.Observe(RequestOutcome.Returned, step: 0);
+            RequestOutcome late = held.Observe(RequestOutcome.Returned, step: 0);
             _hasReacted = early.Calls.Any(static call => call.Owner != CallOwners.Request && call.Writes && !Bookkeeping.Includes(call))
                 || !HaveSameChanges(early, late);
         }
@@ -83,10 +96,10 @@ internal sealed class BackgroundWork(RequestRun run)
     public void AwaitQuiet()
     {
         int before = -1;
-        for (int round = 0; round < QuietRoundsMax && (run.Calls.Count != before || run.Calls.IsBusy); round++)
+        for (int round = 0; round < QuietRoundsMax && (process.Calls.Count != before || process.Calls.IsBusy); round++)
         {
-            before = run.Calls.Count;
-            run.Sleep(Quiet);
+            before = process.Calls.Count;
+            process.Sleep(Quiet);
         }
     }
 
@@ -94,7 +107,7 @@ internal sealed class BackgroundWork(RequestRun run)
     public void Skip(TimeSpan time)
     {
         Jump(time);
-        run.Sleep(SettlingMin / Polls);
+        process.Sleep(SettlingMin / Polls);
         AwaitQuiet();
     }
 
@@ -102,10 +115,10 @@ internal sealed class BackgroundWork(RequestRun run)
     public void Jump(TimeSpan time)
     {
         AwaitQuiet();
-        Machine[] running = [.. run.World.Machines.Where(static machine => machine is { IsOn: true, IsPaused: false })];
-        run.World.Scheduler.Schedule(new ForMachines(running, static machine => machine.Pause()), 0);
-        run.World.Scheduler.Schedule(new ForMachines(running, static machine => machine.Resume()), time.Ticks);
-        run.Session.Observer.Hangs.Postpone(time);
+        Machine[] running = [.. process.World.Machines.Where(static machine => machine is { IsOn: true, IsPaused: false })];
+        process.World.Scheduler.Schedule(new ForMachines(running, static machine => machine.Pause()), 0);
+        process.World.Scheduler.Schedule(new ForMachines(running, static machine => machine.Resume()), time.Ticks);
+        process.Observer.Hangs.Postpone(time);
         Caller.Threads.Suspend(time);
     }
 
@@ -121,14 +134,14 @@ internal sealed class BackgroundWork(RequestRun run)
 
     private TimeSpan MeasureSettling()
     {
-        TimeSpan start = run.World.Now;
+        TimeSpan start = process.World.Now;
 
         // An earlier request may have filled a buffer, which makes no call while it is empty.
-        bool isFirstRequest = run.Plan.Target == 0 && run.Session.Run.Tests is [_];
-        if (isFirstRequest && run.Plan.Survey is { } known && known.Settling < Survey)
+        bool isFirstRequest = held.Plan.Target == 0 && process.Session.Run.Tests is [_];
+        if (isFirstRequest && held.Job is ScreenJob { Survey: { } known } && known.Settling < Survey)
         {
             // The test may have filled one too, so each timer fires once.
-            int processor = run.Session.Process.Processor;
+            int processor = process.Hosted.Processor;
             TimeSpan duration = Caller.Unsimulated(() =>
                 CoreLibrary.DurationsOfTimers(processor).Select(static one => one + Quiet).Where(static one => one < Survey)
                     .Append(known.Settling).Max());
@@ -139,56 +152,56 @@ internal sealed class BackgroundWork(RequestRun run)
             }
         }
 
-        run.Survey = Watch(start, Survey);
-        return run.Survey.Settling;
+        _survey = Watch(start, Survey);
+        return _survey.Settling;
     }
 
     private HostSurvey Watch(TimeSpan start, TimeSpan duration)
     {
-        if (run.World.Now < start + duration)
+        if (process.World.Now < start + duration)
         {
-            run.Wait(() => !CheckLimits.IdleCalls.Allows(run.Calls.Count + 1, NotedGaps.Add), start + duration - run.World.Now);
+            process.Wait(() => !CheckLimits.IdleCalls.Allows(process.Calls.Count + 1, NotedGaps.Add), start + duration - process.World.Now);
         }
 
-        ObservedCall[] calls = run.Calls.Calls;
+        ObservedCall[] calls = process.Calls.Calls;
         AwaitQuiet();
-        HostedProcess process = run.Session.Process;
+        HostedProcess hosted = process.Hosted;
         return Caller.Unsimulated(() =>
         {
             IEnumerable<string> polls = from name in calls.CountBy(static call => call.Name) where name.Value > 1 select name.Key;
-            IEnumerable<string> threads = from thread in process.Waiting where thread.HasTimeout select thread.WaitsFor;
+            IEnumerable<string> threads = from thread in hosted.Waiting where thread.HasTimeout select thread.WaitsFor;
             TimeSpan settling = SettlingMin + (Polls * LongestPeriod(calls, start));
-            return new HostSurvey(settling, [.. polls], [.. threads, .. CoreLibrary.DescribeTimers(process.Processor)]);
+            return new HostSurvey(settling, [.. polls], [.. threads, .. CoreLibrary.DescribeTimers(hosted.Processor)]);
         });
     }
 
     /// <summary>Waits as long as the workers may need to react.</summary>
     public void Settle()
     {
-        run.Sleep(run.Settling);
+        process.Sleep(Settling);
         AwaitQuiet();
     }
 
     private void FindIdleChanges()
     {
-        run.Calls.Begin();
-        run.Sleep(run.Settling / Polls);
+        process.Calls.Begin();
+        process.Sleep(Settling / Polls);
         AwaitQuiet();
-        RequestOutcome idle = run.Observe(RequestOutcome.Returned, step: 0);
-        run.IdleChanges = Caller.Unsimulated(() => IdleChange.In(idle));
-        run.Polls = Caller.Unsimulated(() => idle.Calls.Select(static call => call.Name).Distinct().ToArray());
+        RequestOutcome idle = held.Observe(RequestOutcome.Returned, step: 0);
+        _idleChanges = Caller.Unsimulated(() => IdleChange.In(idle));
+        IdleCalls = Caller.Unsimulated(() => idle.Calls.Select(static call => call.Name).Distinct().ToArray());
     }
 
     // A buffer makes no call while it is empty, so the survey has not seen its period.
     private void AwaitSlowBuffer()
     {
-        if (!run.Plan.IsQuery && run.Settling < Survey && !HasEffect())
+        if (!held.Plan.IsQuery && Settling < Survey && !HasEffect())
         {
-            run.Sleep(Survey);
+            process.Sleep(Survey);
             AwaitQuiet();
-            run.Settling += HasEffect() ? Survey : TimeSpan.Zero;
+            Settling += HasEffect() ? Survey : TimeSpan.Zero;
         }
 
-        bool HasEffect() => run.Observe(RequestOutcome.Returned, step: 0) is not { Rows: [], Effects: [] };
+        bool HasEffect() => held.Observe(RequestOutcome.Returned, step: 0) is not { Rows: [], Effects: [] };
     }
 }

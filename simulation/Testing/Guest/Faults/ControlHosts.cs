@@ -13,21 +13,21 @@ using SimGraph.Hosting.Testing.Guest.Rows;
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Executes the controls that need a new host or empty caches. It blocks the calling thread.</summary>
-internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
+internal sealed class ControlHosts(ObservedProcess process, HeldRequest held, RequestCopies copies)
 {
     // A random choice between two rows rarely repeats on so many hosts.
     private const int HostsWithoutPartner = 5;
 
-    private readonly int _databases = run.Rows.Databases;
+    private readonly int _databases = process.Rows.Databases;
 
     /// <summary>Whether each new host has started, and has used the databases of the first.</summary>
-    private bool AreValid => !copies.Hosts.HasFailed && run.Rows.Databases == _databases;
+    private bool AreValid => !copies.Hosts.HasFailed && process.Rows.Databases == _databases;
 
     /// <summary>Returns the outcome of the request on a new host; null if the start of that host has changed the rows.</summary>
     public RequestOutcome? SendToNewHost(RequestTrial trial, RequestOutcome before)
     {
         Start();
-        bool hasSameRows = AreValid && BackgroundWork.HaveSameChanges(before, before with { Rows = run.Rows.Changes() });
+        bool hasSameRows = AreValid && BackgroundWork.HaveSameChanges(before, before with { Rows = process.Rows.Changes() });
         RequestOutcome? fresh = hasSameRows ? Send(trial) : null;
         return AreValid ? fresh : null;
     }
@@ -44,7 +44,7 @@ internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
         result = result.With(ControlKind.NewHost, cold).With(ControlKind.NewCaches, fresh);
         if (trial.FurtherRequest == FurtherRequest.PartnerReads)
         {
-            for (int host = 0; host < HostsWithoutPartner && next.Answer != fresh.Answer && run.Rows.Restore(); host++)
+            for (int host = 0; host < HostsWithoutPartner && next.Answer != fresh.Answer && process.Rows.Restore(); host++)
             {
                 result = result.With(ControlKind.WithoutCause, SendToNext());
             }
@@ -54,13 +54,13 @@ internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
 
         // One more host reveals what each load generates, such as a random tag.
         bool isInMemory = next.Calls.All(static call => call.Protocol.Role != ServerRole.Cache);
-        if (run.Plan.Trial is not null && isInMemory && next.Answer != fresh.Answer)
+        if (!held.IsScreening && isInMemory && next.Answer != fresh.Answer)
         {
             result = result.With(ControlKind.NewHost, SendToNext());
         }
 
         // The old host is asked again. If its answer has changed too, the command itself has caused the difference.
-        return result.With(ControlKind.OldCaches, run.Plan.IsQuery ? null : copies.Complete(trial, CallOwners.Request));
+        return result.With(ControlKind.OldCaches, held.Plan.IsQuery ? null : copies.Complete(trial, CallOwners.Request));
     }
 
     // The second answer comes from the new cache, and so has the same form as that of the old one.
@@ -69,7 +69,7 @@ internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
         WatchedConnection[] caches = SwapCaches();
 
         // Screening tries only the caches that it can restore, and those need no new host.
-        if (run.Plan.Trial is not null)
+        if (!held.IsScreening)
         {
             Start();
         }
@@ -85,7 +85,7 @@ internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
         bool isFresh = trial.UsesReplica || loads.Length > KeptLoads.QueriesOf(next).Length
             || Caller.Unsimulated(() => loads.Any(load => TableNames.ReadsTable(load) && !next.HasCall(load.Name)));
         bool isValid = AreValid && hasSameData && hasAnswer && isFresh;
-        run.HostGap = isValid ? run.HostGap : RequestGaps.CacheNotChecked;
+        held.Gaps.OfHosts = isValid ? held.Gaps.OfHosts : RequestGaps.CacheNotChecked;
         return isValid ? (cold, warm) : null;
     }
 
@@ -103,7 +103,7 @@ internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
     private void Start()
     {
         // The host may replace the database, and the gaps that follow from that are not those of the request.
-        run.FrozenGaps ??= [.. run.Rows.Gaps, .. run.Calls.Gaps];
+        held.Gaps.Freeze();
         copies.Hosts.AddReplica();
     }
 
@@ -121,7 +121,7 @@ internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
     /// <summary>Exchanges the keys of each cache server for an empty set. A second call with the result puts them back.</summary>
     private WatchedConnection[] SwapCaches(WatchedConnection[]? caches = null)
     {
-        WatchedConnection[] all = [.. run.Calls.Connections.Where(static one => one.Protocol?.SwapCommand is not null)];
+        WatchedConnection[] all = [.. process.Calls.Connections.Where(static one => one.Protocol?.SwapCommand is not null)];
         caches ??= Array.FindAll(all, one => one == Array.Find(all, other => other.Server == one.Server));
         Array.ForEach(caches, Swap);
         return caches;
@@ -129,7 +129,7 @@ internal sealed class ControlHosts(RequestRun run, RequestCopies copies)
 
     private void Swap(WatchedConnection cache)
     {
-        var link = new LoopbackLink(run.Session.Process, cache.Server.Machine, cache.Server.Port);
+        var link = new LoopbackLink(process.Hosted, cache.Server.Machine, cache.Server.Port);
         try
         {
             link.Send(Encoding.ASCII.GetBytes(cache.Protocol!.SwapCommand!));

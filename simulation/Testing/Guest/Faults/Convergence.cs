@@ -4,7 +4,7 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Observes the time after the trial of a run, in which leases expire and retries become due. It blocks its thread.</summary>
-internal sealed class Convergence(RequestRun run, RequestCopies copies)
+internal sealed class Convergence(ObservedProcess process, HeldRequest held, RequestCopies copies)
 {
     private const int PollsMax = 700;
     private const int MinutesMax = 60;
@@ -15,15 +15,15 @@ internal sealed class Convergence(RequestRun run, RequestCopies copies)
     // It is complete after each step, because the process may not survive the next.
     private TrialResult Result
     {
-        get => run.Trials[^1];
-        set => run.Trials[^1] = value;
+        get => held.Result!;
+        set => held.Result = value;
     }
 
     public void Await()
     {
-        run.FrozenGaps = [.. run.Rows.Gaps, .. run.Calls.Gaps];
+        held.Gaps.Freeze();
         Result = Result with { FrozenClock = copies.Hosts.FindFrozenClock() };
-        if (!Array.TrueForAll(SkippedMinutes, minutes => ObserveAfter(() => copies.Background.Skip(TimeSpan.FromMinutes(minutes)))))
+        if (!Array.TrueForAll(SkippedMinutes, minutes => ObserveAfter(() => held.Background.Skip(TimeSpan.FromMinutes(minutes)))))
         {
             return;
         }
@@ -34,20 +34,20 @@ internal sealed class Convergence(RequestRun run, RequestCopies copies)
         bool hasInterruptedWorker = Result.Trial is { IsBackground: true, UsesReplica: false } or { Kind.ReplacesHost: true };
         if (hasInterruptedWorker && Result.Second is null && ObserveAfter(Poll))
         {
-            ObserveAfter(() => copies.Background.Skip(Day));
+            ObserveAfter(() => held.Background.Skip(Day));
         }
     }
 
     private void Poll()
     {
-        int limit = run.Calls.Count + PollsMax;
-        for (int minute = 0, before = -1; minute < MinutesMax && run.Calls.Count > before && run.Calls.Count < limit; minute++)
+        int limit = process.Calls.Count + PollsMax;
+        for (int minute = 0, before = -1; minute < MinutesMax && process.Calls.Count > before && process.Calls.Count < limit; minute++)
         {
-            before = run.Calls.Count;
-            run.Wait(() => run.Calls.Count >= limit, TimeSpan.FromMinutes(1));
+            before = process.Calls.Count;
+            process.Wait(() => process.Calls.Count >= limit, TimeSpan.FromMinutes(1));
         }
 
-        copies.Background.AwaitQuiet();
+        held.Background.AwaitQuiet();
     }
 
     /// <summary>Returns false if nothing more can be observed.</summary>
@@ -57,7 +57,7 @@ internal sealed class Convergence(RequestRun run, RequestCopies copies)
         RequestOutcome previous = Result.Later is [.., var last] ? last : Result.Second ?? Result.First;
         RequestOutcome now = Result.Second is not null && !Statuses.IsSuccess(previous.Status)
             ? copies.Complete(Result.Trial, CallOwners.Request)
-            : run.Observe(previous.Status, previous.Step) with { Answer = previous.Answer, Calls = [] };
+            : held.Observe(previous.Status, previous.Step) with { Answer = previous.Answer, Calls = [] };
         if (now.Status == Statuses.Unauthorized || copies.HasHostStopped || now.HasUnknownRows)
         {
             return false;

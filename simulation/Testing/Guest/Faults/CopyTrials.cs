@@ -1,66 +1,63 @@
-using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Guest.Calls;
 
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Executes trials on copies of a held request. Its methods block the calling thread of the test process.</summary>
-internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
+internal sealed class CopyTrials(ObservedProcess process, HeldRequest held, RequestCopies copies)
 {
     private const int LeakChecks = 8;
 
     // A worker may hold a connection for a part of each round.
     private static readonly TimeSpan LeakPause = TimeSpan.FromMilliseconds(1370);
 
-    private readonly StateSetup _states = new(run, copies);
+    private readonly StateSetup _states = new(process, held, copies);
 
-    /// <summary>Returns the result of the plan's trial; null after screening.</summary>
-    public TrialResult? ExecutePlan()
+    /// <summary>See <see cref="IApplication.Enter"/>.</summary>
+    public bool Enter(TrialState? state)
     {
-        if (run.Plan.Trial is { Kind: SimultaneousTrial })
+        held.Background.Prepare();
+        return state is null || _states.Enter(state);
+    }
+
+    /// <summary>Stores each stage in <see cref="HeldRequest.Result"/>, because the process may not survive the next.</summary>
+    public void Confirm(ConfirmJob job)
+    {
+        RequestTrial trial = job.Trial;
+        if (trial.Kind is SimultaneousTrial)
         {
-            new SimultaneousCopies(run, owner => copies.SendAsync(run.Plan.Trial, owner, CancellationToken.None)).Execute();
-            return null;
+            held.Result = new SimultaneousCopies(process, owner => copies.SendAsync(trial, owner, CancellationToken.None)).Execute(trial);
+            return;
         }
 
-        copies.Background.Prepare();
-        if (run.Plan.State is { } state && !_states.Enter(state))
+        if (!Enter(job.Plan.State))
         {
-            run.Obstacle = RequestGaps.StateNotReached;
-            return null;
+            return;
         }
 
-        if (run.Plan.Trial is not { } trial)
-        {
-            new Screening(run, this, copies).Execute();
-            return null;
-        }
-
-        run.Trials.Add(Execute(trial));
-
-        // The process may not survive the following hour, so the trial has its result before that.
+        held.Result = Execute(trial);
         if (trial is { FurtherRequest: not FurtherRequest.None, EndsWithRead: false })
         {
-            run.Trials[^1] = new FurtherRequests(run, copies).AwaitWork(run.Trials[^1]);
+            held.Result = new FurtherRequests(process, held, copies).AwaitWork(held.Result);
         }
-        else if (run.Plan.Waits)
+        else if (job.Waits)
         {
-            new Convergence(run, copies).Await();
+            new Convergence(process, held, copies).Await();
         }
-
-        return run.Trials[^1];
     }
 
     public TrialResult Execute(RequestTrial trial)
     {
         // The controls must know the databases before any further host starts.
-        var controls = new ControlHosts(run, copies);
+        var controls = new ControlHosts(process, held, copies);
         Prepare(trial);
-        ArmedFault? fault = run.Arm(trial);
+        ArmedFault? fault = held.Arm(trial);
         TrialResult result = trial switch
         {
-            { IsProbe: true } => new StateProbe(run, copies, trial).Execute(),
+            { IsProbe: true } => new StateProbe(process, held, copies, trial).Execute(),
             { Kind: Reference } or { IsSwap: true } => ExecuteSequence(trial),
             _ => ExecuteWith(fault, trial),
         };
@@ -69,7 +66,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         // A reference has the actors of its pair, but is not judged.
         if (trial is { EndsWithRead: true, Kind: not Reference })
         {
-            return new FurtherRequests(run, copies).ReadAgain(result, controls);
+            return new FurtherRequests(process, held, copies).ReadAgain(result, controls);
         }
 
         if (copies.Hosts.HasFailed)
@@ -77,7 +74,7 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             return result with { IsInjected = trial.IsProbe };
         }
 
-        bool keepsItsHosts = !trial.StartsHost && !trial.IsProbe && !run.Plan.IsStart;
+        bool keepsItsHosts = !trial.StartsHost && !trial.IsProbe && !held.Plan.IsStart;
         return keepsItsHosts && !result.First.IsFatal ? result with { Leak = FindLeak() } : result;
     }
 
@@ -87,8 +84,12 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
         _states.Renew();
         if (trial is { UsesReplica: true, Kind: not DelayTrial })
         {
-            // No control has shown that a new host keeps the database.
-            run.FrozenGaps ??= trial.EndsWithRead ? [.. run.Rows.Gaps, .. run.Calls.Gaps] : null;
+            if (trial.EndsWithRead)
+            {
+                // No control has shown that a new host keeps the database.
+                held.Gaps.Freeze();
+            }
+
             copies.Hosts.AddReplica();
         }
         else
@@ -96,9 +97,9 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
             copies.Hosts.RemoveReplica();
         }
 
-        run.Calls.Begin();
-        run.Errors.Clear();
-        run.Resources.Mark();
+        process.Calls.Begin();
+        process.Errors.Clear();
+        process.Resources.Mark();
         if (trial.Kind.ReplacesHost && !copies.HasHostStopped)
         {
             // The host remembers its workers at this call. After its stop, its services could no longer list them.
@@ -108,14 +109,14 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 
     private TrialResult ExecuteWith(ArmedFault? fault, RequestTrial trial)
     {
-        using var injected = new InjectedTrial(run, copies, trial, fault);
+        using var injected = new InjectedTrial(process, held, copies, trial, fault);
         return injected.Execute();
     }
 
     private TrialResult ExecuteSequence(RequestTrial trial)
     {
         bool isReversed = trial.Kind == Reference.PartnerFirst || trial.IsSwap;
-        RequestOutcome first = run.References is [] && run.Plan is { Trial: null, IsHandler: false, IsStart: false }
+        RequestOutcome first = held.IsScreening && held.Plan is { References: [], IsHandler: false, IsStart: false }
             ? CompleteFirstReference(trial)
             : copies.Complete(trial, isReversed ? CallOwners.Other : CallOwners.Request);
         bool hasSecond = trial.Kind != Reference.Once && Statuses.IsSuccess(first.Status);
@@ -125,17 +126,17 @@ internal sealed class CopyTrials(RequestRun run, RequestCopies copies)
 
     private RequestOutcome CompleteFirstReference(RequestTrial trial)
     {
-        using var unawaited = new UnawaitedWork(run, holds: false);
+        using var unawaited = new UnawaitedWork(process, holds: false);
         return copies.Complete(trial, CallOwners.Request) with { HasUnawaitedWork = unawaited.Exists };
     }
 
     private string? FindLeak()
     {
-        for (int check = 0; check < LeakChecks && run.Resources.FindSurplus() is not null; check++)
+        for (int check = 0; check < LeakChecks && process.Resources.FindSurplus() is not null; check++)
         {
-            run.Sleep(LeakPause);
+            process.Sleep(LeakPause);
         }
 
-        return run.Resources.FindSurplus();
+        return process.Resources.FindSurplus();
     }
 }

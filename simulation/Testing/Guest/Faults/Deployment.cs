@@ -1,8 +1,3 @@
-// A new host is expensive, so equivalent moments get one trial: a crash comes before the first write after each commit. A control run comes
-// first, in which a restart without pending work must leave the rows unchanged. Only the run that confirms a finding waits for a virtual
-// hour. The machines are paused for all but a few seconds of that hour, because a worker that polls each second would otherwise cost 3,600
-// queries.
-
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
@@ -16,10 +11,16 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Guest.Hosts;
 
+// A new host is expensive, so equivalent moments get one trial: a crash comes before the first write after each commit. A control run comes
+// first, in which a restart without pending work must leave the rows unchanged. Only the run that confirms a finding waits for a virtual
+// hour. The machines are paused for all but a few seconds of that hour, because a worker that polls each second would otherwise cost 3,600
+// queries.
+
+
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>The hosts that serve the copies of a request. Its methods block the calling thread.</summary>
-internal sealed class Deployment(RequestRun run, ApplicationHost original)
+internal sealed class Deployment(ObservedProcess process, GapLog gaps, ApplicationHost original)
 {
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
@@ -46,7 +47,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     public string[] Workers(bool haveEnded)
     {
         (Type Class, bool HasEnded)[] all = Current.Parts?.Workers() ?? [];
-        return Caller.Unsimulated(() => all.Where(one => one.HasEnded == haveEnded && run.Code.IsOfApplication(one.Class))
+        return Caller.Unsimulated(() => all.Where(one => one.HasEnded == haveEnded && process.Code.IsOfApplication(one.Class))
             .Select(static one => StartedWork.NameOf(one.Class)).ToArray());
     }
 
@@ -54,7 +55,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     public string? FindFrozenClock()
     {
         (string Name, string Time)[] before = Read();
-        run.Sleep(ClockTick);
+        process.Sleep(ClockTick);
         return Array.Find(Read(), clock => before.Contains(clock)).Name;
 
         (string Name, string Time)[] Read() => Current.Parts is { Stopping.IsCancellationRequested: false } parts ? parts.Clocks() : [];
@@ -66,14 +67,14 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     public StopEvidence? Stop(Task request, Action release)
     {
         Func<bool> hasStopped = BeginStop(Current, request);
-        if (!run.Wait(hasStopped, RequestTrial.HoldTime))
+        if (!process.Wait(hasStopped, RequestTrial.HoldTime))
         {
             release();
         }
 
-        bool isPrompt = run.Wait(hasStopped, ShutdownTimeoutMin);
-        bool hangs = !run.Wait(hasStopped, TimeLimit);
-        run.Hosts.End(Current);
+        bool isPrompt = process.Wait(hasStopped, ShutdownTimeoutMin);
+        bool hangs = !process.Wait(hasStopped, TimeLimit);
+        process.Hosts.End(Current);
         string? worker = isPrompt ? null : Workers(haveEnded: false).FirstOrDefault();
         if (worker is not null)
         {
@@ -88,7 +89,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     public void Replace()
     {
         Remove(Current);
-        SqliteLibraries sqlite = run.Session.Process.Assemblies.Sqlite;
+        SqliteLibraries sqlite = process.Hosted.Assemblies.Sqlite;
         if (sqlite.Connections.Exists(connection => (int)sqlite.Call("sqlite3_get_autocommit", connection.Handle) == 0))
         {
             Fail(RequestGaps.NewHost("would meet an open transaction of SQLite"));
@@ -112,7 +113,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     /// <summary>Starts a further host beside the calling thread, and calls the action in its execution context first.</summary>
     public Task AddPeerAsync(Action enter)
     {
-        _peers.Add(run.Hosts.Add());
+        _peers.Add(process.Hosts.Add());
         return StartAsync(_peers[^1], enter);
     }
 
@@ -126,7 +127,7 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     {
         if (host.Parts is not null)
         {
-            run.Wait(BeginStop(host, Task.CompletedTask), TimeLimit);
+            process.Wait(BeginStop(host, Task.CompletedTask), TimeLimit);
         }
 
         Remove(host);
@@ -142,14 +143,14 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
 
     private void Remove(ApplicationHost host)
     {
-        run.Hosts.End(host);
-        run.Sleep(Downtime);
-        foreach (WatchedConnection connection in run.Calls.Connections.ToArray())
+        process.Hosts.End(host);
+        process.Sleep(Downtime);
+        foreach (WatchedConnection connection in process.Calls.Connections.ToArray())
         {
             connection.OnEndOf(host.Life);
         }
 
-        run.Sleep(Downtime);
+        process.Sleep(Downtime);
     }
 
     // A derived factory repeats the whole configuration of the test.
@@ -162,18 +163,18 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
         return RunInAsync(host, () =>
         {
             enter?.Invoke();
-            run.Calls.Host.Value = host.Life;
+            process.Calls.Host.Value = host.Life;
             ProgramObjects.Call(ProgramObjects.Invoke(derive, original.Factory!, [unchanged]), WebHooks.FactoryServices.Name);
         });
     }
 
     private ApplicationHost? Start(bool isReplica)
     {
-        ApplicationHost host = run.Hosts.Add(isReplica);
-        run.Calls.Sending += NoteReset;
+        ApplicationHost host = process.Hosts.Add(isReplica);
+        process.Calls.Sending += NoteReset;
         Task start = StartAsync(host, enter: null);
-        run.Wait(() => start.IsCompleted, TimeLimit);
-        run.Calls.Sending -= NoteReset;
+        process.Wait(() => start.IsCompleted, TimeLimit);
+        process.Calls.Sending -= NoteReset;
         if (start.Exception?.InnerException?.GetBaseException() is { } cause)
         {
             Fail(Caller.Unsimulated(() => RequestGaps.NewHost($"throws {cause.GetType().Name} ({cause.Message.Split('\n')[0]})")));
@@ -190,25 +191,25 @@ internal sealed class Deployment(RequestRun run, ApplicationHost original)
     private void NoteReset(ObservedCall call)
     {
         if (Caller.Unsimulated(() => call.Protocol.IsSql && call.Statements.Any(static sql => sql.Facts.Deletes))
-            && run.Calls.Origins.MethodsOfCaller() is var stack
-            && Caller.Unsimulated(() => stack.Any(method => !run.Code.IsOfApplication(method.DeclaringType!))))
+            && process.Calls.Origins.MethodsOfCaller() is var stack
+            && Caller.Unsimulated(() => stack.Any(method => !process.Code.IsOfApplication(method.DeclaringType!))))
         {
             Fail(RequestGaps.StartChangesData);
         }
     }
 
-    private void Fail(CoverageGap gap) => (run.HostGap, HasFailed) = (HasFailed ? run.HostGap : gap, true);
+    private void Fail(CoverageGap gap) => (gaps.OfHosts, HasFailed) = (HasFailed ? gaps.OfHosts : gap, true);
 
     // The thread ends with its action or with the process. It inherits nothing from the trial.
     private Task RunInAsync(ApplicationHost host, Action action)
     {
         var ended = new TaskCompletionSource();
-        new Thread(Run, RequestRun.StackBytes) { Name = "deployment", IsBackground = true }.UnsafeStart();
+        new Thread(Run, ObservedProcess.StackBytes) { Name = "deployment", IsBackground = true }.UnsafeStart();
         return ended.Task;
 
         void Run()
         {
-            run.Calls.Host.Value = host.Life;
+            process.Calls.Host.Value = host.Life;
             try
             {
                 action();

@@ -1,9 +1,3 @@
-// Many tests call a mediator or a service without HTTP. The rewriter surrounds such calls in test assemblies, so this works with any
-// container and mediator, and sees the arguments before the service changes them. Proxies for the services would need interfaces, and would
-// change what the application resolves.
-// A copy is the same call in a new scope, with copied arguments. If it has another result or other writes, the call gets single faults in
-// the test's own scope instead. The test does not continue after such a trial, so its assertions cannot reveal an ignored failure.
-
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
@@ -13,13 +7,20 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 
+// Many tests call a mediator or a service without HTTP. The rewriter surrounds such calls in test assemblies, so this works with any
+// container and mediator, and sees the arguments before the service changes them. Proxies for the services would need interfaces, and would
+// change what the application resolves.
+// A copy is the same call in a new scope, with copied arguments. If it has another result or other writes, the call gets single faults in
+// the test's own scope instead. The test does not continue after such a trial, so its assertions cannot reveal an ignored failure.
+
+
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>
 /// Treats a method that a test calls on an object of its own as a request. That begins with its first call to a server. It has ended
 /// when the test resumes, makes a call from another statement, closes its database, or ends.
 /// </summary>
-internal sealed class DirectRequests(RequestRun run)
+internal sealed class DirectRequests(ObservedProcess process, HeldRequest? target)
 {
     private Invocation? _open;
     private DirectTrial? _trial;
@@ -34,22 +35,22 @@ internal sealed class DirectRequests(RequestRun run)
 
     public void Watch()
     {
-        run.Calls.Attribute = OwnerOf;
-        run.Session.Process.Assemblies.Sqlite.Closing = OnClosing;
-        run.Session.Began += _ => _isConcurrent = false;
-        run.Session.Ended += _ => End(hasFailed: false);
-        run.Session.Observer.Called += OnCall;
+        process.Calls.Attribute = OwnerOf;
+        process.Hosted.Assemblies.Sqlite.Closing = OnClosing;
+        process.Session.Began += _ => _isConcurrent = false;
+        process.Session.Ended += _ => End(hasFailed: false);
+        process.Observer.Called += OnCall;
     }
 
     private int OwnerOf(IReadOnlyList<MethodBase> methods)
     {
-        if (_hasEnded || !run.Session.IsInTest)
+        if (_hasEnded || !process.Session.IsInTest)
         {
             return 0;
         }
 
         MethodBase[] stack = [.. methods];
-        int entry = Caller.Unsimulated(() => run.Code.EntryIn(stack, run.Session.Current!));
+        int entry = Caller.Unsimulated(() => process.Code.EntryIn(stack, process.Session.Current!));
         if (entry < 0)
         {
             EndIfTestContinues(stack);
@@ -64,8 +65,8 @@ internal sealed class DirectRequests(RequestRun run)
             : (route, positions) == (_open.Request.Route, _open.Positions)))
         {
             End(hasFailed: false);
-            ObservedRequest request = run.Begin(route, isDirect: true);
-            run.SkipsPipeline = Caller.Unsimulated(() => ApplicationCode.HandlesMessages(stack[entry].DeclaringType!));
+            ObservedRequest request = process.Requests.Begin(route, isDirect: true);
+            target?.SkipsPipeline = Caller.Unsimulated(() => ApplicationCode.HandlesMessages(stack[entry].DeclaringType!));
             _open = new Invocation(request, Begin(request), stack[..(entry + 1)], callers, positions);
         }
 
@@ -76,7 +77,7 @@ internal sealed class DirectRequests(RequestRun run)
     {
         if (_open is not null)
         {
-            EndIfTestContinues([.. run.Calls.Origins.MethodsOfCaller()]);
+            EndIfTestContinues([.. process.Calls.Origins.MethodsOfCaller()]);
         }
     }
 
@@ -84,7 +85,7 @@ internal sealed class DirectRequests(RequestRun run)
     private void EndIfTestContinues(MethodBase[] stack)
     {
         if (_open is { } open && Caller.Unsimulated(() =>
-            run.Code.EntryIn(stack, run.Session.Current!) < 0 && ApplicationCode.BeginsInClassOf(open.Callers[^1], stack)))
+            process.Code.EntryIn(stack, process.Session.Current!) < 0 && ApplicationCode.BeginsInClassOf(open.Callers[^1], stack)))
         {
             End(hasFailed: false);
         }
@@ -93,13 +94,13 @@ internal sealed class DirectRequests(RequestRun run)
     /// <summary>Returns the owner of the request's calls.</summary>
     private int Begin(ObservedRequest request)
     {
-        run.Errors.Clear();
-        if (!run.IsTarget(request))
+        process.Errors.Clear();
+        if (target?.Is(request) != true)
         {
-            return run.NewOwner();
+            return process.Requests.NewOwner();
         }
 
-        _trial = new DirectTrial(run);
+        _trial = new DirectTrial(process, target);
         return CallOwners.Request;
     }
 
@@ -125,12 +126,12 @@ internal sealed class DirectRequests(RequestRun run)
         _open = null;
 
         // The exception of a failed task has not yet reached the test.
-        RequestError? error = run.Errors.Between(open.Methods, hasFailed ? open.Methods : open.Callers);
+        RequestError? error = process.Errors.Between(open.Methods, hasFailed ? open.Methods : open.Callers);
         int status = hasFailed || error is not null ? RequestOutcome.Threw : RequestOutcome.Returned;
         if (open.Owner != CallOwners.Request)
         {
-            _isConcurrent |= run.Calls.IsBusy;
-            run.List(open.Owner, open.Request with { Status = status, Gaps = _isConcurrent ? [RequestGaps.Concurrent] : [] });
+            _isConcurrent |= process.Calls.IsBusy;
+            process.Requests.List(open.Owner, open.Request with { Status = status, Gaps = _isConcurrent ? [RequestGaps.Concurrent] : [] });
             return;
         }
 

@@ -11,7 +11,7 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 /// Sends the <see cref="FurtherRequest"/> of a trial. A worker may pause after a failure, and a stale entry may expire, so the request is
 /// repeated after growing pauses. Its methods block the calling thread.
 /// </summary>
-internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
+internal sealed class FurtherRequests(ObservedProcess process, HeldRequest held, RequestCopies copies)
 {
     // With a pause of a minute, these reads cover more than a day.
     private const int SteadyReads = 1600;
@@ -22,7 +22,7 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
     // What outlasts the last of these pauses counts as permanent.
     private static readonly double[] MinutesForWorkers = [1, 4, 15, 40], MinutesForEntries = [0.25, 1, 4, 9, 47, 24 * 60, 31 * 24 * 60];
 
-    private UsualWork Work => field ??= new(new Expectation(run.Plan with { References = [.. run.References] }, partner: null));
+    private UsualWork Work => field ??= new(new Expectation(held.Plan, partner: null));
 
     /// <summary>Returns a second trial that shows a standstill after a screened one, or may show it; null if the host works.</summary>
     public TrialResult? FindStandstill(TrialResult trial)
@@ -38,7 +38,7 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
             return null;
         }
 
-        int earlierCalls = run.Calls.Count;
+        int earlierCalls = process.Calls.Count;
         RequestOutcome? next = Send(trial.Trial, way, earlierCalls);
 
         // The unfinished job of the trial may refuse a second one.
@@ -61,7 +61,7 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
 
     /// <summary>Completes a trial in its own run. A replay has no references there, so all requests are sent, whatever they do.</summary>
     public TrialResult AwaitWork(TrialResult trial) =>
-        Caller.Unsimulated(() => UsualWork.MayHaveEnded(trial)) ? AwaitWork(trial, run.Calls.Count, static _ => false) : trial;
+        Caller.Unsimulated(() => UsualWork.MayHaveEnded(trial)) ? AwaitWork(trial, process.Calls.Count, static _ => false) : trial;
 
     /// <summary>Adds a further read as the second outcome of a trial, with its references and its later repetitions.</summary>
     public TrialResult ReadAgain(TrialResult result, ControlHosts controls)
@@ -74,16 +74,18 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
         result = isFromCache ? controls.AddReferences(result, next) : result;
 
         // Screening leaves the wait to the run that confirms it.
-        bool awaitsExpiry = run.Plan.Trial is { HasWriter: true, UsesReplica: false };
+        bool awaitsExpiry = held.Confirmation?.Trial is { HasWriter: true, UsesReplica: false };
         if (!awaitsExpiry || result.ControlsOf(ControlKind.NewCaches) is not [var fresh] || next.Answer == fresh.Answer)
         {
             return result;
         }
 
-        List<RequestOutcome> later = run.Plan.ReadPeriod == TimeSpan.Zero
-            ? Repeat(trial, MinutesForEntries, run.Calls.Count, read => read.Answer == fresh.Answer)
-            : [KeepInUse(trial, next, run.Plan.ReadPeriod)];
-        return result with { Later = later, HasWaited = copies.Hosts.FindFrozenClock() is null && !copies.HasHostStopped };
+        TimeSpan period = held.Confirmation!.ReadPeriod;
+        List<RequestOutcome> later = period == TimeSpan.Zero
+            ? Repeat(trial, MinutesForEntries, process.Calls.Count, read => read.Answer == fresh.Answer)
+            : [KeepInUse(trial, next, period)];
+        bool hasWaited = copies.Hosts.FindFrozenClock() is null && !copies.HasHostStopped;
+        return result with { Later = later, ReadPeriod = period, HasWaited = hasWaited };
     }
 
     private static int SenderOf(FurtherRequest way) =>
@@ -92,7 +94,7 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
     // A worker may make a call only for its first job, such as one that loads its settings. Only a new process repeats that.
     private TrialResult? LeaveToOwnRun(TrialResult trial)
     {
-        RequestOutcome first = run.References[0].First;
+        RequestOutcome first = held.Plan.References[0].First;
         bool isOfWorker = first.Calls.Where(call => CallNames.AreSame(call.Name, trial.Trial.Call))
             .Any(call => LaterWork.IsLater(call, first) || (first.HasUnawaitedWork && call.Handler is null));
         FurtherRequest way = isOfWorker && trial.Trial.Kind is CallFailureTrial ? Work.ChooseRequestAfter(trial) : FurtherRequest.None;
@@ -114,7 +116,7 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
         List<RequestOutcome> outcomes = [];
         foreach (double minutes in pauseMinutes.TakeWhile(_ => outcomes is [] || !isEnough(outcomes[^1])))
         {
-            copies.Background.Skip(TimeSpan.FromMinutes(minutes));
+            held.Background.Skip(TimeSpan.FromMinutes(minutes));
             if (Send(trial, trial.FurtherRequest, earlierCalls) is not { } further)
             {
                 break;
@@ -131,16 +133,16 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
     {
         int readsOfDay = (int)Math.Ceiling(CacheEvidence.Permanence / period);
         int reads = readsOfDay is > ReadsBeyondExpiry and <= SteadyReads ? readsOfDay : ReadsBeyondExpiry;
-        run.Servers.During(() =>
+        process.Servers.During(() =>
         {
             bool hasLoaded = false;
             for (int read = 0; read < reads && !hasLoaded; read++)
             {
-                run.Servers.Pause();
-                copies.Background.Jump(period);
-                run.Calls.Begin();
+                process.Servers.Pause();
+                held.Background.Jump(period);
+                process.Calls.Begin();
                 hasLoaded = copies.SendCopy([], 0) != stale.Status
-                    || KeptLoads.QueriesOf(stale with { Calls = run.Calls.Calls }).Length > KeptLoads.QueriesOf(stale).Length;
+                    || KeptLoads.QueriesOf(stale with { Calls = process.Calls.Calls }).Length > KeptLoads.QueriesOf(stale).Length;
             }
         });
         return copies.Complete(trial, CallOwners.Request);
@@ -149,12 +151,12 @@ internal sealed class FurtherRequests(RequestRun run, RequestCopies copies)
     /// <summary>Returns null if nothing more can be observed.</summary>
     private RequestOutcome? Send(RequestTrial trial, FurtherRequest way, int earlierCalls)
     {
-        if (copies.HasHostStopped || (way == FurtherRequest.AfterRestore && !run.Rows.Restore()))
+        if (copies.HasHostStopped || (way == FurtherRequest.AfterRestore && !process.Rows.Restore()))
         {
             return null;
         }
 
         RequestOutcome outcome = copies.Complete(trial, SenderOf(way));
-        return outcome.HasHostStopped ? null : outcome with { Calls = [.. run.Calls.Calls.Skip(earlierCalls)] };
+        return outcome.HasHostStopped ? null : outcome with { Calls = [.. process.Calls.Calls.Skip(earlierCalls)] };
     }
 }

@@ -31,7 +31,7 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
         var answer = new TaskCompletionSource<WebAnswer>();
         object?[] copies = Caller.Unsimulated(() => ObjectGraph.Copy(Arguments, NotedGaps.Add));
         object?[] arguments = Array.ConvertAll(copies, argument => argument is CancellationToken ? cancellation : argument);
-        new Thread(Run, RequestRun.StackBytes) { Name = "handler", IsBackground = true }.Start();
+        new Thread(Run, ObservedProcess.StackBytes) { Name = "handler", IsBackground = true }.Start();
         return answer.Task;
 
         void Run()

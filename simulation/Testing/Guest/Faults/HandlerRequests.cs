@@ -14,26 +14,27 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 /// <summary>Treats a test's call of a mediator, or of another service that it has resolved, as a request.</summary>
 internal sealed class HandlerRequests
 {
-    private readonly RequestRun _run;
+    private readonly ObservedProcess _process;
+    private readonly HeldRequest? _target;
     private readonly List<ResolvedService> _services = [];
     private readonly List<Type> _forgottenTypes = [];
     private readonly List<(int Owner, ObservedRequest Request, Task? Result)> _returned = [];
     private readonly AsyncLocal<Frame?> _frame = new();
 
-    public HandlerRequests(RequestRun run)
+    public HandlerRequests(ObservedProcess process, HeldRequest? target)
     {
-        _run = run;
-        run.Session.Ended += _ => ListReturned();
+        (_process, _target) = (process, target);
+        process.Session.Ended += _ => ListReturned();
     }
 
     public bool OnCall(ThreadCall call, object? subject)
     {
         switch (call)
         {
-            case ThreadCall.AskProvider or ThreadCall.AskService when _run.Calls.Owner.Value != 0 && !EndThrownCall():
+            case ThreadCall.AskProvider or ThreadCall.AskService when _process.Calls.Owner.Value != 0 && !EndThrownCall():
                 return false;
             case ThreadCall.AskService:
-                return _run.Session.IsInTest && IsResolved(subject);
+                return _process.Session.IsInTest && IsResolved(subject);
             case ThreadCall.CallService when subject is object?[] values:
                 var method = Caller.Unsimulated(() =>
                     (MethodInfo)MethodBase.GetMethodFromHandle((RuntimeMethodHandle)values[0]!, (RuntimeTypeHandle)values[1]!)!);
@@ -57,7 +58,7 @@ internal sealed class HandlerRequests
             return false;
         }
 
-        (_frame.Value, _run.Calls.Owner.Value) = (frame.Outer, 0);
+        (_frame.Value, _process.Calls.Owner.Value) = (frame.Outer, 0);
         return true;
     }
 
@@ -70,21 +71,21 @@ internal sealed class HandlerRequests
         }
 
         var call = new HandlerCall(_services.FindLast(known => known.Instance == target)!, method, arguments);
-        if (Caller.Unsimulated(() => _run.Code.RouteOf(call)) is not { } route)
+        if (Caller.Unsimulated(() => _process.Code.RouteOf(call)) is not { } route)
         {
             return null;
         }
 
-        ObservedRequest request = _run.BeginHandler(route);
-        if (_run.IsTarget(request))
+        ObservedRequest request = _process.Requests.BeginHandler(route);
+        if (_target?.Is(request) == true)
         {
-            Hold(call);
+            Hold(call, _target);
         }
 
-        int owner = _run.Calls.Owner.Value = _run.NewOwner();
+        int owner = _process.Calls.Owner.Value = _process.Requests.NewOwner();
         return result =>
         {
-            _run.Calls.Owner.Value = 0;
+            _process.Calls.Owner.Value = 0;
             object? task = result is ValueType ? Caller.Unsimulated(() => Members.Read(result, "_obj")) : result;
             _returned.Add((owner, request, task as Task));
         };
@@ -133,41 +134,41 @@ internal sealed class HandlerRequests
         foreach ((int owner, ObservedRequest request, Task? result) in _returned)
         {
             bool hasFailed = result is { IsCompletedSuccessfully: false };
-            _run.List(owner, request with { Status = hasFailed ? RequestOutcome.Threw : RequestOutcome.Returned });
+            _process.Requests.List(owner, request with { Status = hasFailed ? RequestOutcome.Threw : RequestOutcome.Returned });
         }
 
         _returned.Clear();
     }
 
     // The threads inherit the ambient state of the test, such as its user, but not its synchronization context.
-    private void Hold(HandlerCall call)
+    private void Hold(HandlerCall call, HeldRequest held)
     {
         _frame.Value = null;
 
         // The application's own interface is resolved with its decorators.
-        _run.SkipsPipeline = Caller.Unsimulated(() => ApplicationCode.HandlesMessages(call.Service.Instance.GetType())
-            && !(call.Service.Type.IsInterface && _run.Session.Process.OwnCode.Contains(call.Service.Type)));
-        _run.Session.Ended += _ => AwaitEnd();
-        new Thread(() => Try(call), RequestRun.StackBytes) { Name = "trials", IsBackground = true }.Start();
+        held.SkipsPipeline = Caller.Unsimulated(() => ApplicationCode.HandlesMessages(call.Service.Instance.GetType())
+            && !(call.Service.Type.IsInterface && _process.Hosted.OwnCode.Contains(call.Service.Type)));
+        _process.Session.Ended += _ => AwaitEnd();
+        new Thread(() => Try(call, held), ObservedProcess.StackBytes) { Name = "trials", IsBackground = true }.Start();
         AwaitEnd();
 
-        void AwaitEnd() => _run.Session.Process.WaitUntil(static () => false, "the trials of its request");
+        void AwaitEnd() => _process.Hosted.WaitUntil(static () => false, "the trials of its request");
     }
 
-    private void Try(HandlerCall call)
+    private void Try(HandlerCall call, HeldRequest held)
     {
-        _run.Calls.Owner.Value = CallWatch.Unobserved;
-        if (_run.Plan.IsDirect)
+        _process.Calls.Owner.Value = CallWatch.Unobserved;
+        if (held.Plan.IsDirect)
         {
-            var trial = new DirectTrial(_run);
-            _run.Calls.Owner.Value = CallOwners.Request;
+            var trial = new DirectTrial(_process, held);
+            _process.Calls.Owner.Value = CallOwners.Request;
             bool hasFailed = call.Execute().Status != RequestOutcome.Returned;
-            _run.Calls.Owner.Value = CallWatch.Unobserved;
-            trial.End(hasFailed, hasFailed ? _run.Errors.Of(CallOwners.Request) : null);
+            _process.Calls.Owner.Value = CallWatch.Unobserved;
+            trial.End(hasFailed, hasFailed ? _process.Errors.Of(CallOwners.Request) : null);
         }
 
-        new CopyTrials(_run, new RequestCopies(_run, SendAsync, call.Service.FindHostStopping())).ExecutePlan();
-        _run.Session.Abandon();
+        held.Execute(new RequestCopies(_process, held, SendAsync, call.Service.FindHostStopping()));
+        _process.Session.Abandon();
 
         Task<WebAnswer> SendAsync(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation)
         {

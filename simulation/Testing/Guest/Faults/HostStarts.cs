@@ -15,25 +15,27 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 // is, because it may also create the schema. The rows are marked where its seeding begins, and restored after it. From that state, a
 // start is a request like any other: its copies are further hosts of the same factory.
 /// <summary>Treats the start of a host as a request, if the application inserts rows during it.</summary>
-internal sealed class HostStarts(RequestRun run)
+/// <param name="process">The process.</param>
+/// <param name="target">The request of the run, which may be a start; null if the run only observes.</param>
+internal sealed class HostStarts(ObservedProcess process, HeldRequest? target)
 {
     private HostLife? _marked;
     private bool _hasTestWritten;
 
     public bool OnCall(ThreadCall call, object? subject)
     {
-        ApplicationHost? started = run.Hosts.OfCaller;
-        run.Hosts.OnCall(call, subject);
-        if (call == ThreadCall.BeginHost && run.Calls.DefaultOwner == 0)
+        ApplicationHost? started = process.Hosts.OfCaller;
+        process.Hosts.OnCall(call, subject);
+        if (call == ThreadCall.BeginHost && process.Calls.DefaultOwner == 0)
         {
-            run.Calls.Host.Value!.StartOwner = run.NewOwner();
+            process.Calls.Host.Value!.StartOwner = process.Requests.NewOwner();
             _hasTestWritten = false;
-            run.Calls.Sending += OnSending;
+            process.Calls.Sending += OnSending;
         }
         else if (call == ThreadCall.EndHost && started is { Life.StartOwner: not 0 and var owner })
         {
             started.Life.StartOwner = 0;
-            run.Calls.Sending -= OnSending;
+            process.Calls.Sending -= OnSending;
             End(started, owner);
         }
 
@@ -42,22 +44,22 @@ internal sealed class HostStarts(RequestRun run)
 
     private void OnSending(ObservedCall call)
     {
-        if (run.Calls.Host.Value is not { StartOwner: not 0 } host)
+        if (process.Calls.Host.Value is not { StartOwner: not 0 } host)
         {
             return;
         }
 
-        if (run.Plan.IsStart && _marked is null && run.Plan.State!.Call is { } first && CallNames.AreSame(call.Name, first))
+        if (target?.Plan is { IsStart: true, State.Call: { } first } && _marked is null && CallNames.AreSame(call.Name, first))
         {
             _marked = host;
-            run.Rows.Mark();
+            process.Rows.Mark();
         }
 
         // What a fixture writes during the start would be repeated by each further host, as it never is in production.
-        if (run.Plan.Target is null && call.Writes && !_hasTestWritten)
+        if (target is null && call.Writes && !_hasTestWritten)
         {
-            IReadOnlyList<MethodBase> stack = run.Calls.Origins.MethodsOfCaller();
-            _hasTestWritten = Caller.Unsimulated(() => stack.Any(method => !run.Code.IsOfApplication(method.DeclaringType!)));
+            IReadOnlyList<MethodBase> stack = process.Calls.Origins.MethodsOfCaller();
+            _hasTestWritten = Caller.Unsimulated(() => stack.Any(method => !process.Code.IsOfApplication(method.DeclaringType!)));
         }
     }
 
@@ -65,30 +67,31 @@ internal sealed class HostStarts(RequestRun run)
     {
         if (host.Life == _marked)
         {
-            new Thread(() => Try(host), RequestRun.StackBytes) { Name = "trials", IsBackground = true }.UnsafeStart();
-            run.Session.Process.WaitUntil(static () => false, "the trials of its start");
+            new Thread(() => Try(host), ObservedProcess.StackBytes) { Name = "trials", IsBackground = true }.UnsafeStart();
+            process.Hosted.WaitUntil(static () => false, "the trials of its start");
         }
 
-        ObservedCall[] calls = Array.FindAll(run.Calls.Calls, call => call.Owner == owner);
-        if (run.Plan.Target is null && !_hasTestWritten && Caller.Unsimulated(() => Seeding.FirstWriteOf(calls)) is not null)
+        ObservedCall[] calls = Array.FindAll(process.Calls.Calls, call => call.Owner == owner);
+        if (target is null && !_hasTestWritten && Caller.Unsimulated(() => Seeding.FirstWriteOf(calls)) is not null)
         {
-            run.List(owner, new ObservedRequest(0, Route.Start) { Test = run.Session.Current!.Name, Status = RequestOutcome.Returned });
+            var start = new ObservedRequest(0, Route.Start) { Test = process.Session.Current!.Name, Status = RequestOutcome.Returned };
+            process.Requests.List(owner, start);
         }
     }
 
     // The thread ends with the process.
     private void Try(ApplicationHost first)
     {
-        run.Calls.Owner.Value = CallWatch.Unobserved;
+        process.Calls.Owner.Value = CallWatch.Unobserved;
         RequestCopies? copies = null;
-        copies = new RequestCopies(run, (_, _, enter, _) =>
+        copies = new RequestCopies(process, target!, (_, _, enter, _) =>
             AnswerAsync(copies!.Hosts.AddPeerAsync(enter)), first.Parts?.Stopping ?? default);
-        if (run.Rows.Restore())
+        if (process.Rows.Restore())
         {
-            new CopyTrials(run, copies).ExecutePlan();
+            target!.Execute(copies);
         }
 
-        run.Session.Abandon();
+        process.Session.Abandon();
     }
 
     private static Task<WebAnswer> AnswerAsync(Task start) => start.ContinueWith(

@@ -10,7 +10,7 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 // a database or cache that has no work pauses until the next contact, and then each of its timers that is due fires once. The application
 // never pauses, so its workers and timeouts are exact.
 /// <summary>Makes the waits of a run cheap.</summary>
-internal sealed class IdleServers(RequestRun run)
+internal sealed class IdleServers(ObservedProcess process, Shortcuts shortcuts)
 {
     // A server may finish the work of a request by itself, such as the expiry of a key. So at first, it only takes naps.
     private static readonly TimeSpan TimeOfNaps = TimeSpan.FromSeconds(61), Nap = TimeSpan.FromSeconds(2);
@@ -20,7 +20,7 @@ internal sealed class IdleServers(RequestRun run)
     private readonly List<Machine> _paused = [];
     private TimeSpan? _start;
 
-    private TimeSpan Now => run.World.Now;
+    private TimeSpan Now => process.World.Now;
 
     private bool IsLongWait => Now >= _start + TimeOfNaps;
 
@@ -38,7 +38,7 @@ internal sealed class IdleServers(RequestRun run)
         {
             while (Now < end && !until())
             {
-                run.Session.Observer.Hangs.Restart();
+                process.Observer.Hangs.Restart();
                 SleepUntil(until, Min(end, Now + (IsLongWait ? LongSleep : Nap)));
                 if (!IsLongWait)
                 {
@@ -57,22 +57,22 @@ internal sealed class IdleServers(RequestRun run)
             return;
         }
 
-        (_start, run.Calls.Contacting) = (Now, OnContact);
+        (_start, process.Calls.Contacting) = (Now, OnContact);
         waits();
         ResumeAll();
-        (_start, run.Calls.Contacting) = (null, null);
+        (_start, process.Calls.Contacting) = (null, null);
     }
 
     /// <summary>Pauses the servers that have had no traffic since the previous call.</summary>
     public void Pause()
     {
-        bool mayPause = IsLongWait || run.Plan.Shortcuts.HasFlag(Shortcuts.IdleServers);
-        Machine[] idle = mayPause && _start is not null ? Caller.Unsimulated(() => run.World.Machines.Where(IsIdle).ToArray()) : [];
+        bool mayPause = IsLongWait || shortcuts.HasFlag(Shortcuts.IdleServers);
+        Machine[] idle = mayPause && _start is not null ? Caller.Unsimulated(() => process.World.Machines.Where(IsIdle).ToArray()) : [];
         _contacted.Clear();
         if (idle is not [])
         {
             _paused.AddRange(idle);
-            run.World.Scheduler.Schedule(new ForMachines(idle, static server => server.Pause()), 0);
+            process.World.Scheduler.Schedule(new ForMachines(idle, static server => server.Pause()), 0);
         }
     }
 
@@ -102,16 +102,16 @@ internal sealed class IdleServers(RequestRun run)
 
     private bool IsIdle(Machine server)
     {
-        Machine tests = run.Session.Process.Machine;
+        Machine tests = process.Hosted.Machine;
         if (server == tests || server is not { IsOn: true, IsPaused: false } || _contacted.Contains(server))
         {
             return false;
         }
 
-        WatchedConnection[] open = [.. run.Calls.Connections.Where(connection => connection.Server.Machine == server)];
-        bool isStore = run.Calls.Sessions.Exists(session => session.Server == server)
+        WatchedConnection[] open = [.. process.Calls.Connections.Where(connection => connection.Server.Machine == server)];
+        bool isStore = process.Calls.Sessions.Exists(session => session.Server == server)
             || Array.Exists(open, static connection => connection.Protocol?.Role is ServerRole.Database or ServerRole.Cache);
-        bool hasOtherPeers = run.Session.Process.Shared.Traffic.Pairs
+        bool hasOtherPeers = process.Hosted.Shared.Traffic.Pairs
             .Any(pair => pair.Client != pair.Server && pair.Client != tests && (pair.Server == server || pair.Client == server));
         return isStore && !hasOtherPeers && !Array.Exists(open, static connection => connection.AwaitsAnswer || connection.IsBusy);
     }
@@ -125,7 +125,7 @@ internal sealed class IdleServers(RequestRun run)
 
         if (_paused.Remove(server))
         {
-            run.World.Scheduler.Schedule(new ForMachines([server], static paused => paused.Resume()), 0);
+            process.World.Scheduler.Schedule(new ForMachines([server], static paused => paused.Resume()), 0);
         }
     }
 }

@@ -6,6 +6,7 @@ using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Guest.Calls;
 using SimGraph.Hosting.Testing.Guest.Hosts;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Testing.Guest.Faults;
@@ -14,7 +15,8 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 /// Executes one trial: it starts the first actor, lets the trial's kind act while the call is held, observes the outcome, and repeats a
 /// request that has failed. It blocks the calling thread.
 /// </summary>
-internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, RequestTrial trial, ArmedFault? fault) : IHeldCall, IDisposable
+internal sealed class InjectedTrial(ObservedProcess process, HeldRequest held, RequestCopies copies, RequestTrial trial, ArmedFault? fault)
+    : IHeldCall, IDisposable
 {
     private const int ClientErrors = 400;
 
@@ -43,7 +45,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     public bool IsAnswered => Leader.IsCompleted;
 
     public bool IsSentAgain =>
-        run.Calls.Latest is { Fault: null } latest && CallNames.AreSame(latest.Name, trial.Call) && latest.Owner == Call.Owner;
+        process.Calls.Latest is { Fault: null } latest && CallNames.AreSame(latest.Name, trial.Call) && latest.Owner == Call.Owner;
 
     public bool IsSecondHeld => _secondSwitch is { IsInjected: true };
 
@@ -51,7 +53,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public TimeSpan LongHoldTime => trial.Hold == LongHold.Lease || Round > LongestHold ? LongestHold : Round;
 
-    private TimeSpan Round => copies.Background.Period + RequestTrial.HoldTime;
+    private TimeSpan Round => held.Background.Period + RequestTrial.HoldTime;
 
     private TimeSpan LongestHold =>
         (trial.Timeout - (2 * RequestTrial.HoldTime)) ?? (Call.Protocol.Role == ServerRole.Service ? LongestHttpCall : LongestQuery);
@@ -66,24 +68,24 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public TrialResult Execute()
     {
-        long step = run.World.Scheduler.Steps;
+        long step = process.World.Scheduler.Steps;
         fault?.Injected += OnInjected;
         RunActors();
         int? otherStatus = _other is null ? null : copies.StatusOf(_other);
         AnswerContent otherAnswer = _other is null ? default : RequestCopies.ContentOf(copies.LatestAnswer);
         int status = _host.Life.Ended is not null && !IsAnswered ? copies.Drop() : copies.StatusOf(_request!);
-        long answerStep = run.World.Scheduler.Steps;
+        long answerStep = process.World.Scheduler.Steps;
         AwaitLateFault(status);
         RequestOutcome first = copies.Observe(trial, status, otherStatus, step, earlierCalls: 0);
         first = first with { OtherAnswer = otherAnswer, AnswerStep = answerStep };
-        run.Calls.Disarm();
+        process.Calls.Disarm();
         if (_cancellation.IsCancellationRequested && status != RequestOutcome.Hung)
         {
             first = first with { Status = RequestOutcome.Cancelled };
         }
 
         bool canRepeat = IsInjected && _other is null && !first.HasHostStopped && !copies.Hosts.HasFailed;
-        bool wantsToRepeat = status >= ClientErrors || run.Plan.Retries || _repeatsSuccess;
+        bool wantsToRepeat = status >= ClientErrors || held.Confirmation is { Retries: true } || _repeatsSuccess;
         return new TrialResult(trial, first)
         {
             IsInjected = IsInjected,
@@ -97,9 +99,9 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     public void Dispose() => _cancellation.Dispose();
 
-    public void Wait(Func<bool> until, TimeSpan limit) => run.Wait(until, limit);
+    public void Wait(Func<bool> until, TimeSpan limit) => process.Wait(until, limit);
 
-    public void Sleep(TimeSpan time) => run.Sleep(time);
+    public void Sleep(TimeSpan time) => process.Sleep(time);
 
     public void SendSecondRequest()
     {
@@ -109,7 +111,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         }
 
         Task second = SendAsync(trial.SecondOwner);
-        run.Wait(() => second.IsCompleted || IsSecondHeld, RequestTrial.HoldTime);
+        process.Wait(() => second.IsCompleted || IsSecondHeld, RequestTrial.HoldTime);
     }
 
     // A callback of the token may block until the held call has ended.
@@ -137,7 +139,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     public void KillHost()
     {
         LoseCall();
-        run.Hosts.End(_host);
+        process.Hosts.End(_host);
     }
 
     public void ReplaceHost() => copies.Hosts.Replace();
@@ -149,7 +151,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     private void RunActors()
     {
         AwaitSlowPoll();
-        using UnawaitedWork? unawaited = HoldsTasks ? new UnawaitedWork(run, holds: true) : null;
+        using UnawaitedWork? unawaited = HoldsTasks ? new UnawaitedWork(process, holds: true) : null;
         _ = SendAsync(PartnerBegins ? CallOwners.Other : CallOwners.Request);
         if (trial.Kind is HeldCallTrial kind)
         {
@@ -157,11 +159,11 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         }
         else if (trial.Partner is not null)
         {
-            run.Wait(() => IsAnswered, TimeLimit);
-            run.Sleep(IHeldCall.ExecutionTime);
+            process.Wait(() => IsAnswered, TimeLimit);
+            process.Sleep(IHeldCall.ExecutionTime);
             if (Statuses.IsServerError(copies.StatusOf(SendAsync(CallOwners.Other))))
             {
-                run.Calls.Disarm();
+                process.Calls.Disarm();
                 copies.Retry(trial, CallOwners.Other);
             }
         }
@@ -178,8 +180,8 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
     {
         if (trial is { Hold: LongHold.Period, IsBackground: false } && Round > LongestQuery)
         {
-            copies.Background.Jump(Round);
-            run.Sleep(Round - (LongestQuery / 2));
+            held.Background.Jump(Round);
+            process.Sleep(Round - (LongestQuery / 2));
         }
     }
 
@@ -191,20 +193,20 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
 
     private void HoldCall(HeldCallTrial kind)
     {
-        run.Wait(() => fault!.IsInjected || IsAnswered, TimeLimit);
+        process.Wait(() => fault!.IsInjected || IsAnswered, TimeLimit);
         if (trial == RequestTrial.IdleRestart)
         {
-            copies.Background.Await(trial);
+            held.Background.Await(trial);
         }
         else if (trial.IsBackground || !kind.NeedsOpenRequest)
         {
-            run.Wait(() => IsInjected, run.Settling);
+            process.Wait(() => IsInjected, held.Background.Settling);
         }
 
         // If only the answer or the commit is held, the server first executes the rest.
         if (trial.Part != CallPart.Request)
         {
-            run.Sleep(IHeldCall.ExecutionTime);
+            process.Sleep(IHeldCall.ExecutionTime);
         }
 
         if (IsInjected)
@@ -212,17 +214,17 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             ArmSecondSwitch();
             kind.Disturb(this);
             _answersEarly = IsAnswered && !IsSecondHeld;
-            _timedOutAfter = trial.Hold == LongHold.None ? null : run.Errors.FindTimeout(after: Call.At) - Call.At;
+            _timedOutAfter = trial.Hold == LongHold.None ? null : process.Errors.FindTimeout(after: Call.At) - Call.At;
             _isVoid = trial.Hold != LongHold.None && IsHeldTooLong();
         }
 
         // A worker gives no sign of the end of its round, so it gets the whole time.
         if (IsSecondHeld)
         {
-            run.Wait(() => IsAnswered && !trial.IsBackground, RequestTrial.HoldTime);
+            process.Wait(() => IsAnswered && !trial.IsBackground, RequestTrial.HoldTime);
         }
 
-        run.Calls.Disarm();
+        process.Calls.Disarm();
     }
 
     // The second hold itself releases the first, and ends after a fixed time. This thread may be waiting for a host to start.
@@ -231,8 +233,9 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         if (trial.SecondSwitch is var (call, occurrence))
         {
             _secondSwitch =
-                run.Calls.Arm(trial.SecondOwner, call, occurrence, MachineFaultKind.Hold, RequestTrial.HoldTime, trial.UsesReplica);
-            _secondSwitch.Injected = held => run.World.Scheduler.Schedule(new ForMachines([held.Client], _ => fault!.Release()), 0);
+                process.Calls.Arm(trial.SecondOwner, call, occurrence, MachineFaultKind.Hold, RequestTrial.HoldTime, trial.UsesReplica);
+            _secondSwitch.Injected = second =>
+                process.World.Scheduler.Schedule(new ForMachines([second.Client], _ => fault!.Release()), 0);
         }
     }
 
@@ -241,7 +244,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         || (!trial.IsBackground && _answersEarly)
         || _timedOutAfter is not null;
 
-    private void HoldDuring(Task work) => run.Wait(() => work.IsCompleted, RequestTrial.HoldTime);
+    private void HoldDuring(Task work) => process.Wait(() => work.IsCompleted, RequestTrial.HoldTime);
 
     private void LoseCall() => _faulted?.Call = _faulted.Call with { Fault = MachineFaultKind.RequestLost, Effect = null };
 
@@ -251,7 +254,7 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
         // A task may begin with a long delay.
         if (HoldsTasks)
         {
-            copies.Background.Skip(TimeSpan.FromMinutes(1));
+            held.Background.Skip(TimeSpan.FromMinutes(1));
         }
 
         MachineFaultKind? kind = trial.Kind.Fault;
@@ -262,12 +265,12 @@ internal sealed class InjectedTrial(RequestRun run, RequestCopies copies, Reques
             return;
         }
 
-        run.Wait(() => fault!.IsInjected, run.Settling);
+        process.Wait(() => fault!.IsInjected, held.Background.Settling);
 
         // A client of SQLite repeats a refused statement until its timeout, and only then throws.
-        if (Array.Exists(run.Calls.Calls, static call => call.Fault is not null && call.Protocol == CallProtocol.Sqlite))
+        if (Array.Exists(process.Calls.Calls, static call => call.Fault is not null && call.Protocol == CallProtocol.Sqlite))
         {
-            run.Sleep(SqliteCalls.LockTime);
+            process.Sleep(SqliteCalls.LockTime);
         }
     }
 }

@@ -8,7 +8,7 @@ using SimGraph.Hosting.Testing.Guest.Hosts;
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
-internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, CancellationToken hostStopping)
+internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, RequestCopies.Sender send, CancellationToken hostStopping)
 {
     // Above the keys that tests usually choose.
     private const int FirstSwapKey = 1000;
@@ -24,12 +24,10 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     /// </summary>
     public delegate Task<WebAnswer> Sender(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation);
 
-    public BackgroundWork Background { get; } = new(run);
-
-    public Deployment Hosts { get; } = new(run, run.Hosts.Find(hostStopping) ?? run.Hosts.Add());
+    public Deployment Hosts { get; } = new(process, held.Gaps, process.Hosts.Find(hostStopping) ?? process.Hosts.Add());
 
     /// <summary>The held request; null unless it is one of HTTP.</summary>
-    public RequestMessage? Original { get => field is null ? null : field with { Route = run.Plan.Route }; init; }
+    public RequestMessage? Original { get => field is null ? null : field with { Route = held.Plan.Route }; init; }
 
     /// <summary>Counts the trials and references.</summary>
     public int Execution { get; set; }
@@ -52,15 +50,15 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     /// <summary>Executes a request without a fault. After a server error, it pauses and repeats the request.</summary>
     public RequestOutcome Complete(RequestTrial trial, int owner, params ReadOnlySpan<TimeSpan> pauses)
     {
-        run.Errors.Clear();
-        (long step, int earlierCalls) = (run.World.Scheduler.Steps, run.Calls.Count);
+        process.Errors.Clear();
+        (long step, int earlierCalls) = (process.World.Scheduler.Steps, process.Calls.Count);
         int status = StatusOf(SendAsync(trial, owner, CancellationToken.None));
         if (status < RequestOutcome.Threw || pauses.IsEmpty)
         {
             return Observe(trial, status, otherStatus: null, step, earlierCalls);
         }
 
-        run.Sleep(pauses[0]);
+        process.Sleep(pauses[0]);
         return Complete(trial, owner, pauses[1..]);
     }
 
@@ -75,7 +73,7 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
 
     public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {
-        RequestMessage? message = trial.Partner is { } index ? Caller.Unsimulated(() => MessageOf(run.Plan.Partners[index], owner)) : null;
+        RequestMessage? message = trial.Partner is { } index ? Caller.Unsimulated(() => MessageOf(held.Plan.Partners[index], owner)) : null;
         if (trial.FurtherRequest == FurtherRequest.PartnerReads && message is { Role: PartnerRole.OtherUser })
         {
             // Only the user differs, so that no parameter can explain another answer.
@@ -89,7 +87,7 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     public int StatusOf(Task<WebAnswer> request)
     {
 #pragma warning disable VSTHRD002 // The task has completed.
-        LatestAnswer = run.Wait(() => request.IsCompleted, TimeLimit) ? request.Result : null;
+        LatestAnswer = process.Wait(() => request.IsCompleted, TimeLimit) ? request.Result : null;
 #pragma warning restore VSTHRD002
         return LatestAnswer?.Status ?? RequestOutcome.Hung;
     }
@@ -103,27 +101,27 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
 
     public RequestOutcome Observe(RequestTrial trial, int status, int? otherStatus, long step, int earlierCalls)
     {
-        long answerStep = run.World.Scheduler.Steps;
-        Background.Await(trial);
+        long answerStep = process.World.Scheduler.Steps;
+        held.Background.Await(trial);
         bool hasStopped = HasHostStopped;
-        RequestOutcome outcome = run.Observe(status, step);
+        RequestOutcome outcome = held.Observe(status, step);
         RequestError?[] errors =
         [
-            hasStopped ? run.Errors.OfHost() : null,
-            status >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Request) : null,
-            (otherStatus ?? status) >= RequestOutcome.Threw ? run.Errors.Of(CallOwners.Other) : null,
+            hasStopped ? process.Errors.OfHost() : null,
+            status >= RequestOutcome.Threw ? process.Errors.Of(CallOwners.Request) : null,
+            (otherStatus ?? status) >= RequestOutcome.Threw ? process.Errors.Of(CallOwners.Other) : null,
         ];
         return outcome with
         {
             Answer = ContentOf(LatestAnswer),
             IsAnonymous = LatestAnswer is { IsAnonymous: true },
-            MayHaveNotified = run.Plan.IsHandler && ContentOf(LatestAnswer).Body == HandlerCall.Nothing
-                && run.Errors.Of(CallOwners.Request) is not null,
+            MayHaveNotified = held.Plan.IsHandler && ContentOf(LatestAnswer).Body == HandlerCall.Nothing
+                && process.Errors.Of(CallOwners.Request) is not null,
             AnswerStep = answerStep,
             OtherStatus = otherStatus,
             HasHostStopped = hasStopped,
             Errors = [.. errors.OfType<RequestError>()],
-            LateErrors = Statuses.IsSuccess(status) ? run.Errors.AfterAnswer() : [],
+            LateErrors = Statuses.IsSuccess(status) ? process.Errors.AfterAnswer() : [],
             Calls = [.. outcome.Calls.Skip(earlierCalls)],
         };
     }
@@ -131,10 +129,10 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
     private Task<WebAnswer> SendAsync(RequestMessage? message, ApplicationHost host, int owner, CancellationToken cancellation)
     {
         Task<WebAnswer>? answer = null;
-        run.Errors.AddRequest(() => answer is { IsCompleted: true });
+        process.Errors.AddRequest(() => answer is { IsCompleted: true });
         return answer = send(host == Hosts.Original ? null : host.Parts, message, Enter, cancellation);
 
-        void Enter() => (run.Calls.Owner.Value, run.Calls.Host.Value) = (owner, host.Life);
+        void Enter() => (process.Calls.Owner.Value, process.Calls.Host.Value) = (owner, host.Life);
     }
 
     /// <summary>Returns what an owner sends in a trial with a partner; null for the request as it is.</summary>
@@ -157,7 +155,7 @@ internal sealed class RequestCopies(RequestRun run, RequestCopies.Sender send, C
             return RequestValues.WithFresh(Original!, partner.Keys, number: 1);
         }
 
-        bool hasOwnRows = partner.Route == run.Plan.Route && partner.Origin?.Tests[^1] == run.Session.Run.Tests[^1].Name;
-        return hasOwnRows ? partner : partner with { Url = partner.UrlWithKeysOf(run.Plan.Route, Original!.Url) };
+        bool hasOwnRows = partner.Route == held.Plan.Route && partner.Origin?.Tests[^1] == held.Test;
+        return hasOwnRows ? partner : partner with { Url = partner.UrlWithKeysOf(held.Plan.Route, Original!.Url) };
     }
 }

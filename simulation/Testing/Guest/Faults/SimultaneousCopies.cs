@@ -1,6 +1,3 @@
-// The pools and caches of a web framework order two requests by accident, which hides their races from the detector. So the copies advance
-// in step: the first to reach a write waits there for the other. Timers and other background work wait in the same way for a further copy.
-
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Model.Coverage;
@@ -8,17 +5,21 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 
+// The pools and caches of a web framework order two requests by accident, which hides their races from the detector. So the copies advance
+// in step: the first to reach a write waits there for the other. Timers and other background work wait in the same way for a further copy.
+
+
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Sends copies of a request at the same time, for the race detector. It blocks the calling thread.</summary>
-internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswer>> send) : IRaceGuide
+internal sealed class SimultaneousCopies(ObservedProcess process, Func<int, Task<WebAnswer>> send) : IRaceGuide
 {
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
     private static readonly TimeSpan MeetingTime = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan BackgroundTime = TimeSpan.FromMinutes(61);
 
-    private readonly TestObjects _ofTests = new(run.Session.Process.OwnCode, run.Session.Process.Detector!.CreatedByTests);
+    private readonly TestObjects _ofTests = new(process.Hosted.OwnCode, process.Hosted.Detector!.CreatedByTests);
     private readonly SharedLocations _shared = new(NotedGaps.Add);
     private readonly Dictionary<int, Task<WebAnswer>> _copies = [];
     private readonly Dictionary<string, int> _arrivals = new(StringComparer.Ordinal);
@@ -36,33 +37,33 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
 
     private bool HaveBothEnded => !IsRunning(_pair.First) && !IsRunning(_pair.Second);
 
-    public void Execute()
+    public TrialResult Execute(RequestTrial trial)
     {
-        run.Session.Process.Detector!.Guide = this;
+        process.Hosted.Detector!.Guide = this;
         SendPair(CallOwners.Request, CallOwners.Other);
 
         // The second pair shares the entries that the first has added to caches.
-        if (HaveBothEnded && !_sharesContext && run.Session.IsInTest)
+        if (HaveBothEnded && !_sharesContext && process.Session.IsInTest)
         {
-            SendPair(run.NewOwner(), run.NewOwner());
+            SendPair(process.Requests.NewOwner(), process.Requests.NewOwner());
         }
 
-        long firstStep = run.World.Scheduler.Steps;
+        long firstStep = process.World.Scheduler.Steps;
         MeetBackgroundWork(
-            () => !_shared.Exist || !CheckLimits.BackgroundSteps.Allows(run.World.Scheduler.Steps - firstStep + 1, NotedGaps.Add),
+            () => !_shared.Exist || !CheckLimits.BackgroundSteps.Allows(process.World.Scheduler.Steps - firstStep + 1, NotedGaps.Add),
             BackgroundTime);
 
 #pragma warning disable VSTHRD002 // The tasks have completed.
         int[] statuses = [.. _copies.Values.Where(static copy => copy.IsCompletedSuccessfully).Select(static copy => copy.Result.Status)];
 #pragma warning restore VSTHRD002
         var best = new RequestOutcome(statuses.FirstOrDefault(Statuses.IsSuccess, RequestOutcome.Threw));
-        run.Trials.Add(new TrialResult(run.Plan.Trial!, best) { IsInjected = !_sharesContext });
+        return new TrialResult(trial, best) { IsInjected = !_sharesContext };
     }
 
     public Action? Reach(PendingAccess access)
     {
         // A timer inherits the owner of the copy that has created it, and outlives that copy.
-        int owner = run.Calls.Owner.Value;
+        int owner = process.Calls.Owner.Value;
         if (!IsRunning(owner))
         {
             return HoldForFurtherCopy(access);
@@ -139,17 +140,17 @@ internal sealed class SimultaneousCopies(RequestRun run, Func<int, Task<WebAnswe
 
     private void MeetBackgroundWork(Func<bool> isOver, TimeSpan limit)
     {
-        TimeSpan end = run.World.Now + limit;
-        while ((_isHolding || !isOver()) && run.World.Now < end && run.Session.IsInTest)
+        TimeSpan end = process.World.Now + limit;
+        while ((_isHolding || !isOver()) && process.World.Now < end && process.Session.IsInTest)
         {
-            run.Wait(() => _isHolding || isOver() || !run.Session.IsInTest, end - run.World.Now);
+            process.Wait(() => _isHolding || isOver() || !process.Session.IsInTest, end - process.World.Now);
             if (_isHolding)
             {
-                int further = run.NewOwner();
+                int further = process.Requests.NewOwner();
                 Send(further);
-                run.Wait(() => !IsRunning(further), HoldTime);
+                process.Wait(() => !IsRunning(further), HoldTime);
                 _isHolding = false;
-                run.Wait(() => _isHolding, MeetingTime);
+                process.Wait(() => _isHolding, MeetingTime);
             }
         }
     }

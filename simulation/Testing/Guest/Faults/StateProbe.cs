@@ -1,27 +1,27 @@
-// Many bugs need other data than a test has, such as the last item in stock. A state is a recipe, such as "after four repetitions", so a
-// recording needs no rows. It gets a screening and references of its own, and all rules apply unchanged. Real requests come before edits of
-// rows, because an edited row may be impossible in production, and so gives only a warning.
-
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
 
+// Many bugs need other data than a test has, such as the last item in stock. A state is a recipe, such as "after four repetitions", so a
+// recording needs no rows. It gets a screening and references of its own, and all rules apply unchanged. Real requests come before edits of
+// rows, because an edited row may be impossible in production, and so gives only a warning.
+
+
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Reaches the state of one trial, and sends the request there without a fault. It blocks the calling thread.</summary>
-internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTrial trial)
+internal sealed class StateProbe(ObservedProcess process, HeldRequest held, RequestCopies copies, RequestTrial trial)
 {
     private static readonly TimeSpan BeyondHour = TimeSpan.FromMinutes(61);
 
     // The timers that a long pause has made due need this time.
     private static readonly TimeSpan Awakening = TimeSpan.FromSeconds(10);
 
-    private readonly StateSetup _setup = new(run, copies);
+    private readonly StateSetup _setup = new(process, held, copies);
 
     private TrialState State => trial.State!;
 
@@ -41,22 +41,22 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
     // Only screening does this, so the references are known.
     private TrialResult? FindBoundary()
     {
-        if (run.References is [] || !_setup.Edit(State))
+        if (held.Plan.References is [] || !_setup.Edit(State))
         {
             return null;
         }
 
         RequestOutcome[] usual =
-            run.References.First(one => one.Trial.Kind == Reference.Sequence && one.Trial.Partner == State.Partner).Outcomes();
-        run.Calls.Begin();
+            held.Plan.References.First(one => one.Trial.Kind == Reference.Sequence && one.Trial.Partner == State.Partner).Outcomes();
+        process.Calls.Begin();
         int successes = 0, status = 0;
         while (successes < State.Count && IsAccepted(status = _setup.SendRepetition(State, successes)))
         {
-            run.Calls.Begin();
+            process.Calls.Begin();
             successes++;
         }
 
-        if (Caller.Unsimulated(() => LaterWork.WritesOf(run.References[0].First)) is not [])
+        if (Caller.Unsimulated(() => LaterWork.WritesOf(held.Plan.References[0].First)) is not [])
         {
             AwaitWorkers(status);
         }
@@ -67,11 +67,11 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         }
 
         // A rate limit in memory refuses the request even with the rows of the test.
-        RequestOutcome? again = run.Rows.Restore() ? Send() : null;
+        RequestOutcome? again = process.Rows.Restore() ? Send() : null;
         bool isInRows = successes > 1 && again is not null && IsAccepted(again.Status);
         if (successes > 1 && !isInRows)
         {
-            run.Gaps.Add(RequestGaps.LimitInMemory);
+            held.Gaps.Add(RequestGaps.LimitInMemory);
         }
 
         return new TrialResult(trial, new RequestOutcome(status))
@@ -82,7 +82,7 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         };
 
         bool IsAccepted(int code) =>
-            Statuses.IsSuccess(code) && Caller.Unsimulated(() => StateChoice.HasUsualWrites(run.Calls.Calls, usual));
+            Statuses.IsSuccess(code) && Caller.Unsimulated(() => StateChoice.HasUsualWrites(process.Calls.Calls, usual));
     }
 
     private TrialResult? WithManyRows()
@@ -92,31 +92,31 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
             return null;
         }
 
-        RowChange[] copied = [.. run.Rows.Changes().Where(row => row.Table == State.Table && row.Kind == RowChangeKind.Inserted)];
+        RowChange[] copied = [.. process.Rows.Changes().Where(row => row.Table == State.Table && row.Kind == RowChangeKind.Inserted)];
         return WithWorkers(Send()) with { CopiedRows = copied };
     }
 
     private TrialResult? WithManyJobs()
     {
-        run.Calls.Arm(CallOwners.Background, trial.Call, occurrence: 0, MachineFaultKind.Hold, duration: null);
-        long step = run.World.Scheduler.Steps;
+        process.Calls.Arm(CallOwners.Background, trial.Call, occurrence: 0, MachineFaultKind.Hold, duration: null);
+        long step = process.World.Scheduler.Steps;
         bool areAccepted = _setup.Repeat(State);
         int status = copies.SendCopy([], 0);
-        run.Calls.Disarm();
+        process.Calls.Disarm();
         TrialResult result = WithWorkers(copies.Observe(trial, status, otherStatus: null, step, earlierCalls: 0));
-        return areAccepted ? result.With(ControlKind.WithoutCause, run.Plan.Trial is null ? null : InTwoBatches()) : null;
+        return areAccepted ? result.With(ControlKind.WithoutCause, held.IsScreening ? null : InTwoBatches()) : null;
     }
 
     private RequestOutcome? InTwoBatches()
     {
-        if (!run.Rows.Restore())
+        if (!process.Rows.Restore())
         {
             return null;
         }
 
-        run.Calls.Begin();
+        process.Calls.Begin();
         copies.SendCopy([], 0);
-        copies.Background.Settle();
+        held.Background.Settle();
         return _setup.Repeat(State) ? AwaitWorkers(RequestOutcome.Returned) : null;
     }
 
@@ -124,24 +124,24 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
     private TrialResult WithWorkers(RequestOutcome answered)
     {
         var result = new TrialResult(trial, AwaitWorkers(answered.Status) with { Answer = answered.Answer, Step = answered.Step });
-        if (run.Plan.Trial is null)
+        if (held.IsScreening)
         {
             return result;
         }
 
-        copies.Background.Skip(BeyondHour);
+        held.Background.Skip(BeyondHour);
         return result with { Later = [AwaitWorkers(answered.Status)] };
     }
 
     /// <summary>Returns the outcome when a round of the workers changes nothing more, or when each row has had a round.</summary>
     private RequestOutcome AwaitWorkers(int status)
     {
-        RequestOutcome now = run.Observe(status, step: 0);
+        RequestOutcome now = held.Observe(status, step: 0);
         for (int round = 0; round <= State.Count; round++)
         {
             RequestOutcome before = now;
-            copies.Background.Settle();
-            now = run.Observe(status, step: 0);
+            held.Background.Settle();
+            now = held.Observe(status, step: 0);
             if (BackgroundWork.HaveSameChanges(before, now))
             {
                 break;
@@ -158,7 +158,7 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
             return null;
         }
 
-        run.Calls.Begin();
+        process.Calls.Begin();
         RequestOutcome later = copies.Retry(trial, CallOwners.Request);
 
         // The test's own token has expired.
@@ -167,8 +167,8 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
             return null;
         }
 
-        bool asksNewHost = Statuses.IsServerError(later.Status) && run.Plan.Trial is not null;
-        RequestOutcome? fresh = asksNewHost ? new ControlHosts(run, copies).SendToNewHost(trial, later) : null;
+        bool asksNewHost = Statuses.IsServerError(later.Status) && !held.IsScreening;
+        RequestOutcome? fresh = asksNewHost ? new ControlHosts(process, held, copies).SendToNewHost(trial, later) : null;
         return new TrialResult(trial, later).With(ControlKind.NewHost, fresh);
     }
 
@@ -176,7 +176,7 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
     private TrialResult? AcrossClockChange()
     {
         TimeSpan begin = TrialState.UntilClockChange - State.Time;
-        if (run.World.Now > begin - (2 * Awakening))
+        if (process.World.Now > begin - (2 * Awakening))
         {
             return null;
         }
@@ -184,23 +184,23 @@ internal sealed class StateProbe(RequestRun run, RequestCopies copies, RequestTr
         TrialResult result = SendPairAt(begin);
 
         // The clocks change at a full hour, at which a quota or a bucket may begin on any day.
-        return result.With(ControlKind.WithoutCause, run.Rows.Restore() ? SendPairAt(begin + TimeSpan.FromHours(2)).Second : null);
+        return result.With(ControlKind.WithoutCause, process.Rows.Restore() ? SendPairAt(begin + TimeSpan.FromHours(2)).Second : null);
     }
 
     private TrialResult SendPairAt(TimeSpan begin)
     {
-        copies.Background.Jump(begin - Awakening - run.World.Now);
-        run.Sleep(begin - run.World.Now);
-        run.Calls.Begin();
-        long step = run.World.Scheduler.Steps;
+        held.Background.Jump(begin - Awakening - process.World.Now);
+        process.Sleep(begin - process.World.Now);
+        process.Calls.Begin();
+        long step = process.World.Scheduler.Steps;
         int status = copies.SendCopy([], 0);
-        run.Sleep(State.Time);
-        return new TrialResult(trial, run.Observe(status, step)) { Second = copies.Complete(trial, CallOwners.Other) };
+        process.Sleep(State.Time);
+        return new TrialResult(trial, held.Observe(status, step)) { Second = copies.Complete(trial, CallOwners.Other) };
     }
 
     private RequestOutcome Send()
     {
-        run.Calls.Begin();
+        process.Calls.Begin();
         return copies.Complete(trial, CallOwners.Request);
     }
 }

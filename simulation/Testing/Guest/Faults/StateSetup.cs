@@ -8,7 +8,7 @@ using SimGraph.Hosting.Requests.Trials;
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Brings the application into a <see cref="TrialState"/>. Its methods block, and return false if they fail.</summary>
-internal sealed class StateSetup(RequestRun run, RequestCopies copies)
+internal sealed class StateSetup(ObservedProcess process, HeldRequest held, RequestCopies copies)
 {
     // The request and its partner keep the first two keys.
     private const int FirstSpareKey = 2;
@@ -32,18 +32,18 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
             return false;
         }
 
-        copies.Background.Settle();
-        run.Rows.MarkAgain();
+        held.Background.Settle();
+        process.Rows.MarkAgain();
         return true;
     }
 
     /// <summary>Precedes each execution. What the last one has renewed in memory cannot be restored, so it must expire again.</summary>
     public void Renew()
     {
-        if (run.Plan.State is { Kind: StateKind.Later, Time: var time })
+        if (held.Plan.State is { Kind: StateKind.Later, Time: var time })
         {
-            copies.Background.Skip(time);
-            _ = run.Rows.Restore();
+            held.Background.Skip(time);
+            _ = process.Rows.Restore();
         }
     }
 
@@ -54,7 +54,7 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
         for (int sent = 0; sent < requests; sent++)
         {
             bool hasSucceeded = Statuses.IsSuccess(SendOnce().Status);
-            if ((sent == 0 && !hasSucceeded) || (!state.KeepsRows && !run.Rows.Restore()))
+            if ((sent == 0 && !hasSucceeded) || (!state.KeepsRows && !process.Rows.Restore()))
             {
                 return false;
             }
@@ -75,14 +75,14 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
 
         RowChange? row = SendOnce().Rows.Where(one => one.Table == table && StateChoice.IsExisting(one))
             .FirstOrDefault(one => state.Column is null || one.Columns.Any(column => Moves(column, state)));
-        if (!run.Rows.Restore() || row is null)
+        if (!process.Rows.Restore() || row is null)
         {
             return false;
         }
 
         return state.Column is { } name
-            ? run.Rows.SetValue(table, row.Key, name, state.Value!)
-            : run.Rows.CopyRow(table, row.Key, state.Count);
+            ? process.Rows.SetValue(table, row.Key, name, state.Value!)
+            : process.Rows.CopyRow(table, row.Key, state.Count);
     }
 
     public bool Repeat(TrialState state) =>
@@ -90,21 +90,21 @@ internal sealed class StateSetup(RequestRun run, RequestCopies copies)
 
     /// <summary>Returns the status.</summary>
     public int SendRepetition(TrialState state, int number) =>
-        copies.SendCopy(state.Partner is { } index ? run.Plan.Partners[index].Keys : [], FirstSpareKey + number);
+        copies.SendCopy(state.Partner is { } index ? held.Plan.Partners[index].Keys : [], FirstSpareKey + number);
 
     // One long pause is cheap, but a worker that keeps a session alive would miss its rounds. So a finding needs many short ones.
     private void LetPass(TimeSpan time)
     {
-        int steps = run.Plan.Trial is { IsProbe: true } ? (int)Math.Clamp(time / ShortestStep, 1, StepsOfTime) : 1;
-        run.Servers.During(() =>
+        int steps = held.Confirmation?.Trial is { IsProbe: true } ? (int)Math.Clamp(time / ShortestStep, 1, StepsOfTime) : 1;
+        process.Servers.During(() =>
         {
             for (int step = 1; step < steps; step++)
             {
-                run.Servers.Pause();
-                copies.Background.Jump(time / steps);
+                process.Servers.Pause();
+                held.Background.Jump(time / steps);
             }
         });
-        copies.Background.Skip(time / steps);
+        held.Background.Skip(time / steps);
     }
 
     // A transfer changes one column in two rows, and only the debit moves toward the boundary.

@@ -19,7 +19,7 @@ internal sealed class UnawaitedWork : IDisposable
     // After this many holds have reached their time limit, nothing more is held, so that the request meets none of the usual timeouts.
     private const int ExpiredHolds = 3;
 
-    private readonly RequestRun _run;
+    private readonly ObservedProcess _process;
     private readonly bool _holds;
     private readonly List<Task> _started = [];
     private long _examinedStep = -1;
@@ -27,29 +27,29 @@ internal sealed class UnawaitedWork : IDisposable
     private bool _hasRun;
     private bool _isDisposed;
 
-    /// <param name="run">The run, just before it sends the request.</param>
+    /// <param name="process">The process, just before it sends the request.</param>
     /// <param name="holds">Whether such code waits until this object is disposed.</param>
-    public UnawaitedWork(RequestRun run, bool holds)
+    public UnawaitedWork(ObservedProcess process, bool holds)
     {
-        (_run, _holds) = (run, holds);
-        run.Session.Observer.Gate += OnPoint;
-        run.Session.Observer.Called += OnCall;
+        (_process, _holds) = (process, holds);
+        process.Observer.Gate += OnPoint;
+        process.Observer.Called += OnCall;
     }
 
     /// <summary>Whether such code has run, or a method that the request has started has outlived it.</summary>
     public bool Exists => _hasRun || HasOutlivedRequest;
 
-    private bool HasOutlivedRequest => _started.Exists(static method => !method.IsCompleted) && _run.Errors.IsAfterAnswer;
+    private bool HasOutlivedRequest => _started.Exists(static method => !method.IsCompleted) && _process.Errors.IsAfterAnswer;
 
-    private bool IsOfRequest => _run.Calls.Owner.Value == CallOwners.Request;
+    private bool IsOfRequest => _process.Calls.Owner.Value == CallOwners.Request;
 
     private bool IsWatching => (_holds ? _expired < ExpiredHolds : !_hasRun) && ThreadControl.Self is { Initializers: 0 };
 
     public void Dispose()
     {
         _isDisposed = true;
-        _run.Session.Observer.Gate -= OnPoint;
-        _run.Session.Observer.Called -= OnCall;
+        _process.Observer.Gate -= OnPoint;
+        _process.Observer.Called -= OnCall;
     }
 
     private static bool Serves(MethodBase method) => method.Module.ScopeName is var module
@@ -57,14 +57,14 @@ internal sealed class UnawaitedWork : IDisposable
 
     private void OnPoint(ThreadCall call)
     {
-        long step = _run.World.Scheduler.Steps;
+        long step = _process.World.Scheduler.Steps;
         if (call != ThreadCall.Switch || step == _examinedStep || !IsWatching)
         {
             return;
         }
 
         _examinedStep = step;
-        if (MayBeUnawaited(IsOfRequest) && _run.Calls.Origins.StackOfCaller().Examine(IsUnawaited))
+        if (MayBeUnawaited(IsOfRequest) && _process.Calls.Origins.StackOfCaller().Examine(IsUnawaited))
         {
             OnUnawaited();
         }
@@ -91,11 +91,12 @@ internal sealed class UnawaitedWork : IDisposable
     }
 
     // After the answer, the other workers of the host say nothing about this request.
-    private bool MayBeUnawaited(bool isOfRequest) => _holds || isOfRequest || !_run.Errors.IsAfterAnswer;
+    private bool MayBeUnawaited(bool isOfRequest) => _holds || isOfRequest || !_process.Errors.IsAfterAnswer;
 
     private void NoteStart(Task method)
     {
-        if (!_holds && IsOfRequest && AsyncFrame.TypeOfNew(method) is { } type && Caller.Unsimulated(() => _run.Code.IsOfApplication(type)))
+        if (!_holds && IsOfRequest && AsyncFrame.TypeOfNew(method) is { } type
+            && Caller.Unsimulated(() => _process.Code.IsOfApplication(type)))
         {
             _started.RemoveAll(static earlier => earlier.IsCompleted);
             _started.Add(method);
@@ -103,15 +104,15 @@ internal sealed class UnawaitedWork : IDisposable
     }
 
     private bool IsUnawaited(Task resumed) =>
-        AsyncFrame.In(resumed) is [var own, ..] && _run.Code.IsOfApplication(own.Type)
+        AsyncFrame.In(resumed) is [var own, ..] && _process.Code.IsOfApplication(own.Type)
         && !AsyncStack.ContinuationsOf(resumed).SelectMany(AsyncFrame.In).Any(static waiting => Serves(waiting.Method));
 
     // Only the callers count: unawaited code may call ASP.NET Core too.
     private bool IsUnawaited(IEnumerable<MethodBase> stack)
     {
         MethodBase[] methods = [.. stack];
-        int outermost = Array.FindLastIndex(methods, method => _run.Session.Process.OwnCode.Contains(method.DeclaringType));
-        return outermost >= 0 && _run.Code.IsOfApplication(methods[outermost].DeclaringType!) && !methods.Skip(outermost).Any(Serves);
+        int outermost = Array.FindLastIndex(methods, method => _process.Hosted.OwnCode.Contains(method.DeclaringType));
+        return outermost >= 0 && _process.Code.IsOfApplication(methods[outermost].DeclaringType!) && !methods.Skip(outermost).Any(Serves);
     }
 
     private void OnUnawaited()
@@ -121,7 +122,7 @@ internal sealed class UnawaitedWork : IDisposable
         {
             Caller.Threads.Suspend(RequestTrial.HoldTime, () => _isDisposed);
             _expired += _isDisposed ? 0 : 1;
-            _examinedStep = _run.World.Scheduler.Steps;
+            _examinedStep = _process.World.Scheduler.Steps;
         }
     }
 }

@@ -3,25 +3,29 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Guest.Calls;
 
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
-/// <summary>Receives the HTTP requests of the tests from the adapter. It lists them, and holds the target during its trials.</summary>
-internal sealed class WebRequests(RequestRun run)
+/// <summary>Receives the HTTP requests of the tests from the adapter. It lists them, and holds each target during its trials.</summary>
+internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldRequest> targets)
 {
+    private readonly ClientTimeout? _timeout = process.Session.Run.Job is TourJob ? new(process) : null;
+    private (CancellationToken Host, TimeSpan Settling) _previousStop;
+
     public void Watch(Assembly runner)
     {
-        if (run.Session.Process.Assemblies.FindDependency(new AssemblyName { Name = "Microsoft.AspNetCore.TestHost" }) is null)
+        if (process.Hosted.Assemblies.FindDependency(new AssemblyName { Name = "Microsoft.AspNetCore.TestHost" }) is null)
         {
             return;
         }
 
         var watch = Caller.Unsimulated(() => runner.GetType("SimGraph.TestRunner.Web.WebHosts", throwOnError: true)!.GetMethod("Watch")!
             .CreateDelegate<Action<Func<WebArrival, Task>, Action<WebRoute>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
-        run.Rows.SaveSessions = run.Hosts.SaveSessions;
-        watch(HandleAsync, run.Plan.Target is null ? AddRoute : null, run.Hosts.OnPipeline, new StubCalls(run.Calls).Begin);
+        process.Rows.SaveSessions = process.Hosts.SaveSessions;
+        watch(HandleAsync, targets is [] ? AddRoute : null, process.Hosts.OnPipeline, new StubCalls(process.Calls).Begin);
     }
 
     // The driver keeps the listed requests of all tests in memory. RequestTargets reports the gap if it needs an omitted body.
@@ -43,76 +47,104 @@ internal sealed class WebRequests(RequestRun run)
 
     private static Route RouteOf(WebRoute route) => Route.OfHttp(route.Method, route.Pattern);
 
-    private void AddRoute(WebRoute route) => run.Routes.Add(RouteOf(route));
+    private void AddRoute(WebRoute route) => process.Requests.AddRoute(RouteOf(route));
 
     private Task HandleAsync(WebArrival arrival)
     {
-        int owner = run.Calls.Owner.Value = run.NewOwner();
-        run.Calls.Host.Value = run.Hosts.Find(arrival.HostStopping)?.Life;
-        if (run.IsHolding || !run.Session.IsInTest)
+        int owner = process.Calls.Owner.Value = process.Requests.NewOwner();
+        process.Calls.Host.Value = process.Hosts.Find(arrival.HostStopping)?.Life;
+        if (process.Requests.IsHolding || !process.Session.IsInTest)
         {
             return arrival.Continue(static (_, _, _) => { });
         }
 
-        ObservedRequest request = run.Begin(Route.None, isDirect: false);
-        if (run.IsTarget(request) && arrival.Message is not null)
+        ObservedRequest request = process.Requests.Begin(Route.None, isDirect: false);
+        if (targets.FirstOrDefault(target => target.Is(request)) is { } held && arrival.Message is not null)
         {
-            return HoldAsync(arrival);
+            return _timeout is null ? HoldAsync(() => Finish(held, arrival)) : VisitAsync(held, arrival);
         }
 
         return arrival.Continue((route, status, notes) =>
         {
             int meaning = notes is [] ? status : Caller.Unsimulated(() => new PageNotes(notes).MeaningOf(status, HasWritten));
-            run.List(owner, WithMessage(request with { Route = RouteOf(route), Status = meaning, Notes = notes }, arrival.Message));
+            request = request with { Route = RouteOf(route), Status = meaning, Notes = notes };
+            process.Requests.List(owner, WithMessage(request, arrival.Message));
         });
 
-        bool HasWritten() => run.Calls.Calls.Any(call => call.Owner == owner && call.Writes);
+        bool HasWritten() => process.Calls.Calls.Any(call => call.Owner == owner && call.Writes);
     }
 
-    // The thread ends with its trials or with the process. It has no execution context, so the copies inherit nothing from the original.
-    private Task HoldAsync(WebArrival arrival)
+    /// <summary>Executes trials on a thread without an execution context, so the copies inherit nothing from the original.</summary>
+    /// <param name="execute">Returns how the test continues; null to end the process.</param>
+    private Task HoldAsync(Func<Func<Task>?> execute)
     {
-        run.IsHolding = true;
+        process.Requests.IsHolding = true;
 
         // A test with a time limit ends during the trials, and its shared fixtures must outlive them.
-        run.Session.Ended += _ => run.Session.Process.WaitUntil(() => !run.IsHolding, "the trials of its request");
+        process.Session.Ended += _ => process.Hosted.WaitUntil(() => !process.Requests.IsHolding, "the trials of its request");
         var relayed = new TaskCompletionSource<Task>();
-        new Thread(Try, RequestRun.StackBytes) { Name = "trials", IsBackground = true }.UnsafeStart();
+        new Thread(Try, ObservedProcess.StackBytes) { Name = "trials", IsBackground = true }.UnsafeStart();
         return relayed.Task.Unwrap();
 
         void Try()
         {
-            run.Calls.Owner.Value = CallWatch.Unobserved;
+            process.Calls.Owner.Value = CallWatch.Unobserved;
 
             // The sender of an .http file has had a mark of its own.
-            run.Rows.Close();
-            if (ExecutePlan(arrival) is { } answer)
+            process.Rows.Close();
+            if (execute() is { } continuation)
             {
-                (run.IsHolding, run.HasTestContinued, run.Calls.DefaultOwner) = (false, true, 0);
-                run.Rows.Close();
-                relayed.SetResult(answer.Relay());
+                (process.Requests.IsHolding, process.Calls.DefaultOwner) = (false, 0);
+                process.Rows.Close();
+                relayed.SetResult(continuation());
             }
             else
             {
-                run.Session.Abandon();
+                process.Session.Abandon();
             }
         }
     }
 
-    /// <summary>Returns the answer with which the test continues, if any.</summary>
-    private WebAnswer? ExecutePlan(WebArrival arrival)
+    // The test continues with the response of a single trial if that looks as it expects.
+    private Func<Task>? Finish(HeldRequest held, WebArrival arrival)
+    {
+        RequestCopies copies = CopiesOf(held, arrival);
+        held.Execute(copies);
+        bool isPlain = held.Confirmation is { Waits: false, Trial: { FurtherRequest: FurtherRequest.None, State: null, Partner: null } };
+        bool hasSucceeded = held.Result is { Second: null, Trial.StartsHost: false, First: { OtherStatus: null, HasHostStopped: false } }
+            && Statuses.IsSuccess(held.Result.First.Status);
+        bool isAwaited = !arrival.ClientLeft.IsCancellationRequested && process.Session is { IsInTest: true, Engine: null };
+        held.HasTestContinued = isPlain && hasSucceeded && isAwaited;
+        return held.HasTestContinued ? copies.LatestAnswer?.Relay : null;
+    }
+
+    // Screening leaves the rows as they were, so the original request can follow it.
+    private async Task VisitAsync(HeldRequest held, WebArrival arrival)
+    {
+        _timeout!.Cancel();
+        await HoldAsync(() => Visit(held, arrival) ? static () => Task.CompletedTask : null).ConfigureAwait(false);
+        await arrival.Continue(static (_, _, _) => { }).ConfigureAwait(false);
+    }
+
+    /// <summary>Returns whether the tour continues.</summary>
+    private bool Visit(HeldRequest held, WebArrival arrival)
+    {
+        // An idle host is watched only once.
+        held.Background.Settling = _previousStop.Host == arrival.HostStopping ? _previousStop.Settling : TimeSpan.Zero;
+        process.Fakes.Forget();
+        process.Rows.RenewBudget();
+        held.Execute(CopiesOf(held, arrival));
+        _previousStop = (arrival.HostStopping, held.Background.Settling);
+        return !held.Screening!.IsDamaged && targets.Any(static target => target.Screening is null);
+    }
+
+    private RequestCopies CopiesOf(HeldRequest held, WebArrival arrival)
     {
         WebMessage original = arrival.Message!.Value;
-        var copies = new RequestCopies(run, SendAsync, arrival.HostStopping)
+        return new RequestCopies(process, held, SendAsync, arrival.HostStopping)
         {
             Original = new RequestMessage(original.Method, original.Url, original.Headers, Convert.ToBase64String(original.Body)),
         };
-        TrialResult? result = new CopyTrials(run, copies).ExecutePlan();
-        bool isAsTestExpects = run.Plan is { Waits: false, Trial: { FurtherRequest: FurtherRequest.None, State: null, Partner: null } }
-            && result is { Second: null, Trial.StartsHost: false, First: { OtherStatus: null, HasHostStopped: false } }
-            && Statuses.IsSuccess(result.First.Status) && !arrival.ClientLeft.IsCancellationRequested
-                && run.Session is { IsInTest: true, Engine: null };
-        return isAsTestExpects ? copies.LatestAnswer : null;
 
         Task<WebAnswer> SendAsync(WebHostParts? host, RequestMessage? partner, Action enter, CancellationToken cancellation) =>
             (host?.Send ?? arrival.Send)(partner is null ? original : MessageOf(partner), enter, cancellation);

@@ -128,9 +128,12 @@ internal sealed class CommittedRows
     /// <summary>Like <see cref="Changes"/>, for a caller that does not keep them until the end of the run.</summary>
     public IReadOnlyList<RowChange> Peek()
     {
-        _budget = new RowBudget(_gaps);
+        RenewBudget();
         return Changes();
     }
+
+    /// <summary>Lets the changes so far no longer count toward the limit of a run.</summary>
+    public void RenewBudget() => _budget = new RowBudget(_gaps);
 
     /// <summary>Undoes the changes since <see cref="Mark"/>. Returns false if that fails, for example because of a leaked lock.</summary>
     public bool Restore() => Restore(out _);

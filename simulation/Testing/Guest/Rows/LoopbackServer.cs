@@ -15,7 +15,7 @@ internal sealed class LoopbackServer(HostedProcess process, Machine machine, int
     public IReadOnlyDictionary<string, string> Variables => variables;
 
     public bool IsAccepted(string table) =>
-        Compute(() => TestSession.Of(process).Run.Requests!.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table)));
+        Compute(() => TestSession.Of(process).Run.Target?.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table)) == true);
 
     public IServerLink Connect() => new LoopbackLink(process, machine, port);
 

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Guest.Applications;
 using SimGraph.Hosting.Testing.Guest.Containers;
@@ -60,7 +61,7 @@ internal sealed class TestRunExtension(TestPlan plan, string runners, ParentChan
             return;
         }
 
-        if (plan.Test.Requests is not null)
+        if (plan.Test.Job is not null)
         {
             // Only results about requests are reused, so no other run pays for refilling these.
             FrameworkCaches.Clear(process.Assemblies.Assemblies);
@@ -74,10 +75,10 @@ internal sealed class TestRunExtension(TestPlan plan, string runners, ParentChan
         if (process.Detector is { } detector)
         {
             // Of all trials, only simultaneous copies report data races.
-            detector.NeedsGuide = plan.Test is { IsSimultaneous: true } or { Requests.Target: not null, IsDescribed: false };
+            detector.NeedsGuide = plan.Test is { IsSimultaneous: true } or { Target: not null, IsDescribed: false };
 
             // Screening interrupts no thread, so it can show no race in memory.
-            detector.IsOff = plan.Test.Requests is { IsScreening: true } requests && requests.Shortcuts.HasFlag(Shortcuts.FewerHooks);
+            detector.IsOff = plan.Test is { Confirmation: null, Target: { } target } && target.Shortcuts.HasFlag(Shortcuts.FewerHooks);
         }
     }
 
@@ -98,7 +99,7 @@ internal sealed class TestRunExtension(TestPlan plan, string runners, ParentChan
     private void AttachTests(TestRun test, HostedProcess process)
     {
         // The references of .http files to rows need the same observers as trials do.
-        test = plan.Http is null ? test : test with { Requests = test.Requests ?? new() };
+        test = plan.Http is null ? test : test with { Job = test.Job ?? new ObserveJob() };
         _tests = new TestSession(test, Path.Join(runners, "SimGraph.TestRunner.dll"), process);
         process.MainReplacement = _tests.Execute;
         var schedule = new TestSchedule(process, Caller.Threads, _tests);
@@ -110,12 +111,13 @@ internal sealed class TestRunExtension(TestPlan plan, string runners, ParentChan
         var servers = new PublishedServers(process, _system!.Machines, parent.Prepare);
         new LocalServers(process, servers, _tests.Observer.Outside).Attach();
         HttpEngine? files = plan.Http is { } suite ? new(_tests, suite, runners) { SettingsFiles = parent.SettingsFiles } : null;
-        RequestRun? run = null;
-        new SqlServerSubstitution(_tests, () => run?.Calls.Owner.Value).Attach(runners);
-        if (test.Requests is { } requests)
+        ObservedProcess? observed = null;
+        new SqlServerSubstitution(_tests, () => observed?.Calls.Owner.Value).Attach(runners);
+        if (test.Job is { } job)
         {
-            run = RequestRun.Attach(_tests, requests, _system!.Calls, server => ServerVariables.Of(_system!.Machines.ReplicaOf(server)));
-            files?.Attach(run);
+            observed = new ObservedProcess(_tests, _system!.Calls, server => ServerVariables.Of(_system!.Machines.ReplicaOf(server)));
+            JobExecution.Attach(observed, job);
+            files?.Attach(observed);
         }
 
         _tests.Contribute(result => result with

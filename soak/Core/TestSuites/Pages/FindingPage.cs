@@ -74,7 +74,7 @@ internal static class FindingPage
         IEnumerable<SequenceStep> steps = finding.Result.Timeline
             .Where(one => places.Contains(one.Place)).TakeLast(EventsMax)
             .Select(one => new SequenceStep(one.Text, new(one.Thread, LaneRole.Thread)) { Frames = OnlyFrameAt(one.Place) });
-        var start = new SequenceStep($"copies of {finding.Run.Requests!.Route} arrive at the same time") { IsFault = true };
+        var start = new SequenceStep($"copies of {finding.Run.Target!.Route} arrive at the same time") { IsFault = true };
         return [start, .. steps, new(FindingText.TitleOf(finding)) { IsError = true }];
 
         // An event names no folder, so it gets no line if two files of the finding have its name.

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Search;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Faults;
 using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Soak.TestSuites.Pages;
@@ -55,6 +55,8 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         string state = route.State switch
         {
             RouteState.Checked => "checked",
+            RouteState.PartlyChecked when route is { Trials: > 0, FinishedPass: not Pass.Last } =>
+                $"partly checked: finished {RouteText.Describe(route.FinishedPass)}",
             RouteState.PartlyChecked => "partly checked",
             _ => "not reached",
         };

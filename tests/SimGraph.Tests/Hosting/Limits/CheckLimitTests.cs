@@ -13,7 +13,7 @@ public sealed partial class CheckLimitTests
     [
         "Hosting/Driver/Systems/Sweeps", "Hosting/Guest/Calls", "Hosting/Guest/Runtime/Races", "Hosting/Guest/Runtime/Rewriting",
         "Hosting/Guest/Runtime/Verdicts", "Hosting/Guest/Stops", "Testing/Driver/Applications", "Testing/Driver/Campaigns",
-        "Testing/Driver/Faults", "Testing/Guest/Applications", "Testing/Guest/Calls", "Testing/Guest/Faults", "Testing/Guest/Hosts",
+        "Testing/Guest/Applications", "Testing/Guest/Calls", "Testing/Guest/Faults", "Testing/Guest/Hosts",
         "Testing/Guest/Rows", "Testing/Guest/Session", "Requests",
     ];
 

@@ -6,11 +6,13 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 using SimGraph.Simulation.Trace;
 using SimGraph.Tests.Hosting.Suites;
 using Xunit;
@@ -119,21 +121,21 @@ public sealed class SearchLimitTests
     private static IReadOnlyList<CoverageGap> GapsOfRoute(ObservedRequest[] requests, int races = 0, int statusOfCopies = 200)
     {
         var usual = new RequestOutcome(200) { Calls = [Update] };
-        var screening = new RequestReport
+        var screening = new ScreenReport
         {
             References = [new(new(Reference.Once), usual), new(new(Reference.Sequence), usual) { Second = usual }],
             Trials = [new(new(new OverlapTrial()) { Call = Update.Name }, usual) { IsInjected = true }],
         };
-        var suite = new ScriptedSuite([Test], run => run.Requests switch
+        var suite = new ScriptedSuite([Test], run => run.Job switch
         {
-            { Trial: { } copies } =>
-                WithRaces(run, Passed(new() { Trials = [new(copies, new(statusOfCopies)) { IsInjected = true }] }), races),
-            { Target: not null } => Passed(screening),
-            _ => Passed(new() { Requests = requests }),
+            ConfirmJob { Trial: var copies } =>
+                WithRaces(run, Passed(new ConfirmReport(new(copies, new(statusOfCopies)) { IsInjected = true })), races),
+            ScreenJob => Passed(screening),
+            _ => Passed(new ObserveReport { Requests = requests }),
         });
         SuiteReport report = suite.Explore(new SuiteOptions { InjectsFaults = true, OnlyTrials = true, Seeds = 0, Routes = [FirstRoute] });
         return report.Search!.Coverage.Single(static one => one.Route == Route.Parse(FirstRoute)).Gaps;
 
-        static TestRunResult Passed(RequestReport report) => ScriptedSuite.Passed with { Requests = report };
+        static TestRunResult Passed(JobReport report) => ScriptedSuite.Passed with { Report = report };
     }
 }

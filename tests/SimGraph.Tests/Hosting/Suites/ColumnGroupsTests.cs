@@ -2,6 +2,7 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Failures;
@@ -60,23 +61,24 @@ public sealed class ColumnGroupsTests
 
     private static ScriptedSuite Suite(params string[] faulty) => new(
         [ScriptedSuite.Test("Shop.Sells")],
-        run => RequestResults.Judge(run, ScriptedSuite.Passed with { Requests = ReportOf(run.Requests!, faulty) }));
+        run => RequestResults.Judge(run, ScriptedSuite.Passed with { Report = ReportOf(run.Job!, faulty) }));
 
-    private static RequestReport ReportOf(RequestPlan plan, string[] faulty)
+    private static JobReport ReportOf(SearchJob job, string[] faulty)
     {
         ObservedCall[] calls = [new("UPDATE stock", "UPDATE stock") { Owner = CallOwners.Request, Writes = true }];
-        if (plan.Target is null)
+        if (job is not RequestJob { Plan: var plan })
         {
             IEnumerable<ObservedRequest> sent = Routes.Select((route, number) =>
                 new ObservedRequest(number, Route.Parse(route)) { Test = "Shop.Sells", Status = 200, Calls = calls });
-            return new() { Requests = [.. sent] };
+            return new ObserveReport { Requests = [.. sent] };
         }
 
         RequestOutcome both = Leaving(faulty.Contains($"{plan.Route}") ? "49" : "48") with { OtherStatus = 200 };
-        return new()
+        var overlap = new TrialResult(new(new OverlapTrial()) { Call = calls[0].Name }, both) { IsInjected = true };
+        return job is ConfirmJob ? new ConfirmReport(overlap) : new ScreenReport
         {
             References = [new(new(Reference.Once), Leaving("49")), new(new(Reference.Sequence), Leaving("49")) { Second = Leaving("48") }],
-            Trials = [new(new(new OverlapTrial()) { Call = calls[0].Name }, both) { IsInjected = true }],
+            Trials = [overlap],
         };
 
         RequestOutcome Leaving(string value) => new(200)

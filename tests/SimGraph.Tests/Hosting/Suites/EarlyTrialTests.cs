@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Model;
@@ -21,9 +22,9 @@ public sealed class EarlyTrialTests
 
         SuiteReport report = suite.Explore(new() { InjectsFaults = true, Time = limit, Deadline = new(limit, suite) });
 
-        bool[] areTrials = [.. suite.Runs.Select(static run => run.Requests?.Target is not null)];
+        bool[] areTrials = [.. suite.Runs.Select(static run => run.Target is not null)];
         Assert.Equal([false, true, false, true], areTrials[..4]);
-        Assert.InRange(suite.LatestOfFirstPass!.Reached!.Value, 2, areTrials.Count(static isTrial => !isTrial));
+        Assert.InRange(suite.LatestOfFirstRuns!.Reached!.Value, 2, areTrials.Count(static isTrial => !isTrial));
         Assert.True(2 * areTrials.Count(static isTrial => isTrial) >= areTrials.Length - 1);
         Assert.Equal([Route.Parse("POST /10")], Assert.Single(report.Findings).Routes);
         Assert.Matches(@"Not reached in time \(\d+ tests\): Bank", RequestSearchTests.TextOf(report));
@@ -32,12 +33,17 @@ public sealed class EarlyTrialTests
     [Fact]
     public void Under_a_limit_each_screening_of_a_request_may_take_twice_the_steps_of_the_last()
     {
-        ScriptedSuite suite = Suite(hasPartners: false);
+        var suite = new ScriptedSuite(Tests, static run => ResultOf(run, hasPartners: false) switch
+        {
+            { Report: ScreenReport report } result when run.Job is ScreenJob { Pass: Pass.First } =>
+                result with { Report = report with { EndedAt = report.Remaining[0].Trial } },
+            var result => result,
+        });
         TimeSpan limit = TimeSpan.FromHours(1);
 
         suite.Explore(new() { InjectsFaults = true, Time = limit, Deadline = new(limit, suite), Routes = ["/10"] });
 
-        long[] budgets = [.. suite.Runs.Select(static run => run.Requests?.StepBudget).OfType<long>().Distinct()];
+        long[] budgets = [.. suite.Runs.Select(static run => (run.Job as ScreenJob)?.StepBudget).OfType<long>().Distinct()];
         Assert.Equal([budgets[0], 2 * budgets[0]], budgets);
     }
 
@@ -50,14 +56,14 @@ public sealed class EarlyTrialTests
         one.Explore(options);
         SuiteReport report = three.Explore(options with { Jobs = 3 });
 
-        Assert.NotNull(one.Runs.ElementAt(1).Requests!.Target);
+        Assert.NotNull(one.Runs.ElementAt(1).Target);
         Assert.Equal([0, CheckLimits.Partners.Max], PartnersOf(one));
         Assert.Equal(PartnersOf(one), PartnersOf(three));
         Assert.DoesNotContain(RequestGaps.Unfinished, Assert.Single(report.Search!.Coverage).Gaps);
         Assert.Contains(CheckLimits.Partners.Gap, report.Search.Coverage[0].Gaps);
 
         static IEnumerable<int> PartnersOf(ScriptedSuite suite) =>
-            from run in suite.Runs where run.Requests is { Target: not null, Trial: null } select run.Requests!.Partners.Count;
+            from run in suite.Runs where run.Job is ScreenJob select run.Target!.Partners.Count;
     }
 
     private static ScriptedSuite Suite(bool hasPartners) =>
@@ -66,21 +72,21 @@ public sealed class EarlyTrialTests
     private static TestRunResult ResultOf(TestRun run, bool hasPartners)
     {
         TestRunResult result = new ScriptedRoutes("POST /10").ToSuite().Run(run, default);
-        if (result.Requests is not { } report || run.Requests!.Trial is not null)
+        if (result.Report is ObserveReport listing)
+        {
+            string path = $"/{run.Tests[0].Method}";
+            RequestMessage? message = hasPartners ? new("POST", $"http://localhost{path}", [], string.Empty) : null;
+            ObservedRequest request = listing.Requests[0] with { Route = Route.OfHttp("POST", path), Message = message };
+            return result with { Report = new ObserveReport { Requests = [request] } };
+        }
+
+        if (result.Report is not ScreenReport report)
         {
             return result;
         }
 
-        if (run.Requests.Target is null)
-        {
-            string path = $"/{run.Tests[0].Method}";
-            RequestMessage? message = hasPartners ? new("POST", $"http://localhost{path}", [], string.Empty) : null;
-            return result with { Requests =
-                new() { Requests = [report.Requests[0] with { Route = Route.OfHttp("POST", path), Message = message }] } };
-        }
-
         var overlap = new TrialResult(new(new OverlapTrial()), report.References[0].First with { OtherStatus = 409 }) { IsInjected = true };
-        TrialResult[] trials = [.. report.Trials, .. hasPartners && !run.Requests.AddsPartners ? new[] { overlap } : []];
-        return result with { Requests = report with { Trials = trials } };
+        TrialResult[] trials = [.. report.Trials, .. hasPartners && run.Job is ScreenJob { Pass: Pass.First } ? new[] { overlap } : []];
+        return result with { Report = report with { Trials = trials } };
     }
 }

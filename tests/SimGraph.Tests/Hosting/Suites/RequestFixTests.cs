@@ -1,10 +1,11 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Fixes;
 using SimGraph.Hosting.Testing.Model;
@@ -52,9 +53,9 @@ public sealed class RequestFixTests
     [Fact]
     public void A_route_that_is_gone_or_less_checked_than_before_is_not_fixed()
     {
-        static RequestReport WithGap(RequestReport report) => report with { Gaps = [new(GapKind.NotTried, "TLS.", "Turn it off.")] };
+        static JobReport WithGap(JobReport report) => report with { Gaps = [new(GapKind.NotTried, "TLS.", "Turn it off.")] };
 
-        Assert.Equal(FixState.CannotTell, Check(Known, Nothing, static report => report with { Requests = [] }));
+        Assert.Equal(FixState.CannotTell, Check(Known, Nothing, static report => new ObserveReport()));
         Assert.Equal(FixState.CannotTell, Check(Known, Nothing, WithGap));
         Assert.Equal(FixState.Fixed, Check(Known with { Context = Known.Context with { Gaps = ["TLS."] } }, Nothing, WithGap));
     }
@@ -114,10 +115,10 @@ public sealed class RequestFixTests
     [Fact]
     public void A_defect_of_background_work_is_known_at_every_route()
     {
-        RequestPlan plan = Found.Run.Requests!;
+        ConfirmJob job = Found.Run.Confirmation!;
         TestFinding background = Found with
         {
-            Run = Found.Run with { Requests = plan with { Trial = plan.Trial! with { IsBackground = true } } },
+            Run = Found.Run with { Job = job with { Trial = job.Trial with { IsBackground = true } } },
             Result = Found.Result with { Signature = "host-stops", Finding = Found.Request! with { Routes = [Route.Parse("GET /a")] } },
         };
 
@@ -152,18 +153,19 @@ public sealed class RequestFixTests
             }
 
             TestRunResult result = Suite(ofSecond, ofSecond).Run(run, CancellationToken.None);
-            ObservedRequest[] requests =
-                [.. result.Requests!.Requests.Select(static one => one with { Calls = [new("UPDATE refunds", "UPDATE refunds")] })];
-            return result with { Requests = result.Requests with { Requests = requests } };
+            ObservedCall[] calls = [new("UPDATE refunds", "UPDATE refunds")];
+            return result.Report is ObserveReport report
+                ? result with { Report = report with { Requests = [.. report.Requests.Select(one => one with { Calls = calls })] } }
+                : result;
         });
 
-    private static FixState Check(KnownFailure known, RequestOutcome underFault, Func<RequestReport, RequestReport>? edit = null)
+    private static FixState Check(KnownFailure known, RequestOutcome underFault, Func<JobReport, JobReport>? edit = null)
     {
         ScriptedSuite usual = Suite(underFault, underFault);
         var suite = new ScriptedSuite([.. Found.Run.Tests], run =>
         {
             TestRunResult result = usual.Run(run, CancellationToken.None);
-            return edit is null ? result : result with { Requests = edit(result.Requests!) };
+            return edit is null ? result : result with { Report = edit(result.Report!) };
         });
         return new TestFixCheck(known, suite, new SuiteOptions()).Run(CancellationToken.None).State;
     }

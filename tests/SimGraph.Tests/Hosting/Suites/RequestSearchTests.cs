@@ -2,6 +2,8 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Failures;
@@ -37,7 +39,7 @@ public sealed class RequestSearchTests
 
         Assert.Equal(
             [(null, false), (null, false), (1, false), (1, true), (0, false)],
-            suite.Runs.Select(static run => (run.Requests!.Target, run.Requests.Trial is not null)));
+            suite.Runs.Select(static run => (run.Target?.Target, run.Job is ConfirmJob)));
         Assert.Matches(
             @"(?s)error: POST /transfers leaves a partial write.*FAULT.*UPDATE accounts \(never arrives\) +Bank.cs:7\n.*Repair: .*"
             + @"of 2 of 3 routes: 4 trials in 3 runs.\n.*No test reaches \(1 route\): GET /health\n.*1 error, 0 warnings",
@@ -63,7 +65,7 @@ public sealed class RequestSearchTests
     public void A_collection_race_that_ends_a_trial_is_a_finding()
     {
         ScriptedSuite usual = Suite(Half, Half);
-        var suite = new ScriptedSuite([Test("Bank.Pays")], run => run.Requests?.Trial is null ? usual.Run(run, default)
+        var suite = new ScriptedSuite([Test("Bank.Pays")], run => run.Confirmation is null ? usual.Run(run, default)
             : RequestResults.Judge(run, Failed(run.Tests[0]) with { Verdict = TestVerdict.CollectionRace }));
 
         Assert.Equal([Transfer], Assert.Single(suite.Explore(Default).Findings).Routes);
@@ -87,7 +89,7 @@ public sealed class RequestSearchTests
         SuiteReport report = Suite(Half, Half).Explore(new SuiteOptions { InjectsFaults = true, Time = TimeSpan.FromMilliseconds(40) });
 
         Assert.Single(report.Findings);
-        Assert.Equal([Route.Parse("GET /balance")], from one in report.Search!.Coverage where one.Gaps is not [] select one.Route);
+        Assert.Matches(@"(?s)0 checked.*Finished pass 1 of 4[^\n]*: POST /transfers\n.*GET /balance, POST /transfers", TextOf(report));
         Assert.All(report.Tests, static test => Assert.Equal(1, test.Runs));
     }
 
@@ -132,17 +134,17 @@ public sealed class RequestSearchTests
     }
 
     internal static ScriptedSuite Suite(RequestOutcome screened, RequestOutcome confirmed, Predicate<RequestTrial>? fails = null) =>
-        new([Test("Bank.Pays"), Test("Bank.Refunds")], run => RequestResults.Judge(run, run.Requests switch
+        new([Test("Bank.Pays"), Test("Bank.Refunds")], run => RequestResults.Judge(run, run.Job switch
         {
-            { Trial: { } trial } => (fails?.Invoke(trial) == true ? Failed(run.Tests[0]) : Passed) with
+            ConfirmJob { Trial: var trial } => (fails?.Invoke(trial) == true ? Failed(run.Tests[0]) : Passed) with
             {
-                Requests = new() { Trials = [new(trial, confirmed) { IsInjected = true }], HasTestContinued = true },
+                Report = new ConfirmReport(new(trial, confirmed) { IsInjected = true }) { IsJudgedByTest = true },
             },
-            { Target: not null } => Passed with { Requests = Screening(run.Requests.Route == Transfer ? screened : Nothing) },
-            _ => Passed with { Requests = Listing(run.Tests[0]) },
+            ScreenJob job => Passed with { Report = Screening(job.Plan.Route == Transfer ? screened : Nothing) },
+            _ => Passed with { Report = Listing(run.Tests[0]) },
         }));
 
-    private static RequestReport Screening(RequestOutcome outcome) => new()
+    private static ScreenReport Screening(RequestOutcome outcome) => new()
     {
         References = [new(new(Reference.Once), Whole), new(new(Reference.Once), Whole)],
         Trials =
@@ -152,7 +154,7 @@ public sealed class RequestSearchTests
         ],
     };
 
-    private static RequestReport Listing(TestMethod test) => new()
+    private static ObserveReport Listing(TestMethod test) => new()
     {
         Routes = [Route.Parse("GET /balance"), Route.Parse("GET /health"), Transfer],
         Requests =

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Driver.Results;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
@@ -93,14 +93,14 @@ public sealed class ResultCacheTests : IDisposable
             .. _statements.Select((sql, number) =>
                 new ObservedRequest(number, Route.Parse($"POST /{number}")) { Test = test.Name, Calls = [new(sql, sql)] }),
         ];
-        Run(new(), new() { Requests = new() { Requests = requests } });
+        Run(new ObserveJob(), new() { Report = new ObserveReport { Requests = requests } });
         var used = new RunInputs([MethodNumber.Of(Executed)], Array.ConvertAll(_files, PathOf));
-        TestRunResult trial = Run(new() { Target = 1, Route = requests[1].Route }, new() { Inputs = used });
+        TestRunResult trial = Run(new ScreenJob(new() { Target = 1, Route = requests[1].Route }), new() { Inputs = used });
         return trial.IsReused ? Reused : trial.RerunReason?.Text;
 
-        TestRunResult Run(RequestPlan plan, TestRunResult result)
+        TestRunResult Run(SearchJob job, TestRunResult result)
         {
-            var request = new HostedRequest(0, new TestPlan { Test = new([test], TestRun.QuietSeed) { Requests = plan } });
+            var request = new HostedRequest(0, new TestPlan { Test = new([test], TestRun.QuietSeed) { Job = job } });
             return (TestRunResult)cache.Run(request, _runtime, static _ => new(null, null), (_, _) => (WorldOf(result), true)).Workload!;
         }
     }

@@ -43,7 +43,7 @@ public sealed class RouteScheduleTests
 
         Assert.Equal([Route.Parse(C)], Assert.Single(part.Findings).Routes);
         Assert.All(part.Search!.Coverage, static route => Assert.Equal([RequestGaps.Unfinished], route.Gaps));
-        Assert.Equal([A, B, C, A, B, C], ScreeningsOf(patient));
+        Assert.Equal([A, B, C, A, B, C, A, B, C], ScreeningsOf(patient));
         Assert.Equal(RowsOf(hurried.Explore(Search)), RowsOf(whole));
     }
 

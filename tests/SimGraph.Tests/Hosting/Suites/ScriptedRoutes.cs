@@ -1,5 +1,9 @@
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Failures;
 using SimGraph.Hosting.Testing.Model;
@@ -23,28 +27,29 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
 
     public static IEnumerable<string> ScreeningsOf(ScriptedSuite suite) =>
         from run in suite.Runs
-        where run.Requests is { Target: not null, Trial: null }
-        select $"{run.Requests!.Route}";
+        where run.Job is ScreenJob
+        select $"{run.Target!.Route}";
 
-    public ScriptedSuite ToSuite() => new([ScriptedSuite.Test("Bank.Pays")], run => run.Requests switch
+    public ScriptedSuite ToSuite() => new([ScriptedSuite.Test("Bank.Pays")], run => run.Job switch
     {
         null => ScriptedSuite.Passed,
-        { Target: null } => ScriptedSuite.Passed with { Requests = Listing(Usual(run)) },
-        { Trial: null } plan => ScriptedSuite.Passed with { Requests = Screening(plan, Usual(run)) },
-        _ => RequestResults.Judge(run, ScriptedSuite.Passed with { Requests = Usual(run) }),
+        ObserveJob => ScriptedSuite.Passed with { Report = Listing((ObserveReport)Usual(run)) },
+        ScreenJob job => ScriptedSuite.Passed with { Report = Screening(job, (ScreenReport)Usual(run)) },
+        _ => RequestResults.Judge(run, ScriptedSuite.Passed with { Report = Usual(run) }),
     });
 
-    private static RequestReport Screening(RequestPlan plan, RequestReport usual)
+    private static ScreenReport Screening(ScreenJob job, ScreenReport usual)
     {
         TrialResult Sound(RequestTrial trial) => new(trial, usual.References[0].First) { IsInjected = true };
-
+        PlannedTrial Planned(TrialResult one) =>
+            one.Trial.IsBackground ? PlannedTrial.Of(one.Trial, one.First) : new(one.Trial, Pass.First);
         TrialResult[] all = [.. usual.Trials, Sound(OfWorker), Sound(RequestTrial.IdleRestart)];
-        ILookup<bool, TrialResult> isLeft = all.ExceptBy(plan.Skipped, static one => one.Trial)
-            .ToLookup(one => plan.OmitsTrials || (plan.DefersHosts && one.Trial.StartsHost));
-        return usual with { Trials = [.. isLeft[false]], Remaining = [.. isLeft[true].Select(static one => one.Trial)] };
+        ILookup<bool, TrialResult> isLeft = all.ExceptBy(job.Skipped, static one => one.Trial)
+            .ToLookup(one => Planned(one).Pass > job.Pass);
+        return usual with { Trials = [.. isLeft[false]], Remaining = [.. isLeft[true].Select(Planned)] };
     }
 
-    private RequestReport Listing(RequestReport usual) => new()
+    private ObserveReport Listing(ObserveReport usual) => new()
     {
         Requests =
         [
@@ -54,12 +59,13 @@ internal sealed record ScriptedRoutes(params string[] Faulty)
         ],
     };
 
-    private RequestReport Usual(TestRun run)
+    private JobReport Usual(TestRun run)
     {
-        RequestOutcome outcome = Faulty.Contains($"{run.Requests!.Route}") ? RequestSearchTests.Half : Nothing;
+        RequestOutcome outcome = Faulty.Contains($"{run.Target?.Route}") ? RequestSearchTests.Half : Nothing;
         SourceFrame[] stack = [new("Bank.Move", "Bank.cs", 7), new("Api.Post", "Api.cs", 3)];
         outcome = outcome with { Calls = [.. outcome.Calls.Select(call => call with { Stack = stack })] };
-        RequestPlan transfer = run.Requests with { Route = Route.Parse("POST /transfers") };
-        return Suite(outcome, outcome).Run(run with { Requests = transfer }, default).Requests!;
+        var transfer = Route.Parse("POST /transfers");
+        run = run.Job is RequestJob job ? run with { Job = job with { Plan = job.Plan with { Route = transfer } } } : run;
+        return Suite(outcome, outcome).Run(run, default).Report!;
     }
 }

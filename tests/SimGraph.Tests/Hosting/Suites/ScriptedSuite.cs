@@ -26,7 +26,7 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
 
     public List<string> NamedAsSlow { get; } = [];
 
-    public SuiteProgress? LatestOfFirstPass { get; private set; }
+    public SuiteProgress? LatestOfFirstRuns { get; private set; }
 
     public TestPlan Plan { get; } = new();
 
@@ -71,7 +71,7 @@ internal sealed class ScriptedSuite(TestMethod[] tests, Func<TestRun, TestRunRes
     private void OnProgress(SuiteProgress progress)
     {
         NamedAsSlow.AddRange(progress.Slow);
-        LatestOfFirstPass = progress.Reached is null ? LatestOfFirstPass : progress;
+        LatestOfFirstRuns = progress.Reached is null ? LatestOfFirstRuns : progress;
         if (_spinning is { CanBeCanceled: true, IsCancellationRequested: false })
         {
             Interlocked.Add(ref _ticks, 2 * TimeSpan.TicksPerSecond);

@@ -9,14 +9,14 @@ public sealed class SharedSeriesTests
 {
     private static readonly TestMethod[] Tests = [.. ((string[])["A.1", "A.2", "A.3", "A.4", "B.1", "B.2"]).Select(Test)];
     private static readonly TestMethod Third = Tests[2];
-    private static readonly SuiteOptions FirstPass = new() { Seeds = 100, CpuTime = TimeSpan.Zero };
+    private static readonly SuiteOptions FirstRuns = new() { Seeds = 100, CpuTime = TimeSpan.Zero };
 
     [Fact]
     public void The_other_tests_of_a_fixture_with_servers_have_one_first_run()
     {
         ScriptedSuite suite = SuiteOf(thirdFails: static _ => false);
 
-        SuiteReport report = suite.Explore(FirstPass);
+        SuiteReport report = suite.Explore(FirstRuns);
 
         Assert.Equal(["A.1", "A.2 A.3 A.4", "B.1", "B.2"], RunsOf(suite));
         Assert.Equal((6, 0), (report.Tests.Count, report.Findings.Count));
@@ -27,7 +27,7 @@ public sealed class SharedSeriesTests
     {
         ScriptedSuite suite = SuiteOf(thirdFails: static run => run.Tests.Count > 1);
 
-        Assert.Empty(suite.Explore(FirstPass).Findings);
+        Assert.Empty(suite.Explore(FirstRuns).Findings);
         Assert.Equal(["A.1", "A.2 A.3 A.4", "B.1", "B.2", "A.3"], RunsOf(suite));
     }
 

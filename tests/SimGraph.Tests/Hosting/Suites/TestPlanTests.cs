@@ -1,6 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Driver.Scenarios;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -16,9 +17,9 @@ public sealed class TestPlanTests
         TestPlan listing = TestPlan.Of(new([TestPlan.ServiceOf("/shop/Tests.dll")], TestPlan.MachineName));
         var plain = new TestRun([ScriptedSuite.Test("Cart.Adds")], TestRun.QuietSeed);
 
-        TimeSpan first = TimeoutOf(plain with { Requests = new() });
+        TimeSpan first = TimeoutOf(plain with { Job = new ObserveJob() });
 
-        Assert.Equal(TimeoutOf(plain with { Requests = new() { Target = 0 } }), first);
+        Assert.Equal(TimeoutOf(plain with { Job = new ScreenJob(new()) }), first);
         Assert.True(first > TimeoutOf(plain));
 
         TimeSpan TimeoutOf(TestRun run) => ((TestPlan)TestPlan.CaseOf(listing, run).Plan).RunTimeout;

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Failures;
@@ -53,7 +54,7 @@ public sealed class WitnessedGateTests
     {
         // A run that waits does not continue its test.
         var suite = new ScriptedSuite([Test("Bank.Pays")], run => RequestSearchTests
-            .Suite(Swallowed, Swallowed, trial => !run.Requests!.Waits && (trial.Kind == Reference.Once ? failsWithout : failsWith))
+            .Suite(Swallowed, Swallowed, trial => !run.Confirmation!.Waits && (trial.Kind == Reference.Once ? failsWithout : failsWith))
             .Run(run, default));
 
         Assert.Equal(isWitnessed, Assert.Single(suite.Explore(Search).Findings).Basis!.IsWitnessed);
@@ -70,8 +71,13 @@ public sealed class WitnessedGateTests
         ScriptedSuite usual = RequestSearchTests.Suite(RequestSearchTests.Nothing, RequestSearchTests.Nothing);
         var suite = new ScriptedSuite([Test("Bank.Pays")], run =>
         {
-            RequestReport report = usual.Run(run, default).Requests!;
-            return RequestResults.Judge(run, Passed with { Requests = report with { Trials = [.. report.Trials.Select(Retried)] } });
+            JobReport? report = usual.Run(run, default).Report switch
+            {
+                ScreenReport screened => screened with { Trials = [.. screened.Trials.Select(Retried)] },
+                ConfirmReport confirmed => confirmed with { Result = Retried(confirmed.Result!) },
+                var listing => listing,
+            };
+            return RequestResults.Judge(run, Passed with { Report = report });
         });
 
         Assert.True(Assert.Single(suite.Explore(Search with { Routes = ["POST *"] }).Findings).Basis!.IsWitnessed);

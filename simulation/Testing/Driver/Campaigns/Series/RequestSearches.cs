@@ -2,55 +2,77 @@ using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Faults;
 using SimGraph.Hosting.Testing.Driver.Results;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
-// This class connects the trials of requests with a campaign. It makes a RequestSearch for each distinct request of the first runs, lets
-// RouteSchedule decide whose run is next, and collects the findings and the coverage. Every shard selects the searches of all shards,
-// because its own may need another one: a defect of a single route explains the failed overlap of that route with a second.
+// This class connects a TrialSearch with a campaign. It hands over the first runs of the tests, turns the runs that the search asks for
+// into series, and its causes into findings. Simultaneous copies need the race detector of the simulator, so they are added here.
 /// <summary>The searches of all distinct requests of an assembly.</summary>
 internal sealed class RequestSearches
 {
-    // An early search must screen again for the partners that later tests show. Without a deadline, that pays only in a larger suite.
+    // Each separate pass repeats the set-up of a request. Without a time limit, that pays only in a larger suite, for its early findings.
     private const int SmallSuite = 32;
 
-    // A run that the deadline stops has no result, and the other routes wait for the first screening. So an expensive request is screened
-    // in parts of growing size. They are measured in steps, because a run must not depend on the speed of the machine.
-    private const long FirstStepBudget = 60_000;
-
-    private readonly RequestTargets _targets = new();
-    private readonly List<RequestSearch> _ofAllShards = [];
+    private readonly List<RequestSeries> _open = [];
+    private readonly Dictionary<SearchRun, RequestSeries> _failed = [];
     private readonly HashSet<SoloSeries> _admitted = [];
     private readonly HashSet<Route> _compared = [];
     private readonly SuiteOptions _options;
     private readonly SoloSeries[] _tests;
     private readonly SimultaneousSeries _copies;
     private readonly RouteHistory _history;
-    private readonly RouteSchedule _schedule;
+    private readonly TrialSearch _search;
+    private readonly ILookup<string, TestMethod> _byName;
     private readonly string _path;
+    private (int Runs, TimeSpan Elapsed) _ended;
     private int _confirmed;
+    private bool _hasAllTests;
 
     public RequestSearches(string path, SoloSeries[] tests, SuiteOptions options)
     {
         (_path, _tests, _options) = (path, tests, options);
-        _copies = new SimultaneousSeries(options.Shortcuts);
+        _byName = tests.ToLookup(static one => one.Test.Name, static one => one.Test);
+        _copies = new SimultaneousSeries(options.Shortcuts, TestNamed);
         _history = options is { InjectsFaults: true, Memory: { } memory } ? memory.ReadRoutes(path) : new RouteHistory([]);
-        _schedule = new RouteSchedule(_copies, _history, options);
+        var search = new TrialSearchOptions
+        {
+            HasDeadline = options.LimitsFirstRuns,
+            IsWanted = IsWanted,
+            Owns = options.Owns,
+            UrgencyOf = _history.UrgencyOf,
+            InPackages = options.InPackages,
+            AcceptedTables = options.AcceptedTables,
+            Shortcuts = options.Shortcuts,
+        };
+        _search = new TrialSearch(IsTimed ? search : search with { SeparatePasses = tests.Length > SmallSuite ? [Pass.First] : [] });
     }
 
     /// <summary>Whether no shard has a request to search.</summary>
-    public bool IsEmpty => _ofAllShards is [];
+    public bool IsEmpty => _search.Requests is [];
 
-    private IEnumerable<TrialLog> Logs => _ofAllShards.Select(static search => search.Log).Where(log => _options.Owns(log.Route));
+    private IEnumerable<TrialLog> Logs => _search.Logs;
 
-    private IEnumerable<TrialRun> Confirmed => _ofAllShards.SelectMany(static search => search.Log.Confirmed);
+    private RequestTargets Targets => _search.Targets;
 
-    public RunSeries? Next() => _schedule.Next();
+    private bool IsTimed => _options is { OnlyTrials: false, Limit: not null };
+
+    // Simultaneous copies begin the third pass. They come first if they have failed the previous command.
+    private Pass PassBeforeCopies => _history.HasRaced ? Pass.None : IsTimed ? Pass.Second : Pass.Last;
+
+    public RunSeries? Next()
+    {
+        RunSeries? stopped = _open.Find(static series => series.HasMore);
+        RunSeries? copies = _copies.HasMore && (_hasAllTests || _history.HasRaced) ? _copies : null;
+        return stopped ?? NextUpTo(PassBeforeCopies) ?? copies ?? NextUpTo(Pass.Last);
+    }
 
     /// <summary>
     /// Plans searches while tests still wait for their first run. The tests count one by one and in a fixed order, so that the next
@@ -59,7 +81,7 @@ internal sealed class RequestSearches
     /// <param name="order">The order of the first runs, up to the first test that is still running.</param>
     public void AdmitEarly(IEnumerable<SoloSeries> order)
     {
-        bool hasDeadline = _options.Deadline is not null;
+        bool hasDeadline = _options.LimitsFirstRuns;
         if (!_options.InjectsFaults || (!hasDeadline && _tests.Length <= SmallSuite))
         {
             return;
@@ -78,33 +100,30 @@ internal sealed class RequestSearches
         CompareCode();
     }
 
-    /// <summary>Plans the remaining searches after the first runs, and gives the early ones their further partners.</summary>
+    /// <summary>Plans the remaining searches after the first runs.</summary>
     public void AdmitAll(IEnumerable<SoloSeries> order)
     {
         AdmitEarly(order);
-        RequestSearch[] early = [.. _ofAllShards];
         Admit([.. _tests.Where(HasRun).Except(_admitted)], isEarly: false);
         CompareCode();
-        Array.ForEach(early, search => search.Offer(_targets.PartnersOf(search.Target)));
-        _schedule.ReopenForNewPartners();
+        _hasAllTests = true;
     }
 
     /// <summary>Call it after each run. Returns whether that has confirmed a failure.</summary>
     public bool Update()
     {
-        _schedule.ReopenForNewPartners();
-        int before = _confirmed;
-        _confirmed = Confirmed.Count() + _copies.FailedRuns;
-
-        // A defect of the partner alone would explain that of a pair, so the partner is searched even if another shard reports it.
-        foreach (TrialRun run in Logs.SelectMany(static log => log.Confirmed))
+        foreach (RequestSeries series in _open.FindAll(static one => one.Runs > 0))
         {
-            if (run.Plan.Trial is { Kind: OverlapTrial, EndsWithRead: false, Partner: { } partner })
+            _open.Remove(series);
+            _ended = (_ended.Runs + 1, _ended.Elapsed + series.Elapsed);
+            if (series.Failure is not null)
             {
-                _schedule.Add(run.Plan.Partners[partner].Route);
+                _failed[series.Asked] = series;
             }
         }
 
+        int before = _confirmed;
+        _confirmed = _search.Confirmed.Count() + _copies.FailedRuns;
         return _confirmed > before;
     }
 
@@ -114,7 +133,7 @@ internal sealed class RequestSearches
         IEnumerable<TrialLog>[] open = [.. routes.Where(static logs => logs.Any(static log => !log.IsFinished))];
         int begun = open.Count(static logs => logs.Any(static log => log.Tried.Count > 0));
         int busyJobs = Math.Clamp(open.Length + _copies.UnfinishedRoutes.Count(), 1, _options.Jobs);
-        return new RouteProgress(routes.Count, routes.Count - open.Length, begun, _schedule.WorkLeft() / busyJobs);
+        return new RouteProgress(routes.Count, routes.Count - open.Length, begun, WorkLeft() / busyJobs);
     }
 
     /// <summary>Stores the routes with which the next campaign begins.</summary>
@@ -128,7 +147,7 @@ internal sealed class RequestSearches
 
         IEnumerable<Route> unfinished = Logs.Where(static log => !log.IsFinished).Select(static log => log.Route)
             .Concat(_copies.UnfinishedRoutes.Where(route => _history.UrgencyOf(route) == RouteUrgency.Raced));
-        foreach (Route route in _targets.Successful.Select(static one => one.Request.Route).Except(unfinished).Where(IsSearched))
+        foreach (Route route in Targets.Successful.Select(static one => one.Request.Route).Except(unfinished).Where(IsSearched))
         {
             _history.Set(route, RouteUrgency.Usual);
         }
@@ -147,29 +166,29 @@ internal sealed class RequestSearches
     {
         HostedService[] services = [.. system.Services.Where(service => service.Name != system.Workload)];
         bool hasOnlyServers = services.All(static service => Preset.OfServer(service) is not null || service.Program.Root is not null);
-        bool isSearched = _targets.RequestsOf(test).Any(request => hasOnlyServers || request.IsHttp)
-            || _targets.All.Any(request => request.IsHttp && request.Test == test.Name);
+        bool isSearched = Targets.RequestsOf(test.Name).Any(request => hasOnlyServers || request.IsHttp)
+            || Targets.All.Any(request => request.IsHttp && request.Test == test.Name);
         return services is not [] && (!isSearched || system.RandomFaults is [_, ..]);
     }
 
     /// <summary>Returns one finding for each cause, whichever requests have shown it.</summary>
     public IEnumerable<TestFinding> Findings(string assembly) =>
-        RequestCauses.Explain(assembly, Logs, Confirmed)
+        _search.Explain().Select(cause => FindingOf(cause, assembly))
             .Concat(_copies.Findings(assembly).Where(found => !IsRaceOfTest(found.Result.Signature)));
 
     /// <summary>The tests that another search of a route needs for the same trials.</summary>
     public IEnumerable<string> SendersOf(Route route) => SendersOfSearches(route).Concat(_copies.SendersOf(route));
 
     private IEnumerable<string> SendersOfSearches(Route route) =>
-        from target in _ofAllShards.Select(static search => search.Target)
+        from target in _search.Requests.Select(static search => search.Target)
         where target.Request.Route == route
-        from test in _targets.PartnersOf(target).Messages.Select(static sent => sent.Origin!.Tests[^1]).Prepend(target.Test.Name)
+        from test in Targets.PartnersOf(target).Messages.Select(static sent => sent.Origin!.Tests[^1]).Prepend(target.Test.Name)
         select test;
 
     public RouteTotals Totals() => new()
     {
         Coverage = RouteCoverage.Merge(
-            _targets.Coverage().Where(one => IsSearched(one.Route)).Concat(Logs.Select(static log => log.Coverage))
+            Targets.Coverage().Where(one => IsSearched(one.Route)).Concat(Logs.Select(static log => log.Coverage))
                 .Concat(_copies.Omissions())
                 .Concat(_copies.ExecutedRoutes)),
         Unselected = [.. AllRoutes().Where(route => _options.Owns(route) && !_options.IsSelected(route))],
@@ -181,8 +200,8 @@ internal sealed class RequestSearches
                 (log.Route, trial.Call, trial.Occurrence))
             .Distinct().Count(),
         Trials = Logs.Sum(static log => log.Tried.Count),
-        Runs = _schedule.Runs,
-        Elapsed = _schedule.Elapsed,
+        Runs = _ended.Runs + _copies.Runs,
+        Elapsed = _ended.Elapsed + _copies.Elapsed,
     };
 
     // Such a race is a finding of that test already.
@@ -191,41 +210,68 @@ internal sealed class RequestSearches
 
     private static bool HasRun(SoloSeries test) => test.Quiet is not null;
 
+    private static ObservedTest ObservedOf(SoloSeries test) => new(test.Test.Name, test.Quiet!.Report as ObserveReport ?? new())
+    {
+        Class = test.Test.Class,
+        Group = test.Test.ParallelGroup,
+        HasPassed = test.Quiet.HasPassed,
+        Predecessors = [.. (test.Predecessors ?? []).Select(static earlier => earlier.Name)],
+        IsFile = test.Quiet.Http is not null,
+        Subject = test.Quiet.Http?.Subject,
+        ChangedColumns = test.Quiet.Http?.ChangedColumns ?? [],
+    };
+
+    private TestMethod TestNamed(string name) => _byName[name].First();
+
+    private RequestSeries? NextUpTo(Pass pass)
+    {
+        if (_search.Next(pass) is not { } run)
+        {
+            return null;
+        }
+
+        _open.Add(new RequestSeries(run, TestNamed));
+        return _open[^1];
+    }
+
+    private TestFinding FindingOf(RequestCause cause, string assembly)
+    {
+        RequestSeries shown = _failed[cause.Run];
+        FindingRank rank = cause.Run.IsError ? FindingRank.Error : FindingRank.Warning;
+        return new TestFinding(rank, assembly, shown.Run, shown.Failure! with { Finding = cause.Finding })
+        {
+            Failures = cause.Logs.Sum(log => log.TrialsWith(shown.Failure.Signature)),
+            Runs = cause.Logs.Sum(static log => log.Tried.Count),
+            RacingRoutes = cause.Finding is null ? [.. cause.Logs.Select(static log => log.Route).Distinct()] : [],
+        };
+    }
+
+    /// <summary>Estimates the time of the remaining runs from the passes that have ended; null until a search is complete.</summary>
+    private TimeSpan? WorkLeft()
+    {
+        if (!Logs.Any(static log => log.IsFinished))
+        {
+            return null;
+        }
+
+        double done = Logs.Average(static log => (int)log.FinishedPass) / (int)Pass.Last;
+        return (_ended.Elapsed * (1 - done) / done) + (_ended.Elapsed / _ended.Runs * _copies.WaitingRuns);
+    }
+
     private void Admit(SoloSeries[] tests, bool isEarly)
     {
         _admitted.UnionWith(tests);
-        Array.ForEach(tests, test => _targets.Add(test.Test, test.Quiet, test.Predecessors ?? []));
-        HashSet<RequestTarget> chosen = new(_ofAllShards.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
-        var settings = new RequestPlan
+        _search.Add(Array.ConvertAll(tests, ObservedOf), areLast: !isEarly);
+        if (!isEarly || _options.LimitsFirstRuns)
         {
-            AcceptedTables = _options.AcceptedTables,
-            Shortcuts = _options.Shortcuts,
-            StepBudget = _options.Deadline is null ? null : FirstStepBudget,
-        };
-        RequestSearch[] added =
-        [
-            .. from target in _targets.Distinct(chosen.Contains)
-               where !chosen.Contains(target) && IsWanted(target.Request.Route) && !(isEarly && target.IsPreparation)
-               orderby _options.InPackages.Contains(target.Request.Route)
-               select new RequestSearch(target, _targets.PartnersOf(target), settings),
-        ];
-
-        // The first search observes the background workers on behalf of all routes (RouteSchedule). A search of the start of a host does
-        // not see those workers, so it must not be the first one that begins early.
-        added = isEarly && IsEmpty && added is [{ Target.Request.IsStart: true }, ..] ? [] : added;
-        _ofAllShards.AddRange(added);
-        if (!isEarly || _options.Deadline is not null)
-        {
-            _copies.Add(_targets.Successful.Where(target => IsSearched(target.Request.Route)));
+            _copies.Add(Targets.Successful.Where(target => IsSearched(target.Request.Route)));
         }
-
-        _schedule.Admit(added);
     }
 
     private void CompareCode()
     {
         IGrouping<Route, RequestTarget>[] routes =
-            [.. _targets.Successful.GroupBy(static one => one.Request.Route).Where(route => _compared.Add(route.Key))];
+            [.. Targets.Successful.GroupBy(static one => one.Request.Route).Where(route => _compared.Add(route.Key))];
         if (_options.Memory is null || routes is [])
         {
             return;
@@ -236,7 +282,7 @@ internal sealed class RequestSearches
         Array.ForEach([.. routes.Zip(hashes)], route => _history.Compare(route.First.Key, route.Second));
     }
 
-    private IEnumerable<Route> AllRoutes() => _targets.Coverage().Select(static one => one.Route).Distinct();
+    private IEnumerable<Route> AllRoutes() => Targets.Coverage().Select(static one => one.Route).Distinct();
 
     private bool IsWanted(Route route) => _options.IsSelected(route) && !_options.Covered.Contains(route);
 

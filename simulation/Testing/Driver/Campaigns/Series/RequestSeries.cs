@@ -1,21 +1,35 @@
-using SimGraph.Hosting.Testing.Driver.Faults;
+using SimGraph.Hosting.Requests.Search;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
-/// <summary>Passes the runs of a <see cref="RequestSearch"/> to the campaign, and their results back.</summary>
-internal sealed class RequestSeries(IEnumerator<TrialRun> runs) : RunSeries(runsMax: runs.MoveNext() ? 1 : 0)
+/// <summary>Passes one run of a <see cref="TrialSearch"/> to the campaign, and its result back.</summary>
+internal sealed class RequestSeries(SearchRun asked, Func<string, TestMethod> testNamed) : RunSeries(runsMax: 1)
 {
+    public SearchRun Asked => asked;
+
+    public TestRun Run => new([.. asked.Tests.Select(testNamed)], TestRun.QuietSeed) { Job = asked.Job };
+
+    /// <summary>Null unless the run has shown a defect.</summary>
+    public TestRunResult? Failure { get; private set; }
+
     protected override double Weight => 1;
 
-    protected override TestRun RunAt(long number) => runs.Current.Run;
+    protected override TestRun RunAt(long number) => Run;
 
     protected override void Count(TestRun run, TestRunResult result)
     {
-        runs.Current.Result = result with { ReadFields = [], WrittenFields = [] };
-        if (runs.MoveNext())
+        var ended = new JobResult(result.Report)
         {
-            RunsMax++;
-        }
+            HasPassed = result.HasPassed,
+            Message = result.Message,
+            Finding = result.Finding,
+            Race = result.Verdict == TestVerdict.CollectionRace ? result.Signature : null,
+            IsReused = result.IsReused,
+            RerunReason = result.RerunReason,
+        };
+        Failure = ended.Cause is null ? null : result with { ReadFields = [], WrittenFields = [] };
+        asked.Complete(ended);
     }
 }

@@ -27,7 +27,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private readonly RunTimeouts _timeouts = new(options, startUp);
     private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunTimeouts.LeastOf(options), options.InjectsFaults);
     private readonly ILookup<TestMethod, SoloSeries> _solos = tests.ToLookup(static test => test.Test);
-    private readonly FirstPassTurns _turns = new();
+    private readonly FirstRunTurns _turns = new();
     private readonly SeriesShare _seeds = new(SoloShare, []);
     private readonly SeriesShare _margins = new(MarginShare, []);
     private readonly List<(RunSeries Origin, RunSeries Variant)> _variants = [];
@@ -90,7 +90,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         Obstacle = _obstacle,
         Slow =
         [
-            .. _running.Where(static run => run is { Tests.Tests: [_], Tests.Requests: not { Target: not null } })
+            .. _running.Where(static run => run is { Tests.Tests: [_], Tests.Target: null })
                 .Where(run => run.WarmAge >= RunTimeouts.Slow + startUp)
                 .Select(static run => run.Tests.Tests[0].Name).Distinct(),
         ],

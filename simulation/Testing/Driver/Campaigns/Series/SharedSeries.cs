@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
@@ -25,7 +26,7 @@ internal sealed class SharedSeries(SoloSeries[] tests) : RunSeries(runsMax: 1)
                 Usage = result.Usage | TestUsage.Threads,
                 CallsDatabase = result.CallsDatabase,
                 Substitution = result.Substitution,
-                Requests = result.Requests is { } all
+                Report = result.Report is ObserveReport all
                     ? all with { Requests = [.. all.Requests.Where(one => one.Test == test.Test.Name)] } : null,
             };
             test.PassAfter([.. run.Tests.Take(place)], own);

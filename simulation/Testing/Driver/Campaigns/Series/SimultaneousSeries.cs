@@ -1,8 +1,9 @@
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Faults;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
@@ -13,7 +14,7 @@ namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 // add to the Dictionary of a singleton. For these, the copies run freely under the race detector. A suspected race is reported only if a
 // second run, which steers the two threads to its lines, shows it again.
 /// <summary>Gives each route a run with simultaneous copies of one request, and each new race a steered run that confirms it.</summary>
-internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMax: 0)
+internal sealed class SimultaneousSeries(Shortcuts shortcuts, Func<string, TestMethod> testNamed) : RunSeries(runsMax: 0)
 {
     private readonly List<RequestTarget> _targets = [];
     private readonly List<TestRun> _runs = [];
@@ -50,8 +51,8 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
     }
 
     /// <summary>Returns the routes whose copies have not run to their end, or whose races were not confirmed, each with its gap.</summary>
-    public IEnumerable<RouteCoverage> Omissions() =>
-        _omissions.Concat(UnfinishedRoutes.Select(static route => new RouteCoverage(route) { Gaps = [RequestGaps.Unfinished] }));
+    public IEnumerable<RouteCoverage> Omissions() => _omissions.Concat(
+        from route in UnfinishedRoutes select new RouteCoverage(route) { Gaps = [RequestGaps.Unfinished], FinishedPass = Pass.Second });
 
     public IEnumerable<string> SendersOf(Route route) =>
         _targets.Where(target => target.Request.Route == route).Select(static target => target.Test.Name);
@@ -88,14 +89,14 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
         {
             _tried.Add(RouteOf(run));
         }
-        else if (result.Requests?.Trials is [{ IsInjected: true } copies] && Statuses.IsSuccess(copies.First.Status))
+        else if (result.Report is ConfirmReport { Result: { IsInjected: true } copies } && Statuses.IsSuccess(copies.First.Status))
         {
             _tried.Add(RouteOf(run));
             SteerInto(result.World?.Races ?? [], run);
         }
-        else if (run.Tests is [_] && target.Predecessors is not [])
+        else if (run.Tests is [_] && target.Test.Predecessors is not [])
         {
-            _runs.Add(run with { Tests = [.. target.Predecessors, target.Test] });
+            _runs.Add(run with { Tests = [.. target.Test.Predecessors.Select(testNamed), .. run.Tests] });
         }
         else
         {
@@ -109,19 +110,11 @@ internal sealed class SimultaneousSeries(Shortcuts shortcuts) : RunSeries(runsMa
     private static bool CanOverlap(ObservedRequest request) =>
         request.Message is not null || request is { IsHandler: true, Calls: not [], Route.Message: not null };
 
-    private static Route RouteOf(TestRun run) => run.Requests!.Route;
+    private static Route RouteOf(TestRun run) => run.Target!.Route;
 
-    private TestRun RunOf(RequestTarget target) => new([target.Test], TestRun.QuietSeed)
+    private TestRun RunOf(RequestTarget target) => new([testNamed(target.Test.Name)], TestRun.QuietSeed)
     {
-        Requests = new RequestPlan
-        {
-            Target = target.Request.Number,
-            IsHandler = target.Request.IsHandler,
-            SeesHandlers = target.Request.IsHandler,
-            Route = target.Request.Route,
-            Trial = new RequestTrial(new SimultaneousTrial()),
-            Shortcuts = shortcuts,
-        },
+        Job = new ConfirmJob(target.ToPlan() with { Shortcuts = shortcuts }, new(new SimultaneousTrial())),
     };
 
     private void Omit(TestRun run, CoverageGap gap) => _omissions.Add(new RouteCoverage(RouteOf(run)) { Gaps = [gap] });

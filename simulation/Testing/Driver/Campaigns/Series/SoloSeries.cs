@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
@@ -28,7 +29,7 @@ internal sealed class SoloSeries(TestMethod test, SuiteOptions options, TestMemo
     /// <summary>The tests after which it has passed in a <see cref="SharedSeries"/>; null if it has not.</summary>
     public IReadOnlyList<TestMethod>? Predecessors { get; private set; }
 
-    public TestRun QuietRun => new([test], TestRun.QuietSeed) { Requests = options.InjectsFaults ? new() : null };
+    public TestRun QuietRun => new([test], TestRun.QuietSeed) { Job = options.InjectsFaults ? new ObserveJob() : null };
 
     public bool AlwaysFails { get => field && Runs > 0; private set; } = true;
 

@@ -2,7 +2,7 @@ using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
-/// <summary>Measures the stages of a campaign against its limits of time and CPU time. It begins with the first pass.</summary>
+/// <summary>Measures the stages of a campaign against its limits of time and CPU time. It begins with the first runs.</summary>
 internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
 {
     // Stopping a run costs a warm process, so a run may outlast its stage by this much.
@@ -11,7 +11,7 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
     private readonly long _start = clock.GetTimestamp();
     private readonly CpuClock? _cpu = options.CpuTime is null ? null : new CpuClock(countsChildren: true);
     private (TimeSpan? Time, TimeSpan? Cpu)? _budget;
-    private (TimeSpan? Time, TimeSpan? Cpu) _end = (options.Deadline?.FirstPass, null);
+    private (TimeSpan? Time, TimeSpan? Cpu) _end = (options.Deadline?.FirstRuns, options.InjectsFaults ? options.CpuTime : null);
     private TimeSpan? _overAt;
 
     public bool IsOver => HasAtMost(0);
@@ -35,7 +35,8 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
     /// <summary>Begins a stage that gets a part of the time for further runs.</summary>
     public void Begin(double part)
     {
-        _budget ??= (options.Deadline?.Exploration(Elapsed) ?? Left(options.Time, Elapsed), Left(options.CpuTime, _cpu?.Elapsed));
+        TimeSpan? cpu = options.InjectsFaults ? options.CpuTime - _cpu?.Elapsed : Left(options.CpuTime, _cpu?.Elapsed);
+        _budget ??= (options.Deadline?.Exploration(Elapsed) ?? Left(options.Time, Elapsed), cpu);
         (_end, _overAt) = ((Elapsed + (_budget.Value.Time * part), _cpu?.Elapsed + (_budget.Value.Cpu * part)), null);
     }
 

@@ -42,7 +42,7 @@ internal sealed class TestObserver : IProcessObserver
         _failures = new FailedTasks(own);
         _serverExceptions = new ServerExceptions(session, own);
         _leaks = new TestRemains(session, threads, own, _singleton);
-        if (session.Run is { Tests: [_], Requests: null or { Target: null }, IsSearch: false })
+        if (session.Run is { Tests: [_], Target: null, IsSearch: false })
         {
             Stops = new StopWatcher(session.Process, own, _singleton, session);
         }
@@ -295,7 +295,7 @@ internal sealed class TestObserver : IProcessObserver
         }
 
         // The trials of a request leave failed and unfinished work.
-        if (result.Verdict == TestVerdict.Passed && _hasBegun && _session.Run.Requests?.Target is null)
+        if (result.Verdict == TestVerdict.Passed && _hasBegun && _session.Run.Target is null)
         {
             result = _failures.Judge(result) ?? JudgeLeaks(result);
         }

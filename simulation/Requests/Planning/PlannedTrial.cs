@@ -1,0 +1,50 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Hosting.Requests.Planning;
+
+// Overlaps with one switch and failed calls show most defects, so they form the first pass. It includes the reads: a check and its
+// write can be parted between two queries, and a query may follow a commit. It needs no other request, and so can begin while tests
+// still wait for their first run.
+
+/// <summary>A trial, and the pass to which it belongs.</summary>
+internal sealed record PlannedTrial(RequestTrial Trial, Pass Pass)
+{
+    /// <param name="trial">The trial.</param>
+    /// <param name="usual">An execution of its request without a fault.</param>
+    public static PlannedTrial Of(RequestTrial trial, RequestOutcome usual) => new(trial, trial switch
+    {
+        { SecondSwitch: not null } or { State: not null } => Pass.Third,
+        { UsesReplica: true } or { Kind.ReplacesHost: true } => Pass.Third,
+        { Partner: not null } or { IsBackground: true } or { Hold: not LongHold.None } => Pass.Second,
+        { Kind: OverlapTrial } => Pass.First,
+        { Kind: CallFailureTrial } when IsFirstFailure(trial, usual) => Pass.First,
+        _ => Pass.Second,
+    });
+
+    /// <summary>
+    /// Returns its pass once other trials have shown errors. For example, if two copies lose an update in one order, all their other
+    /// orders wait for the last pass.
+    /// </summary>
+    public Pass PassAfter(IEnumerable<RequestTrial> failed) => failed.Any(HasSameActorsAndFault) ? Pass.Last : Pass;
+
+    // A lost response leaves other rows than a lost request only if the call commits. SQLite has no connection that could lose either.
+    private static bool IsFirstFailure(RequestTrial trial, RequestOutcome usual)
+    {
+        ObservedCall? call = usual.CallsOf(trial.Owner).Where(one => one.Name == trial.Call).ElementAtOrDefault(trial.Occurrence);
+        return call is not null && trial.Kind.Fault switch
+        {
+            MachineFaultKind.RequestLost => true,
+            MachineFaultKind.AnswerLost => Transactions.Commits(call),
+            _ => !call.Faults.Contains(MachineFaultKind.RequestLost),
+        };
+    }
+
+    // The remaining parts of a trial only say where and for how long it interferes.
+    private bool HasSameActorsAndFault(RequestTrial other) =>
+        (other.Kind, other.State, other.Partner, other.IsBackground, other.Sender, other.FurtherRequest)
+            == (Trial.Kind, Trial.State, Trial.Partner, Trial.IsBackground, Trial.Sender, Trial.FurtherRequest);
+}

@@ -1,0 +1,16 @@
+namespace SimGraph.Hosting.Requests.Search;
+
+/// <summary>Why a route is searched before others, the strongest reason first.</summary>
+internal enum RouteUrgency
+{
+    /// <summary>Its latest search has failed the command.</summary>
+    Failed,
+
+    /// <summary>Its simultaneous copies have.</summary>
+    Raced,
+
+    /// <summary>It is new, or its code has changed since its latest complete search.</summary>
+    Changed,
+
+    Usual,
+}

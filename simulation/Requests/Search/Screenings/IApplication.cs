@@ -1,0 +1,49 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Search.Screenings;
+
+// The search decides what to try, and an implementation of this interface knows how. So the search has no threads, clocks or sockets,
+// and a unit test can run it against an application of a few lines.
+
+/// <summary>A started application, in which one request of a test is held back. Each method returns when its work has ended.</summary>
+internal interface IApplication
+{
+    /// <summary>The held request; null unless it is one of HTTP.</summary>
+    RequestMessage? Request { get; }
+
+    ApplicationStatus Status { get; }
+
+    /// <summary>What the application and the screening leave out.</summary>
+    GapLog Gaps { get; }
+
+    IdleHost Idle { get; }
+
+    /// <summary>Whether it can execute a trial. Any other is reported as not tried.</summary>
+    bool Supports(RequestTrial trial);
+
+    /// <summary>Lets earlier work end, reaches a state, and marks its rows. Returns false if it cannot reach that.</summary>
+    /// <param name="state">Null for the state that the test has left.</param>
+    bool Enter(TrialState? state);
+
+    /// <summary>Executes a trial or a reference on copies of the request.</summary>
+    /// <param name="trial">The trial.</param>
+    /// <param name="plan">The partners, and the references so far.</param>
+    TrialResult Execute(RequestTrial trial, RequestPlan plan);
+
+    /// <summary>Sends the request, and then a copy with fresh values at some places. Returns the outcome of that copy.</summary>
+    RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places);
+
+    /// <summary>Returns a second trial which shows that the latest one has ended a worker, or may show it; otherwise null.</summary>
+    TrialResult? FindStandstill(TrialResult latest);
+
+    /// <summary>Call it after the references.</summary>
+    StateHints ReadHints();
+
+    /// <summary>Undoes the changes since <see cref="Enter"/>. Returns false if that fails, for example because of a leaked lock.</summary>
+    bool RestoreRows();
+
+    /// <summary>Drops the tables that the request has created, now and at each restoration. Returns whether there are any.</summary>
+    bool DropCreatedTables();
+}

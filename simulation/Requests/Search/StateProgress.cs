@@ -1,0 +1,110 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Search;
+
+/// <summary>Remembers how far the screenings of one request have come in one state of its data.</summary>
+/// <param name="first">The job of its first screening.</param>
+/// <param name="log">The log of the request.</param>
+internal sealed class StateProgress(ScreenJob first, TrialLog log)
+{
+    private const int ScreeningsMax = 16;
+
+    private readonly List<(RequestTrial Trial, string Cause)> _errors = [];
+    private IReadOnlyList<PlannedTrial> _remaining = [];
+    private (string Outline, RequestTrial[] Cleared)? _tour;
+    private int _screenings;
+
+    // The first pass that has trials which no screening has listed yet.
+    private Pass? _unlisted = first.Plan.State is null ? Pass.First : Pass.Third;
+
+    /// <summary>The job that continues it.</summary>
+    public ScreenJob Job { get; set; } = first;
+
+    /// <summary>The pass of its next screening; null if it needs none.</summary>
+    public Pass? Due => _remaining.Select(one => (Pass?)one.PassAfter(Failed)).Append(_unlisted).Min();
+
+    // A suspicion that its own run has refuted postpones nothing.
+    private IEnumerable<RequestTrial> Failed => from error in _errors where log.HasError(error.Cause) select error.Trial;
+
+    public ScreenJob JobFor(Pass pass) => Job with { Pass = pass, Failed = [.. Failed] };
+
+    /// <summary>Leaves out its remaining trials. The caller reports the gap.</summary>
+    public void Abandon() => (_unlisted, _remaining) = (null, []);
+
+    /// <summary>Skips the trials that have passed in a tour. Its suspects are screened again, and those with errors at once.</summary>
+    public void ContinueAfterTour(ScreenReport report, TrialResult[] cleared, bool hasError)
+    {
+        _tour = (OutlineOf(report), [.. cleared.Select(static one => one.Trial)]);
+        _unlisted = hasError || report.EndedAt is not null ? Pass.First : Pass.Second;
+        Skip(report with { Trials = cleared }, unscreened: []);
+    }
+
+    /// <summary>Takes the report of a screening, and returns the trials that need runs of their own.</summary>
+    public RequestTrial[] Continue(SearchRun run, ScreenReport report, IEnumerable<Suspect> suspects)
+    {
+        var job = (ScreenJob)run.Job;
+        _errors.AddRange(from one in suspects where one.Expected is { IsError: true } select (one.Job.Trial, one.Expected!.Cause));
+        RequestTrial[] unscreened = [.. report.NeedOwnRuns, .. Unscreenable(report, job.Pass, run.Result.HasPassed)];
+        _remaining = [.. report.Remaining.ExceptBy(unscreened, static one => one.Trial)];
+        _unlisted = job is { Pass: Pass.First, Plan.IsDirect: false } ? Pass.Second : null;
+        Skip(report, unscreened);
+        Job = Job with { StepBudget = report.EndedAt is null ? Job.StepBudget : Job.StepBudget * 2 };
+        VerifyTour(report);
+        return unscreened;
+    }
+
+    // Keys and values are left out, because they depend on the tests that have run before.
+    private static string OutlineOf(ScreenReport report)
+    {
+        IEnumerable<string> PartsOf(RequestOutcome outcome) =>
+        [
+            $"{outcome.Status}",
+            .. outcome.CallsOf(CallOwners.Request).Select(static call => call.Name),
+            .. IdleChange.In(outcome).Select(static change => $"{change.Kind} {change.Name}").Order(StringComparer.Ordinal),
+        ];
+
+        // Unlike the first execution, the first sequence has warm caches in both runs.
+        return string.Join('\n', report.References.Take(2).Last().Outcomes().SelectMany(PartsOf));
+    }
+
+    private void Skip(ScreenReport report, RequestTrial[] unscreened) => Job = Job with
+    {
+        Skipped = [.. Job.Skipped, .. report.Trials.Select(static one => one.Trial), .. unscreened],
+        Derived = [.. Job.Derived.Union(report.Remaining.Select(static one => one.Trial).Where(static trial => trial.IsDerived))],
+        Earlier = [.. Job.Earlier, .. report.Trials.Select(EarlierTrial.Of)],
+    };
+
+    // After other tests, a payment may have found its order paid already. The trials of the tour have then checked another path.
+    private void VerifyTour(ScreenReport own)
+    {
+        if (_tour is (var outline, [_, ..] cleared) && outline != OutlineOf(own))
+        {
+            EarlierTrial[] earlier = [.. Job.Earlier.ExceptBy(cleared, static one => one.Trial)];
+            Job = Job with { Skipped = [.. Job.Skipped.Except(cleared)], Earlier = earlier };
+            _unlisted = Pass.Second;
+        }
+
+        _tour = null;
+    }
+
+    private IEnumerable<RequestTrial> Unscreenable(ScreenReport report, Pass pass, bool hasPassed)
+    {
+        if (report.EndedAt is not { } next)
+        {
+            return [];
+        }
+
+        // If faults damage the process again and again, screening saves nothing.
+        if (++_screenings >= ScreeningsMax)
+        {
+            return from one in report.Remaining where one.Pass <= pass select one.Trial;
+        }
+
+        bool wasUnderWay = report.Trials is [] || !hasPassed;
+        return wasUnderWay ? [next] : [];
+    }
+}

@@ -1,0 +1,126 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Requests.Search;
+
+// This is the algorithm of `simgraph test --faults`, and the method Next shows it. The search executes nothing: its caller reports each
+// test that has run, asks for runs, and completes each with its result. Several runs may be under way, but only one for each request.
+// Inside a run, Screening reaches the application through IApplication, and a confirmation executes one trial in the same way.
+//
+// In a large application, no time limit suffices for all trials. So the search goes over all requests in passes, and the first pass has
+// the trials that find most defects. PlannedTrial assigns the passes, and RouteSchedule orders the requests within one.
+
+/// <summary>Finds the defects of the requests that tests send. Not thread-safe.</summary>
+internal sealed class TrialSearch(TrialSearchOptions options)
+{
+    private readonly Queue<(ObservedTest[] Tests, bool AreLast)> _unread = [];
+    private readonly RequestTargets _targets = new();
+    private readonly RouteSchedule _schedule = new(options);
+    private readonly Tours _tours = new();
+    private IReadOnlyList<RequestCause> _causes = [];
+    private int _explainedRuns;
+
+    /// <summary>The requests of the tests so far.</summary>
+    public RequestTargets Targets => Observe();
+
+    /// <summary>The searches of all shards.</summary>
+    public IReadOnlyList<RequestSearch> Requests
+    {
+        get
+        {
+            Observe();
+            return _schedule.All;
+        }
+    }
+
+    /// <summary>The logs of this shard.</summary>
+    public IEnumerable<TrialLog> Logs => Requests.Select(static search => search.Log).Where(log => options.Owns(log.Route));
+
+    public IEnumerable<SearchRun> Confirmed => Requests.SelectMany(static search => search.Log.Confirmed);
+
+    /// <summary>Takes tests that have run without faults. Until the last ones, only the first pass runs.</summary>
+    public void Add(ObservedTest[] tests, bool areLast) => _unread.Enqueue((tests, areLast));
+
+    /// <summary>Returns the next run; null if there is none, or none until a run or a test has ended.</summary>
+    /// <param name="lastPass">Later passes wait.</param>
+    public SearchRun? Next(Pass lastPass = Pass.Last)
+    {
+        // Each distinct successful request of the new tests gets a search.
+        Observe();
+
+        // The confirmed trials are joined into one finding for each cause.
+        Explain();
+
+        foreach (Pass pass in options.SeparatePasses.Append(Pass.Last).Where(pass => pass <= lastPass))
+        {
+            foreach (RequestSearch request in _schedule.ReadyIn(pass))
+            {
+                // Screening tries many trials in one run, and yields suspects. Each is confirmed alone before the next screening.
+                if ((request.Confirm(pass) ?? Screen(request, pass)) is { } run)
+                {
+                    return run;
+                }
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns the findings so far.</summary>
+    public IReadOnlyList<RequestCause> Explain()
+    {
+        SearchRun[] confirmed = [.. Confirmed];
+        if (confirmed.Length > _explainedRuns)
+        {
+            (_explainedRuns, _causes) = (confirmed.Length, [.. RequestCauses.Explain(Logs, confirmed)]);
+            SearchPartnersOfFindings();
+        }
+
+        return _causes;
+    }
+
+    private RequestTargets Observe()
+    {
+        while (_unread.TryDequeue(out (ObservedTest[] Tests, bool AreLast) next))
+        {
+            Array.ForEach(next.Tests, _targets.Add);
+            HashSet<RequestTarget> chosen = new(_schedule.All.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
+            RequestSearch[] added =
+            [
+                .. from target in _targets.Distinct(chosen.Contains)
+                   where !chosen.Contains(target) && options.IsWanted(target.Request.Route)
+                   where next.AreLast || !target.IsPreparation
+                   orderby options.InPackages.Contains(target.Request.Route)
+                   select new RequestSearch(target, _targets, options),
+            ];
+            _schedule.Admit(added, next.AreLast);
+            _tours.Add(next.Tests, added.Where(search => options.Owns(search.Log.Route)), next.AreLast);
+        }
+
+        return _targets;
+    }
+
+    private SearchRun? Screen(RequestSearch request, Pass pass)
+    {
+        if (pass == Pass.First)
+        {
+            return _tours.Begin(request) ?? request.Screen(pass, SharedWork.None);
+        }
+
+        return _schedule.SharedWorkFor(request) is { } shared ? request.Screen(pass, shared) : null;
+    }
+
+    // A defect of the partner alone would explain that of a pair, so the partner is searched even if another shard reports it.
+    private void SearchPartnersOfFindings()
+    {
+        foreach (SearchRun run in Logs.SelectMany(static log => log.Confirmed))
+        {
+            if (run.Job is ConfirmJob { Trial: { Kind: OverlapTrial, EndsWithRead: false }, Partner: { } partner })
+            {
+                _schedule.Add(partner.Route);
+            }
+        }
+    }
+}

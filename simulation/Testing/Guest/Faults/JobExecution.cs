@@ -1,0 +1,75 @@
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Model;
+
+namespace SimGraph.Hosting.Testing.Guest.Faults;
+
+/// <summary>Connects a <see cref="SearchJob"/> with the ways in which requests arrive, and adds its report to the run's result.</summary>
+internal sealed class JobExecution
+{
+    private readonly ObservedProcess _process;
+    private readonly HeldRequest[] _targets;
+    private readonly HostStarts _starts;
+    private readonly HandlerRequests? _handlers;
+
+    private JobExecution(ObservedProcess process, SearchJob job)
+    {
+        _process = process;
+        _targets = job switch
+        {
+            TourJob tour => [.. tour.Stops.Select(stop => new HeldRequest(process, stop.Test, stop.Job))],
+            RequestJob single => [new HeldRequest(process, process.Session.Run.Tests[^1].Name, single)],
+            _ => [],
+        };
+        process.Hosts.Watch();
+        process.Session.Starting += new WebRequests(process, _targets).Watch;
+
+        // Only HTTP requests share a run.
+        HeldRequest? target = _targets.FirstOrDefault();
+        if (HasTestCode && target?.Plan is null or { IsDirect: true, IsHandler: false })
+        {
+            new DirectRequests(process, target).Watch();
+        }
+
+        _handlers = HasTestCode && target?.Plan is null or { SeesHandlers: true } ? new HandlerRequests(process, target) : null;
+        _starts = new HostStarts(process, target);
+    }
+
+    private bool HasTestCode => _process.Session.Engine is null;
+
+    /// <summary>Call before the process starts.</summary>
+    public static void Attach(ObservedProcess process, SearchJob job)
+    {
+        // The first use of the kinds formats their names, which must not happen in a thread of the program.
+        _ = TrialKinds.All;
+        var execution = new JobExecution(process, job);
+        process.Observer.Intercept = execution.OnCall;
+        process.Session.Contribute(result => result with { Report = execution.ReportOf(job, result) });
+    }
+
+    private bool OnCall(ThreadCall call, object? subject) => call switch
+    {
+        ThreadCall.SaveContext => _process.SharedContexts.OnSave(subject!),
+        ThreadCall.BeginHost or ThreadCall.EndHost => _starts.OnCall(call, subject),
+        ThreadCall.StopServer => _process.Hosts.OnCall(call, subject),
+        ThreadCall.OpenConnection => _process.OnOpening(subject!),
+        ThreadCall.ChooseHashCost => !HasTestCode,
+        ThreadCall.CallFake => _process.Fakes.Note(subject!),
+        ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => _process.Calls.Memory.OnCall(call, subject),
+        _ => _handlers?.OnCall(call, subject) == true,
+    };
+
+    private JobReport ReportOf(SearchJob job, TestRunResult result) => (job, _targets) switch
+    {
+        (TourJob, var stops) => new TourReport([.. stops.Select(static stop => stop.Screening?.Report())]),
+        (ScreenJob, [var held]) => held.Screening?.Report() ?? DirectTrial.ReportOf(held),
+        (ConfirmJob, [var held]) => new ConfirmReport(held.Result ?? held.UnfinishedTrialOf(result))
+        {
+            // A later request that meets the broken connection fails the test too, and shows no defect.
+            IsJudgedByTest = held.HasTestContinued && !_process.Requests.HasServerError,
+            Gaps = held.Gaps.All,
+        },
+        _ => _process.Requests.Report(_process.Calls),
+    };
+}

@@ -1,0 +1,60 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Testing.Guest.Calls;
+using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Testing.Model;
+
+namespace SimGraph.Hosting.Testing.Guest.Faults;
+
+/// <summary>Numbers the requests of the tests, and keeps those that have ended.</summary>
+internal sealed class RequestList
+{
+    private readonly List<(int Owner, ObservedRequest Request)> _listed = [];
+    private readonly List<Route> _routes = [];
+    private int _nextOwner = CallOwners.FirstListed;
+    private TestMethod? _test;
+    private (int Web, int Direct, int Handler) _counts;
+
+    public RequestList(TestSession session) => session.Began += test => (_test, _counts) = (test, test == _test ? _counts : default);
+
+    /// <summary>The request that has ended last, with the owner of its calls.</summary>
+    public (int Owner, ObservedRequest? Request) Latest => _listed.LastOrDefault();
+
+    /// <summary>Whether an HTTP request has arrived, and waits for its trials.</summary>
+    public bool IsHolding { get; set; }
+
+    public bool HasServerError => _listed.Exists(static one => one.Request.Status >= RequestOutcome.Threw);
+
+    public int NewOwner() => _nextOwner++;
+
+    /// <summary>Numbers a request of the current test.</summary>
+    public ObservedRequest Begin(Route route, bool isDirect) =>
+        new(isDirect ? _counts.Direct++ : _counts.Web++, route) { Test = _test!.Name, IsDirect = isDirect };
+
+    public ObservedRequest BeginHandler(Route route) => new(_counts.Handler++, route) { Test = _test!.Name, IsHandler = true };
+
+    public void List(int owner, ObservedRequest request) => _listed.Add((owner, request));
+
+    public void AddRoute(Route route) => _routes.Add(route);
+
+    public ObserveReport Report(CallWatch watch)
+    {
+        ILookup<int, ObservedCall> calls = watch.Calls.ToLookup(static call => call.Owner);
+        return new ObserveReport
+        {
+            Routes = [.. _routes.Distinct().OrderBy(static route => route.ToString(), StringComparer.Ordinal)],
+            Requests = [.. _listed.OrderBy(static one => one.Owner).Select(one => WithCalls(one.Request, one.Owner))],
+        };
+
+        // A request with a gap and without calls gets no trials.
+        ObservedRequest WithCalls(ObservedRequest request, int owner) => request switch
+        {
+            { Gaps: not [] } => request,
+            { IsDirect: true } when DirectRequests.MayBeLoop([.. calls[owner]]) => request with { Gaps = [RequestGaps.Loop] },
+            _ => request with { Calls = [.. calls[owner]], Gaps = [.. watch.GapsOf(owner)] },
+        };
+    }
+}

@@ -1,0 +1,139 @@
+using SimGraph.Hosting.Guest.Runtime.Processes;
+using SimGraph.Hosting.Guest.Runtime.Threads;
+using SimGraph.Hosting.Patching;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Guest.Hosts;
+
+namespace SimGraph.Hosting.Testing.Guest.Faults;
+
+// Screening runs unsimulated, like all logic of the simulator, so that its caches cannot change the run. Each method here returns to the
+// program for as long as it talks to the application.
+
+/// <summary>An application in the simulator. Create it as the program, and use it unsimulated on the same thread.</summary>
+internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest held, RequestCopies copies) : IApplication
+{
+    // These fill the lazy tables of the application, which must not count as its static state.
+    private const int FirstReferences = 2;
+
+    // A timestamp with whole seconds must differ between two references.
+    private static readonly TimeSpan ReferencePause = TimeSpan.FromSeconds(1);
+
+    private readonly Action<Action> _asProgram = Caller.CaptureProgram();
+    private readonly CopyTrials _trials = new(process, held, copies);
+    private readonly FurtherRequests _further = new(process, held, copies);
+    private StaticState? _statics;
+    private StateHints _hints = new();
+
+    public RequestMessage? Request => copies.Original;
+
+    public GapLog Gaps => held.Gaps;
+
+    public IdleHost Idle => held.Background.Idle;
+
+    public ApplicationStatus Status => new()
+    {
+        Steps = process.World.Scheduler.Steps,
+        Databases = process.Rows.Databases,
+        SharesContext = process.SharedContexts.Exist,
+        HasHostStopped = copies.HasHostStopped,
+        NewHosts = copies.Hosts.Starts,
+        HasNewHostFailed = copies.Hosts.HasFailed,
+        NewHostObstacle = copies.Hosts.Original.Factory is null ? RequestGaps.NoFactory : StaticGap,
+    };
+
+    private CoverageGap? StaticGap => _statics?.Field is { } name ? RequestGaps.StaticState(name) : null;
+
+    public bool Supports(RequestTrial trial) => true;
+
+    public bool Enter(TrialState? state) => AsProgram(() =>
+    {
+        _hints = _hints with { EarlierCalls = process.Calls.Calls };
+        process.Calls.Origins.KnowsLoops = false;
+        return _trials.Enter(state);
+    });
+
+    public TrialResult Execute(RequestTrial trial, RequestPlan plan) => AsProgram(() =>
+    {
+        held.Plan = plan;
+        if (trial.Kind is Reference)
+        {
+            process.Sleep(ReferencePause);
+        }
+        else if (trial.Kind is not BacklogDelayTrial)
+        {
+            // The references and their controls have shown which clients send from a loop of their own.
+            process.Calls.Origins.KnowsLoops = plan.Shortcuts.HasFlag(Shortcuts.FewerHooks);
+        }
+
+        if (plan.References.Count < FirstReferences)
+        {
+            return ExecuteWithHints(trial);
+        }
+
+        WatchStatics();
+        return _trials.Execute(trial);
+    });
+
+    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => AsProgram(() =>
+    {
+        process.Calls.Begin();
+        copies.SendCopy([], 0);
+        int earlierCalls = process.Calls.Count;
+        return copies.Observe(new(Reference.Sequence), copies.SendCopy(places, number: 1), otherStatus: null, step: 0, earlierCalls);
+    });
+
+    public TrialResult? FindStandstill(TrialResult latest) => AsProgram(() => _further.FindStandstill(latest));
+
+    public StateHints ReadHints() => _hints with { Timers = [.. CoreLibrary.DurationsOfTimers(process.Hosted.Processor)] };
+
+    public bool RestoreRows() => AsProgram(() =>
+    {
+        bool isRestored = process.Rows.Restore();
+        if (isRestored && process.Calls.IsBusy)
+        {
+            held.Background.AwaitQuiet();
+        }
+
+        return isRestored;
+    });
+
+    public bool DropCreatedTables() => AsProgram(process.Rows.DropCreatedTables);
+
+    private TrialResult ExecuteWithHints(RequestTrial reference)
+    {
+        process.Observer.Called += NoteLocalTime;
+        TrialResult result = _trials.Execute(reference);
+        process.Observer.Called -= NoteLocalTime;
+        _hints = held.Plan.References is [] ? _hints with { Lifetimes = process.Rows.Lifetimes() } : _hints;
+        return result;
+    }
+
+    private void NoteLocalTime(ThreadCall call, object? subject)
+    {
+        if (call == ThreadCall.UseClock && subject is not null)
+        {
+            _hints = _hints with { UsesLocalTime = true };
+        }
+    }
+
+    // Only new hosts are affected by static state, and earlier passes start none.
+    private void WatchStatics()
+    {
+        if (_statics is null && held.Job is ScreenJob { Pass: >= Pass.Third })
+        {
+            _statics = new StaticState(process.Calls, process.Code.IsOfApplication);
+            _statics.Watch();
+        }
+    }
+
+    private T AsProgram<T>(Func<T> action)
+    {
+        T result = default!;
+        _asProgram(() => result = action());
+        return result;
+    }
+}

@@ -1,0 +1,83 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
+using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Tests.Requests.Search;
+
+/// <summary>Executes the runs of a real search on a <see cref="FakeApplication"/>. Each route has a test of its own name.</summary>
+internal sealed class FakeSuite(params string[] faulty)
+{
+    public TrialSearch Search { get; init; } = new(new TrialSearchOptions());
+
+    /// <summary>The route that sells nothing in a tour.</summary>
+    public string? ClosedInTour { get; init; }
+
+    /// <summary>After how many of its stops a tour ends.</summary>
+    public int ReachedStops { get; init; } = int.MaxValue;
+
+    public List<SearchRun> Runs { get; } = [];
+
+    /// <summary>All screened trials, in their order.</summary>
+    public List<(string Route, RequestTrial Trial)> Trials { get; } = [];
+
+    public IEnumerable<string> Findings =>
+        Search.Explain().Select(static one => $"{one.Finding!.Verdict.Rule.Name} {one.Run.Job.Plan.Route}");
+
+    public FakeSuite Observe(string[] routes, bool areLast = true)
+    {
+        Search.Add(Array.ConvertAll(routes, TestOf), areLast);
+        return this;
+    }
+
+    public FakeSuite Run(Pass lastPass = Pass.Last)
+    {
+        while (Search.Next(lastPass) is { } run)
+        {
+            Runs.Add(run);
+            run.Complete(run.Job switch
+            {
+                ScreenJob screen => new JobResult(Screen(screen, isClosed: false)),
+                TourJob tour => new JobResult(new TourReport([.. tour.Stops.Select(Visit)])),
+                _ => Confirm((ConfirmJob)run.Job),
+            });
+        }
+
+        return this;
+    }
+
+    private ObservedTest TestOf(string route)
+    {
+        var plan = new RequestPlan { Route = Route.Parse(route) };
+        var request = new ObservedRequest(0, plan.Route)
+        {
+            Test = route,
+            Status = 200,
+            Message = new("POST", $"http://localhost{plan.Route.Pattern}", [], string.Empty),
+            Calls = new FakeApplication(plan, faulty).Execute(new(Reference.Once), plan).First.Calls,
+        };
+        return new ObservedTest(route, new ObserveReport { Requests = [request] });
+    }
+
+    private ScreenReport? Visit((string Test, ScreenJob Job) stop, int index) =>
+        index < ReachedStops ? Screen(stop.Job, stop.Test == ClosedInTour) : null;
+
+    private ScreenReport Screen(ScreenJob job, bool isClosed)
+    {
+        var screening = new Screening(job, new FakeApplication(job.Plan, faulty) { IsClosed = isClosed });
+        screening.Execute();
+        ScreenReport report = screening.Report();
+        Trials.AddRange(report.Trials.Select(one => ($"{job.Plan.Route}", one.Trial)));
+        return report;
+    }
+
+    private JobResult Confirm(ConfirmJob job)
+    {
+        var report = new ConfirmReport(new FakeApplication(job.Plan, faulty).Execute(job.Trial, job.Plan));
+        return new JobResult(report) { Finding = job.Judge(report, testFailure: null) };
+    }
+}

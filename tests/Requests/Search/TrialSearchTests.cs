@@ -1,0 +1,95 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Trials;
+using Xunit;
+
+namespace SimGraph.Tests.Requests.Search;
+
+public sealed class TrialSearchTests
+{
+    private const string A = "POST /a", B = "POST /b", C = "POST /c";
+
+    [Fact]
+    public void A_lost_update_is_found_in_the_first_pass_and_its_repair_passes_all()
+    {
+        Assert.Equal([$"lost-update {A}"], new FakeSuite(A).Observe([A]).Run(Pass.First).Findings);
+        Assert.Empty(new FakeSuite().Observe([A]).Run().Findings);
+    }
+
+    [Fact]
+    public void Every_route_finishes_a_pass_before_any_begins_the_next()
+    {
+        FakeSuite suite = new FakeSuite().Observe([A, B, C]).Run();
+
+        string[] kinds = [.. suite.Trials.Select(static one => KindOf(one.Trial))];
+        Assert.Equal(["alone", "other route", "second switch"], kinds.Where((kind, index) => index == 0 || kind != kinds[index - 1]));
+        Assert.Equal(9, suite.Trials.DistinctBy(static one => (one.Route, KindOf(one.Trial))).Count());
+
+        static string KindOf(RequestTrial trial) =>
+            trial.SecondSwitch is not null ? "second switch" : trial.Partner is null ? "alone" : "other route";
+    }
+
+    [Fact]
+    public void One_run_has_the_first_pass_of_several_tests_and_only_a_suspect_gets_further_runs()
+    {
+        FakeSuite suite = new FakeSuite(B).Observe([A, B, C]).Run(Pass.First);
+
+        Assert.Equal([$"TourJob {A}, {B}, {C}", $"ScreenJob {B}", $"ConfirmJob {B}"], RunsOf(suite).Distinct());
+        Assert.All(suite.Search.Logs, static log =>
+            Assert.Equal((Pass.First, RouteState.PartlyChecked), (log.Coverage.FinishedPass, log.Coverage.State)));
+    }
+
+    [Fact]
+    public void The_stops_after_the_end_of_a_tour_get_another() => Assert.Equal(
+        [$"TourJob {A}, {B}, {C}", $"TourJob {B}, {C}", $"ScreenJob {C}"],
+        RunsOf(new FakeSuite { ReachedStops = 1 }.Observe([A, B, C]).Run(Pass.First)));
+
+    [Fact]
+    public void A_request_that_takes_another_path_in_a_tour_gets_its_trials_again()
+    {
+        FakeSuite suite = new FakeSuite { ClosedInTour = B }.Observe([A, B]).Run();
+
+        Assert.Equal([B], suite.Trials.CountBy(static one => one).Where(static one => one.Value > 1).Select(static one => one.Key.Route)
+            .Distinct());
+    }
+
+    [Fact]
+    public void After_an_error_its_further_orders_wait_for_the_last_pass()
+    {
+        FakeSuite suite = new FakeSuite(A).Observe([A]).Run(Pass.Third);
+        RequestTrial failed = suite.Search.Explain()[0].Finding!.Trial;
+
+        Assert.Equal((failed, Pass.Third), (LatestOverlap(), suite.Search.Logs.Single().FinishedPass));
+        Assert.True(suite.Run().Search.Logs.Single().IsFinished);
+        Assert.NotEqual(failed, LatestOverlap());
+
+        RequestTrial LatestOverlap() => suite.Trials.Last(static one => one.Trial.Kind is OverlapTrial).Trial;
+    }
+
+    [Fact]
+    public void Separate_passes_have_the_trials_and_findings_of_one_screening()
+    {
+        FakeSuite inPasses = new FakeSuite(B).Observe([A, B, C]).Run();
+        FakeSuite atOnce = new FakeSuite(B) { Search = new(new() { SeparatePasses = [] }) }.Observe([A, B, C]).Run();
+
+        Assert.Equal(3, atOnce.Runs.Count(static run => run.Job is not ConfirmJob));
+        Assert.Equal(atOnce.Trials.ToHashSet(), [.. inPasses.Trials]);
+        Assert.Equal(atOnce.Findings, inPasses.Findings);
+    }
+
+    [Fact]
+    public void The_second_pass_waits_for_the_routes_of_later_tests()
+    {
+        FakeSuite suite = new FakeSuite().Observe([A], areLast: false).Run();
+
+        Assert.Equal(Pass.First, suite.Search.Logs.Single().FinishedPass);
+        Assert.Contains(suite.Observe([B]).Run().Trials, static one => one is (A, { Partner: not null }));
+    }
+
+    [Fact]
+    public void A_trial_that_the_application_does_not_support_is_a_gap() => Assert.Contains(
+        RequestGaps.Unsupported("cancellation"), new FakeSuite().Observe([A]).Run().Search.Logs.Single().Coverage.Gaps);
+
+    private static IEnumerable<string> RunsOf(FakeSuite suite) =>
+        suite.Runs.Select(static run => $"{run.Job.GetType().Name} {string.Join(", ", run.Tests)}");
+}
