@@ -12,7 +12,7 @@ internal enum Shortcuts
     /// <summary>A database or cache without work sleeps during short waits too, and not only during long ones.</summary>
     IdleServers = 1,
 
-    /// <summary>Screening runs without the race detector, and walks stacks only for the clients that need it.</summary>
+    /// <summary>Screening runs without the race detector, and walks stacks only where a verdict needs them.</summary>
     FewerHooks = 2,
 
     /// <summary>A trial gets no run of its own if it could only show a cause that is already confirmed.</summary>

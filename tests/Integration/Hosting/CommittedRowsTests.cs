@@ -76,7 +76,7 @@ public sealed class CommittedRowsTests(WarmAssemblies assemblies)
         InstalledPrograms.RequireTracing();
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         TestAssembly assembly = assemblies.OpenDatabaseTests("mariadb.yaml");
-        var run = new TestRun([new("SimGraph.DatabaseTests.RowTests", "MariaDb")], TestRun.QuietSeed) { Job = new ObserveJob() { Target = 0 } };
+        var run = new TestRun([new("SimGraph.DatabaseTests.RowTests", "MariaDb")], TestRun.QuietSeed) { Job = new ScreenJob(new()) };
 
         TestRunResult result = assembly.Run(run, cancellation);
 

@@ -1,7 +1,3 @@
-// A client that shares its connections sends from a loop, which has neither the stack nor the async-local values of the caller. But the
-// caller must wake that loop from within the library. So a call that a library sends by itself belongs to its latest caller that has
-// woken other work.
-
 using System.Reflection;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
@@ -11,6 +7,11 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Testing.Guest.Session;
 using SimGraph.Simulation.Trace;
+
+// A client that shares its connections sends from a loop, which has neither the stack nor the async-local values of the caller. But the
+// caller must wake that loop from within the library. So a call that a library sends by itself belongs to its latest caller that has
+// woken other work.
+
 
 namespace SimGraph.Hosting.Testing.Guest.Calls;
 
@@ -50,8 +51,11 @@ internal sealed class CallOrigins
         }
     }
 
-    /// <summary>Whether the application has made all of its usual calls, so that each library with a loop has shown it.</summary>
+    /// <summary>Whether a library that has shown no loop so far is taken to have none. That saves a stack walk at each wake-up.</summary>
     public bool KnowsLoops { get; set; }
+
+    /// <summary>Returns an earlier call with the same origin as a call of a copy; null if its stack must be walked.</summary>
+    public Func<ObservedCall, ObservedCall?>? Recall { get; set; }
 
     private bool IsObserved => Caller.Process is not null && Context != CallWatch.Unobserved;
 
@@ -73,17 +77,23 @@ internal sealed class CallOrigins
     }
 
     /// <summary>Returns the origin of the call that the current thread sends. It may block.</summary>
-    public CallOrigin Of(ClientLibrary? library, string server)
+    public CallOrigin Of(ClientLibrary? library, ObservedCall call)
     {
         if (!IsObserved || (!MayOwn && library?.Latest is null))
         {
             return new CallOrigin(0, []);
         }
 
+        bool isSentByCopy = Context is CallOwners.Request or CallOwners.Other && library is not { HasLoop: true };
+        if (isSentByCopy && Recall?.Invoke(call) is { } known)
+        {
+            return new CallOrigin(Context, [.. known.Stack]) { Handler = known.Handler?.Method, Author = known.Author };
+        }
+
         LogicalStack stack = _stacks.Walk();
         if (library is not null && SendsByItself(library, stack))
         {
-            return OfLoop(library, server, stack);
+            return OfLoop(library, call.Server, stack);
         }
 
         if (library?.Latest?.Context == Context)

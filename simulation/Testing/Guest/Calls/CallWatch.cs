@@ -210,7 +210,7 @@ internal sealed class CallWatch : ICallWatch
     public void Log(RunningCall running, ClientLibrary? library)
     {
         ObservedCall call = running.Call;
-        CallOrigin origin = call.IsDelivery() ? new(DefaultOwner, []) : Origins.Of(library, call.Server);
+        CallOrigin origin = call.IsDelivery() ? new(DefaultOwner, []) : Origins.Of(library, call);
         Sending?.Invoke(call);
         if (origin.Owner == 0)
         {

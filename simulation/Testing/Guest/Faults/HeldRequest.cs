@@ -56,6 +56,7 @@ internal sealed class HeldRequest(ObservedProcess process, string test, RequestJ
     /// <summary>Executes the job on copies. It blocks the calling thread of the program.</summary>
     public void Execute(RequestCopies copies)
     {
+        process.Calls.Origins.KnowsLoops = false;
         if (job is not ScreenJob screen)
         {
             new CopyTrials(process, this, copies).Confirm(Confirmation!);

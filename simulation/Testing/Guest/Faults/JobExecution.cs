@@ -34,6 +34,10 @@ internal sealed class JobExecution
 
         _handlers = HasTestCode && target?.Plan is null or { SeesHandlers: true } ? new HandlerRequests(process, target) : null;
         _starts = new HostStarts(process, target);
+
+        // Until an HTTP request is held, no verdict needs the origin of a call.
+        process.Calls.Origins.KnowsLoops = target?.Plan is { SeesHandlers: false, IsDirect: false, Shortcuts: var shortcuts }
+            && shortcuts.HasFlag(Shortcuts.FewerHooks);
     }
 
     private bool HasTestCode => _process.Session.Engine is null;

@@ -25,6 +25,7 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
     private readonly Action<Action> _asProgram = Caller.CaptureProgram();
     private readonly CopyTrials _trials = new(process, held, copies);
     private readonly FurtherRequests _further = new(process, held, copies);
+    private readonly StackShortcuts _stacks = new(process.Calls.Origins);
     private StaticState? _statics;
     private StateHints _hints = new();
 
@@ -52,31 +53,26 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
     public bool Enter(TrialState? state) => AsProgram(() =>
     {
         _hints = _hints with { EarlierCalls = process.Calls.Calls };
-        process.Calls.Origins.KnowsLoops = false;
         return _trials.Enter(state);
     });
 
-    public TrialResult Execute(RequestTrial trial, RequestPlan plan) => AsProgram(() =>
+    public TrialResult Execute(RequestTrial trial, RequestPlan plan)
     {
         held.Plan = plan;
+        _stacks.Prepare(trial, plan);
         if (trial.Kind is Reference)
         {
-            process.Sleep(ReferencePause);
-        }
-        else if (trial.Kind is not BacklogDelayTrial)
-        {
-            // The references and their controls have shown which clients send from a loop of their own.
-            process.Calls.Origins.KnowsLoops = plan.Shortcuts.HasFlag(Shortcuts.FewerHooks);
+            _asProgram(() => process.Sleep(ReferencePause));
         }
 
         if (plan.References.Count < FirstReferences)
         {
-            return ExecuteWithHints(trial);
+            return AsProgram(() => ExecuteWithHints(trial));
         }
 
         WatchStatics();
-        return _trials.Execute(trial);
-    });
+        return AsProgram(() => _trials.Execute(trial));
+    }
 
     public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => AsProgram(() =>
     {
