@@ -1,6 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
@@ -100,5 +101,5 @@ public sealed class DatabaseCampaignTests(DatabaseCampaign campaign) : IClassFix
         return index;
     }
 
-    private static HostedPlan PlanOf(RunArtifact recording) => (HostedPlan)PlanText.Read(recording.Plan!, typeof(HostedPlan));
+    private static HostedPlan PlanOf(RunArtifact recording) => RecordedPlans.Read(recording.Plan!);
 }
