@@ -28,7 +28,7 @@ internal sealed class Strand(ulong id)
     /// <summary>Reaches a point before a use of the clock. Seeds never choose these, and they do not renumber the other points.</summary>
     public void AdvanceToClock() => (_readings, _finePoints) = (_readings + 1, 0);
 
-    /// <summary>Reaches a point of <see cref="TestSchedule.ReachFinePoint"/>. These do not renumber the other points either.</summary>
+    /// <summary>Reaches a point of <see cref="IThreadSchedule.ReachFinePoint"/>. These do not renumber the other points either.</summary>
     public void AdvanceToFinePoint() => _finePoints++;
 
     /// <summary>The number of the point at which it continues after its nth interruption in a row. Seeds never choose these.</summary>
