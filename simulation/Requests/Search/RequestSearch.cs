@@ -119,17 +119,17 @@ internal sealed class RequestSearch
         Log.FinishedPass = due is { } pass ? pass - 1 : Pass.Last;
     }
 
-    // Most gaps of a tour are not reported, because its other requests may have caused them. The second pass finds the true ones.
+    // A stop that is of no use leaves the first pass to a screening of the request alone.
     private void OnToured(ScreenReport? report)
     {
-        if (report is not { Obstacle: null, References: [{ First: var usual }, _, ..] })
+        if (report is not { Obstacle: null, References: [{ First: var usual }, _, ..] } || !report.Planned.Any())
         {
             return;
         }
 
         RequestPlan plan = JobOfTour.Plan with { References = report.References };
         var judge = new RequestJudge(plan);
-        bool isSameRequest = Target.IsRepeatedBy(usual) && Target.SharesTablesWith(usual);
+        bool isSameRequest = Target.IsRepeatedBy(usual) && Target.SharesTablesWith(usual) && !Target.LacksWrites(usual.Calls);
         if (!isSameRequest || !judge.Expected.Repeats || usual.HasUnknownRows)
         {
             return;
@@ -138,7 +138,6 @@ internal sealed class RequestSearch
         Suspect?[] suspects = [.. report.Trials.Select(result => Suspect.Of(result, judge.Judge(result), judge))];
         TrialResult[] cleared = [.. report.Trials.Where((result, index) => suspects[index] is null && !HasStandstill(result))];
         Array.ForEach(cleared, result => Log.Count(result, plan, verdict: null, isDecided: true));
-        Log.Add(report.Gaps.Intersect([CheckLimits.Orders.Gap]));
         _states[0].ContinueAfterTour(report, cleared, hasError: suspects.Any(static suspect => suspect?.Pass == Pass.First));
 
         // A standstill is reported as a second trial, which only the first can show again.

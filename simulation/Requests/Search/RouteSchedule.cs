@@ -34,7 +34,7 @@ internal sealed class RouteSchedule(TrialSearchOptions options)
     public void Add(Route route) => _scheduled.AddRange(
         [.. _all.Where(one => one.Log.Route == route).Select(static (search, place) => (search, place)).Except(_scheduled)]);
 
-    /// <summary>Returns the searches that have work in a pass and no run under way, the most urgent first.</summary>
+    /// <summary>Returns the searches that have reached a pass and have no run under way, the most urgent first.</summary>
     public IEnumerable<RequestSearch> ReadyIn(Pass pass)
     {
         // Later passes need the leader and the partners, which are known when all tests have run.
@@ -46,7 +46,7 @@ internal sealed class RouteSchedule(TrialSearchOptions options)
         return
             from one in _scheduled
             let search = one.Search
-            where !search.IsRunning && search.Log.FinishedPass < pass
+            where !search.IsRunning && NextPassOf(search) == pass && !search.Log.IsFinished
             orderby IsInPackage(search), !search.SuspectsError, TurnOf(search, one.PlaceInRoute, pass), options.UrgencyOf(search.Log.Route)
             select search;
     }
@@ -54,6 +54,10 @@ internal sealed class RouteSchedule(TrialSearchOptions options)
     /// <summary>Returns what a search may leave to the leader; null while it must wait for that.</summary>
     public SharedWork? SharedWorkFor(RequestSearch search) =>
         ReferenceEquals(search.Target, _leader!.Target) ? SharedWork.None : _leader.Shared;
+
+    // A search that waits for the leader must not confirm a suspect of a later pass meanwhile, or its runs would depend on --jobs.
+    private Pass NextPassOf(RequestSearch search) =>
+        options.SeparatePasses.FirstOrDefault(pass => pass > search.Log.FinishedPass, Pass.Last);
 
     // Where a limit may end the pass, the requests take turns, and each route comes before the second request of any. Otherwise one
     // route is finished after the other, which keeps few results in memory.

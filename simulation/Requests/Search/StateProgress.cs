@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
@@ -15,7 +14,6 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
 
     private readonly List<(RequestTrial Trial, string Cause)> _errors = [];
     private IReadOnlyList<PlannedTrial> _remaining = [];
-    private (string Outline, RequestTrial[] Cleared)? _tour;
     private int _screenings;
 
     // The first pass that has trials which no screening has listed yet.
@@ -30,17 +28,17 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
     // A suspicion that its own run has refuted postpones nothing.
     private IEnumerable<RequestTrial> Failed => from error in _errors where log.HasError(error.Cause) select error.Trial;
 
-    public ScreenJob JobFor(Pass pass) => Job with { Pass = pass, Failed = [.. Failed] };
+    // If false suspects postponed each other, each would cost a screening.
+    public ScreenJob JobFor(Pass pass) => Job with { Pass = pass, Failed = [.. Failed], TrustsSuspects = Failed.Count() == _errors.Count };
 
     /// <summary>Leaves out its remaining trials. The caller reports the gap.</summary>
     public void Abandon() => (_unlisted, _remaining) = (null, []);
 
-    /// <summary>Skips the trials that have passed in a tour. Its suspects are screened again, and those with errors at once.</summary>
+    /// <summary>Takes the report of a tour. Its suspects are screened again, and those with errors at once.</summary>
     public void ContinueAfterTour(ScreenReport report, TrialResult[] cleared, bool hasError)
     {
-        _tour = (OutlineOf(report), [.. cleared.Select(static one => one.Trial)]);
+        Job = Job with { Tour = TourResult.Of(report, cleared) };
         _unlisted = hasError || report.EndedAt is not null ? Pass.First : Pass.Second;
-        Skip(report with { Trials = cleared }, unscreened: []);
     }
 
     /// <summary>Takes the report of a screening, and returns the trials that need runs of their own.</summary>
@@ -51,44 +49,16 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
         RequestTrial[] unscreened = [.. report.NeedOwnRuns, .. Unscreenable(report, job.Pass, run.Result.HasPassed)];
         _remaining = [.. report.Remaining.ExceptBy(unscreened, static one => one.Trial)];
         _unlisted = job is { Pass: Pass.First, Plan.IsDirect: false } ? Pass.Second : null;
-        Skip(report, unscreened);
-        Job = Job with { StepBudget = report.EndedAt is null ? Job.StepBudget : Job.StepBudget * 2 };
-        VerifyTour(report);
-        return unscreened;
-    }
-
-    // Keys and values are left out, because they depend on the tests that have run before.
-    private static string OutlineOf(ScreenReport report)
-    {
-        IEnumerable<string> PartsOf(RequestOutcome outcome) =>
-        [
-            $"{outcome.Status}",
-            .. outcome.CallsOf(CallOwners.Request).Select(static call => call.Name),
-            .. IdleChange.In(outcome).Select(static change => $"{change.Kind} {change.Name}").Order(StringComparer.Ordinal),
-        ];
-
-        // Unlike the first execution, the first sequence has warm caches in both runs.
-        return string.Join('\n', report.References.Take(2).Last().Outcomes().SelectMany(PartsOf));
-    }
-
-    private void Skip(ScreenReport report, RequestTrial[] unscreened) => Job = Job with
-    {
-        Skipped = [.. Job.Skipped, .. report.Trials.Select(static one => one.Trial), .. unscreened],
-        Derived = [.. Job.Derived.Union(report.Remaining.Select(static one => one.Trial).Where(static trial => trial.IsDerived))],
-        Earlier = [.. Job.Earlier, .. report.Trials.Select(EarlierTrial.Of)],
-    };
-
-    // After other tests, a payment may have found its order paid already. The trials of the tour have then checked another path.
-    private void VerifyTour(ScreenReport own)
-    {
-        if (_tour is (var outline, [_, ..] cleared) && outline != OutlineOf(own))
+        EarlierTrial[] tried = [.. report.Cleared, .. report.Trials.Select(EarlierTrial.Of)];
+        Job = Job with
         {
-            EarlierTrial[] earlier = [.. Job.Earlier.ExceptBy(cleared, static one => one.Trial)];
-            Job = Job with { Skipped = [.. Job.Skipped.Except(cleared)], Earlier = earlier };
-            _unlisted = Pass.Second;
-        }
-
-        _tour = null;
+            Tour = null,
+            Skipped = [.. Job.Skipped, .. tried.Select(static one => one.Trial), .. unscreened],
+            Derived = [.. Job.Derived.Union(report.Derived)],
+            Earlier = [.. Job.Earlier, .. tried],
+            StepBudget = report.EndedAt is null ? Job.StepBudget : Job.StepBudget * 2,
+        };
+        return unscreened;
     }
 
     private IEnumerable<RequestTrial> Unscreenable(ScreenReport report, Pass pass, bool hasPassed)

@@ -15,7 +15,7 @@ internal sealed class Tours
 
     private readonly List<string> _tests = [];
 
-    // Only requests with equal keys share a tour. So its members do not depend on when other runs end, and its result can be reused.
+    // Only requests with equal keys share a tour. So the missed stops of two tours do not mix, whichever of them ends first.
     private readonly List<(RequestSearch Search, object Key)> _waiting = [];
 
     public void Add(IEnumerable<ObservedTest> tests, IEnumerable<RequestSearch> searches, bool areLast)

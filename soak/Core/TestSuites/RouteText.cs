@@ -97,10 +97,11 @@ internal static class RouteText
     private static Route[] AllRoutes(RouteTotals search) =>
         [.. search.Coverage.Select(static one => one.Route), .. search.Unselected, .. search.OfOtherShards];
 
-    // A search without a limit finishes all passes, so only an unfinished one lists them.
+    // A search without a limit finishes all passes, so only an unfinished one lists them. A search that has given up has no
+    // pass left either, so only a checked route is said to have finished all.
     private static IEnumerable<string> Passes(IReadOnlyList<RouteCoverage> routes) =>
         from route in routes.All(static one => one.FinishedPass == Pass.Last) ? [] : routes
-        where route is { Trials: > 0, FinishedPass: > Pass.None }
+        where route is { Trials: > 0, FinishedPass: > Pass.None and < Pass.Last } or { State: RouteState.Checked }
         orderby route.FinishedPass
         group route.Route by route.FinishedPass into alike
         from line in Listed($"Finished {Describe(alike.Key)}", alike)

@@ -20,6 +20,12 @@ internal sealed class FakeSuite(params string[] faulty)
     /// <summary>After how many of its stops a tour ends.</summary>
     public int ReachedStops { get; init; } = int.MaxValue;
 
+    /// <summary>Changes the report of each stop of a tour.</summary>
+    public Func<ScreenReport, ScreenReport> AtStop { get; init; } = static report => report;
+
+    /// <summary>Whether no confirmation has a finding.</summary>
+    public bool RefutesSuspects { get; init; }
+
     public List<SearchRun> Runs { get; } = [];
 
     /// <summary>All screened trials, in their order.</summary>
@@ -64,7 +70,7 @@ internal sealed class FakeSuite(params string[] faulty)
     }
 
     private ScreenReport? Visit((string Test, ScreenJob Job) stop, int index) =>
-        index < ReachedStops ? Screen(stop.Job, stop.Test == ClosedInTour) : null;
+        index < ReachedStops ? AtStop(Screen(stop.Job, stop.Test == ClosedInTour)) : null;
 
     private ScreenReport Screen(ScreenJob job, bool isClosed)
     {
@@ -78,6 +84,6 @@ internal sealed class FakeSuite(params string[] faulty)
     private JobResult Confirm(ConfirmJob job)
     {
         var report = new ConfirmReport(new FakeApplication(job.Plan, faulty).Execute(job.Trial, job.Plan));
-        return new JobResult(report) { Finding = job.Judge(report, testFailure: null) };
+        return new JobResult(report) { Finding = RefutesSuspects ? null : job.Judge(report, testFailure: null) };
     }
 }

@@ -54,6 +54,38 @@ public sealed class TrialSearchTests
     }
 
     [Fact]
+    public void A_tour_with_a_gap_that_the_request_alone_has_not_shown_clears_nothing()
+    {
+        FakeSuite suite = new FakeSuite { AtStop = static stop => stop with { Gaps = [RequestGaps.Stream] } }.Observe([A, B]).Run();
+
+        Assert.Equal(2, suite.Trials.Count(one => one == suite.Trials[0]));
+        Assert.DoesNotContain(RequestGaps.Stream, suite.Search.Logs.SelectMany(static log => log.Coverage.Gaps));
+    }
+
+    [Fact]
+    public void A_tour_that_ends_during_its_references_finishes_no_pass() => Assert.Contains(
+        $"ScreenJob {A}",
+        RunsOf(new FakeSuite { AtStop = static stop => new() { References = stop.References } }.Observe([A, B]).Run(Pass.First)));
+
+    [Fact]
+    public void A_tour_in_which_the_request_skips_its_write_finishes_no_pass()
+    {
+        var suite = new FakeSuite { AtStop = static stop => stop with { References = [.. stop.References.Select(WithoutWrite)] } };
+
+        Assert.Contains($"ScreenJob {A}", RunsOf(suite.Observe([A, B]).Run(Pass.First)));
+
+        static TrialResult WithoutWrite(TrialResult usual) => usual with { First = usual.First with { Calls = [usual.First.Calls[0]] } };
+    }
+
+    [Fact]
+    public void After_a_false_suspect_one_screening_has_the_rest_of_a_pass()
+    {
+        FakeSuite suite = new FakeSuite(A, B) { RefutesSuspects = true }.Observe([A, B]).Run();
+
+        Assert.Single(suite.Runs, static run => run is { Tests: [A], Job: ScreenJob { Pass: Pass.Second } });
+    }
+
+    [Fact]
     public void After_an_error_its_further_orders_wait_for_the_last_pass()
     {
         FakeSuite suite = new FakeSuite(A).Observe([A]).Run(Pass.Third);

@@ -33,6 +33,9 @@ internal sealed record ScreenReport : JobReport
 
     public IReadOnlyList<TrialResult> Trials { get; init; } = [];
 
+    /// <summary>The trials that it has skipped because they have passed in the <see cref="ScreenJob.Tour"/>.</summary>
+    public IReadOnlyList<EarlierTrial> Cleared { get; init; } = [];
+
     /// <summary>The trials that cannot be screened, for example because they fill a cache in memory.</summary>
     public IReadOnlyList<RequestTrial> NeedOwnRuns { get; init; } = [];
 
@@ -49,6 +52,9 @@ internal sealed record ScreenReport : JobReport
     public CoverageGap? Obstacle { get; init; }
 
     public IdleHost Idle { get; init; } = new(TimeSpan.Zero);
+
+    /// <summary>See <see cref="ScreenJob.Derived"/>.</summary>
+    public IEnumerable<RequestTrial> Derived => Remaining.Select(static one => one.Trial).Where(static trial => trial.IsDerived);
 
     /// <summary>All of its trials, executed or not.</summary>
     public IEnumerable<RequestTrial> Planned =>

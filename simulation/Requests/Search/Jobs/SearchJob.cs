@@ -33,6 +33,12 @@ internal sealed record ScreenJob(RequestPlan Plan) : RequestJob(Plan)
     /// <summary>The earlier trials that have shown a confirmed error. See <see cref="PlannedTrial.PassAfter"/>.</summary>
     public IReadOnlyList<RequestTrial> Failed { get; init; } = [];
 
+    /// <summary>Whether a suspected error postpones its repetitions before it is confirmed.</summary>
+    public bool TrustsSuspects { get; init; } = true;
+
+    /// <summary>Null unless this is the first screening after a tour.</summary>
+    public TourResult? Tour { get; init; }
+
     /// <summary>See <see cref="TrialSelection.Earlier"/>.</summary>
     public IReadOnlyList<EarlierTrial> Earlier { get; init; } = [];
 

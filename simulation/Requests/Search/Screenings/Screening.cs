@@ -36,7 +36,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         Plan = _trials.Plan,
         Pairs = _pairs,
         Report = application.Gaps.Add,
-        Earlier = [.. job.Earlier, .. _queue.Results.Select(EarlierTrial.Of)],
+        Earlier = [.. job.Earlier, .. _queue.Cleared, .. _queue.Results.Select(EarlierTrial.Of)],
     };
 
     public void Execute()
@@ -67,6 +67,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
     {
         References = _trials.References,
         Trials = _queue.Results,
+        Cleared = _queue.Cleared,
         NeedOwnRuns = _queue.NeedOwnRuns,
         Remaining = _queue.Waiting,
         EndedAt = _queue.Next,
@@ -85,6 +86,12 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         }
 
         Plan([.. job.Derived.Where(static trial => !trial.UsesReplica), .. TrialList.WithOneHost(Selection)]);
+        if (job.Tour is { } tour && tour.AppliesTo(Report()))
+        {
+            _queue.Skip(tour.Cleared);
+            Plan(tour.Derived);
+        }
+
         if (job.Pass <= Pass.First)
         {
             return;
@@ -118,7 +125,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
 
         _queue.Remove(trial);
         _queue.Results.AddRange(standstill is null ? [result] : [result, standstill]);
-        if (job.Pass != Pass.Last && Judge.Judge(result) is { IsError: true })
+        if (job is { TrustsSuspects: true, Pass: not Pass.Last } && Judge.Judge(result) is { IsError: true })
         {
             _queue.PostponeRepetitionsOf(trial);
         }

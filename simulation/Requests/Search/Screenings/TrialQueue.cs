@@ -30,12 +30,18 @@ internal sealed class TrialQueue(ScreenJob job)
     /// <summary>See <see cref="ScreenReport.NeedOwnRuns"/>.</summary>
     public List<RequestTrial> NeedOwnRuns { get; } = [];
 
+    /// <summary>See <see cref="ScreenReport.Cleared"/>.</summary>
+    public IReadOnlyList<EarlierTrial> Cleared { get; private set; } = [];
+
     /// <summary>The trial to execute; null if the pass has none left.</summary>
     public RequestTrial? Next => _waiting.Find(IsDue)?.Trial;
 
     /// <summary>All trials of this screening and of earlier ones.</summary>
     public IEnumerable<RequestTrial> Known =>
-        [.. job.Skipped, .. NeedOwnRuns, .. _waiting.Select(static one => one.Trial), .. Results.Select(static one => one.Trial)];
+    [
+        .. job.Skipped, .. Cleared.Select(static one => one.Trial), .. NeedOwnRuns,
+        .. _waiting.Select(static one => one.Trial), .. Results.Select(static one => one.Trial),
+    ];
 
     public bool IsDue(PlannedTrial planned) => planned.PassAfter(_failed) <= job.Pass;
 
@@ -43,6 +49,12 @@ internal sealed class TrialQueue(ScreenJob job)
         _waiting.Insert(_waiting.FindLastIndex(earlier => StageOf(earlier.Trial) <= StageOf(planned.Trial)) + 1, planned);
 
     public void Remove(RequestTrial trial) => _waiting.RemoveAll(planned => planned.Trial == trial);
+
+    public void Skip(IReadOnlyList<EarlierTrial> cleared)
+    {
+        Cleared = cleared;
+        _waiting.RemoveAll(planned => cleared.Any(one => one.Trial == planned.Trial));
+    }
 
     /// <summary>Removes the trials that are due, and returns them.</summary>
     public RequestTrial[] TakeDue()

@@ -57,6 +57,9 @@ internal sealed record RequestTarget(ObservedTest Test, ObservedRequest Request)
     public bool SharesTablesWith(RequestOutcome outcome) =>
         Tables.Count == 0 || (WrittenTables.Count > 0 ? WrittenTables : Tables).Overlaps(TablesOf(outcome.Calls));
 
+    /// <summary>Whether another execution has left out one of its writes.</summary>
+    public bool LacksWrites(IEnumerable<ObservedCall> calls) => WritesOf(Request.Calls).Except(WritesOf(calls)).Any();
+
     // Filters and lists of values vary with the input, but do not change what a fault can do. The assignments of an update do.
     // The same writes without a transaction can be left half done, so they need a search of their own.
     private static string OutlineOf(ObservedCall call) => (call is { Writes: true, IsInTransaction: true } ? "in a transaction: " : null)
@@ -84,7 +87,7 @@ internal sealed record RequestTarget(ObservedTest Test, ObservedRequest Request)
     private bool HasSameWrites(IEnumerable<ObservedCall> calls)
     {
         ObservedCall[] copy = [.. calls.Where(static call => call.Owner == CallOwners.Request)];
-        return !WritesOf(Request.Calls).Except(WritesOf(copy)).Any() && NullsIn(copy) <= NullsIn(Request.Calls)
+        return !LacksWrites(copy) && NullsIn(copy) <= NullsIn(Request.Calls)
             && copy.Count(static call => call.IsInTransaction) >= Request.Calls.Count(static call => call.IsInTransaction);
     }
 }

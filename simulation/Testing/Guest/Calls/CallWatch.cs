@@ -127,6 +127,8 @@ internal sealed class CallWatch : ICallWatch
         return effective;
     }
 
+    public void ForgetGaps() => _gaps.Clear();
+
     /// <summary>Returns the <see cref="Gaps"/> of one owner.</summary>
     public IReadOnlyList<CoverageGap> GapsOf(int owner) => _gaps.FindAll(one => one.Owner == owner).ConvertAll(static one => one.Gap);
 

@@ -132,8 +132,10 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
         // An idle host is watched only once.
         held.Background.Settling = _previousStop.Host == arrival.HostStopping ? _previousStop.Settling : TimeSpan.Zero;
         process.Fakes.Forget();
+        process.Calls.ForgetGaps();
         process.Rows.RenewBudget();
         held.Execute(CopiesOf(held, arrival));
+        held.Gaps.Freeze();
         _previousStop = (arrival.HostStopping, held.Background.Settling);
         return !held.Screening!.IsDamaged && targets.Any(static target => target.Screening is null);
     }

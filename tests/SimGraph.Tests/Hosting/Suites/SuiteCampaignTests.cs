@@ -206,7 +206,17 @@ public sealed class SuiteCampaignTests
     }
 
     [Fact]
-    public void A_limit_of_CPU_time_ends_a_campaign_but_not_its_first_pass()
+    public void With_faults_a_limit_of_CPU_time_ends_the_first_runs_too()
+    {
+        var suite = new ScriptedSuite([A, B, C], static _ => Passed);
+
+        SuiteReport report = suite.Explore(Seeds with { CpuTime = TimeSpan.Zero, InjectsFaults = true });
+
+        Assert.Empty(report.Tests);
+    }
+
+    [Fact]
+    public void A_limit_of_CPU_time_ends_a_campaign_but_not_its_first_runs()
     {
         var suite = new ScriptedSuite([A, B, C], static _ => Passed);
 

@@ -6,6 +6,7 @@ using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
+using SimGraph.Soak.TestSuites.Pages;
 using Xunit;
 
 namespace SimGraph.Tests.Soak.TestSuites;
@@ -25,6 +26,23 @@ public sealed class RouteStateTests
             [null, "partly checked: Why. How.", "partly checked: Why. How.", "not reached: no test has sent it a request"],
             routes.Elements().Select(static route => route.Element("skipped")?.Attribute("message")?.Value));
         Assert.Contains("orders.id", routes.Elements().First().Value, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_summary_and_the_page_name_the_finished_pass_unless_a_search_has_given_up()
+    {
+        SuiteReport report = ReportWith(GapKind.NotTried);
+        RouteCoverage[] routes = [.. report.Search!.Coverage];
+        routes[1] = routes[1] with { FinishedPass = Pass.Second, Gaps = [RequestGaps.Unfinished] };
+        RouteTotals search = report.Search with { Coverage = routes };
+        const string Second = "pass 2 of 4, with all single faults and other routes";
+
+        Assert.Equal(
+            [$"Finished {Second} (1 route): POST /b", "Finished all passes (1 route): POST /a"],
+            RouteText.Lines(report with { Search = search }).Where(static line => line.StartsWith("Finished", StringComparison.Ordinal)));
+        Assert.Equal(
+            ["checked", $"partly checked: finished {Second}", "partly checked", "not reached"],
+            new RouteTable(search, []).Rows().Select(static row => row.State));
     }
 
     [Fact]

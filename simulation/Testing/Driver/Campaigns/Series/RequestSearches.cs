@@ -69,7 +69,8 @@ internal sealed class RequestSearches
 
     public RunSeries? Next()
     {
-        RunSeries? stopped = _open.Find(static series => series.HasMore);
+        // Only the end of a stage stops such a run. It is repeated even if it is slow, because other requests may wait for it.
+        RunSeries? stopped = _open.Find(static series => series.WaitingRuns > 0);
         RunSeries? copies = _copies.HasMore && (_hasAllTests || _history.HasRaced) ? _copies : null;
         return stopped ?? NextUpTo(PassBeforeCopies) ?? copies ?? NextUpTo(Pass.Last);
     }

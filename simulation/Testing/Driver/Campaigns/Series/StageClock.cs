@@ -30,7 +30,7 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
 
     /// <summary>Whether the stage has no more than this part of the time for further runs left.</summary>
     public bool HasAtMost(double part) => Elapsed >= _end.Time - ((_budget?.Time ?? TimeSpan.Zero) * part)
-        || _cpu?.HasReached(_end.Cpu - (_budget?.Cpu * part)) == true;
+        || _cpu?.HasReached(_end.Cpu - ((_budget?.Cpu ?? TimeSpan.Zero) * part)) == true;
 
     /// <summary>Begins a stage that gets a part of the time for further runs.</summary>
     public void Begin(double part)
