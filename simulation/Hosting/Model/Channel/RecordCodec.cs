@@ -168,7 +168,8 @@ internal static class RecordCodec
 
     private static FieldInfo[] FieldsOf(Type type)
     {
-        FieldInfo[] fields = type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly);
+        FieldInfo[] fields =
+            type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly);
         fields = Array.FindAll(fields, static field => (field.Attributes & NotSerialized) == 0);
         Array.Sort(fields, static (first, second) => string.CompareOrdinal(first.Name, second.Name));
         return type.BaseType is { } parent && parent != typeof(object) ? [.. FieldsOf(parent), .. fields] : fields;
