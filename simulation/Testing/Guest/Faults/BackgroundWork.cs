@@ -44,6 +44,8 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
     /// <summary>The longest pause between two polls of the idle host.</summary>
     public TimeSpan Period => (Settling - SettlingMin) / Polls;
 
+    private bool IsInTour => process.Session.Run.Job is TourJob;
+
     /// <summary>Lets the work of earlier requests end, and marks the rows.</summary>
     public void Prepare()
     {
@@ -57,8 +59,7 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
         }
         else
         {
-            process.Sleep(Settling);
-            AwaitQuiet();
+            AwaitTimers(Settling);
         }
 
         process.Rows.Mark();
@@ -84,11 +85,15 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
         else if (held.Plan.References is [])
         {
             RequestOutcome early = held.Observe(RequestOutcome.Returned, step: 0);
-            Settle();
+            AwaitTimers(Settling);
             AwaitSlowBuffer();
             RequestOutcome late = held.Observe(RequestOutcome.Returned, step: 0);
             _hasReacted = early.Calls.Any(static call => call.Owner != CallOwners.Request && call.Writes && !Bookkeeping.Includes(call))
                 || !HaveSameChanges(early, late);
+            if (_hasReacted && IsInTour)
+            {
+                Settle();
+            }
         }
     }
 
@@ -182,11 +187,28 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
         AwaitQuiet();
     }
 
+    // If one worker polls each minute and another twice a second, these waits cost more than all trials of a first pass. So a tour only
+    // lets each timer fire twice. If it misses work in that way, the request has another effect alone, and its trials are repeated.
+    private void AwaitTimers(TimeSpan time)
+    {
+        if (IsInTour && time > Polls * SettlingMin)
+        {
+            for (int poll = 0; poll < Polls; poll++)
+            {
+                Skip(time / Polls);
+            }
+
+            return;
+        }
+
+        process.Sleep(time);
+        AwaitQuiet();
+    }
+
     private void FindIdleChanges()
     {
         process.Calls.Begin();
-        process.Sleep(Settling / Polls);
-        AwaitQuiet();
+        AwaitTimers(Settling / Polls);
         RequestOutcome idle = held.Observe(RequestOutcome.Returned, step: 0);
         _idleChanges = Caller.Unsimulated(() => IdleChange.In(idle));
         IdleCalls = Caller.Unsimulated(() => idle.Calls.Select(static call => call.Name).Distinct().ToArray());
@@ -197,8 +219,7 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
     {
         if (!held.Plan.IsQuery && Settling < Survey && !HasEffect())
         {
-            process.Sleep(Survey);
-            AwaitQuiet();
+            AwaitTimers(Survey);
             Settling += HasEffect() ? Survey : TimeSpan.Zero;
         }
 

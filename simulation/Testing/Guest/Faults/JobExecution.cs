@@ -58,7 +58,9 @@ internal sealed class JobExecution
         ThreadCall.BeginHost or ThreadCall.EndHost => _starts.OnCall(call, subject),
         ThreadCall.StopServer => _process.Hosts.OnCall(call, subject),
         ThreadCall.OpenConnection => _process.OnOpening(subject!),
-        ThreadCall.ChooseHashCost => !HasTestCode,
+
+        // A test may assert the cost of a password hash, but no assertion counts in a tour.
+        ThreadCall.ChooseHashCost => !HasTestCode || _process.Session.Run.Job is TourJob,
         ThreadCall.CallFake => _process.Fakes.Note(subject!),
         ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => _process.Calls.Memory.OnCall(call, subject),
         _ => _handlers?.OnCall(call, subject) == true,
