@@ -114,7 +114,10 @@ internal sealed class SqlReader(string sql)
 
     private string? ReadIsolation()
     {
-        int level = Find(i => Are(i - 2, "ISOLATION", "LEVEL"));
+        // Of several clauses, one with a stricter level matters most.
+        bool IsLevel(int index) => Are(index - 2, "ISOLATION", "LEVEL") || At(index - 2).Is("TRANSACTION_ISOLATION");
+        bool IsStrict(int index) => IsLevel(index) && At(index).Is("SERIALIZABLE", "REPEATABLE");
+        int level = Has(IsStrict) ? Find(IsStrict) : Find(i => Are(i - 2, "ISOLATION", "LEVEL"));
         string words = At(level).Is("READ", "REPEATABLE") ? $"{At(level).Text} {At(level + 1).Text}" : At(level).Text;
         return words is [] ? null : words.ToUpperInvariant();
     }

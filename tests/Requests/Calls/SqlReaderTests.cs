@@ -53,5 +53,13 @@ public sealed class SqlReaderTests
     [InlineData("SELECT a FROM b -- the newest LIMIT 3", 3)]
     public void The_largest_limit_counts(string sql, int? limit) => Assert.Equal(limit, SqlText.LimitOf(sql));
 
+    [Theory]
+    [InlineData("BEGIN ISOLATION LEVEL READ COMMITTED; SET TRANSACTION ISOLATION LEVEL REPEATABLE READ", "REPEATABLE READ")]
+    [InlineData("SET transaction_isolation=serializable", "SERIALIZABLE")]
+    [InlineData("BEGIN ISOLATION LEVEL READ UNCOMMITTED", "READ UNCOMMITTED")]
+    [InlineData("BEGIN", null)]
+    public void A_strict_isolation_level_counts_first(string sql, string? level) =>
+        Assert.Equal(level, new SqlStatement(sql).Facts.Isolation);
+
     private static SqlFacts Read(string sql) => Assert.Single(SqlStatement.AllIn(sql)).Facts;
 }
