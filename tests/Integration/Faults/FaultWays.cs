@@ -6,6 +6,7 @@ using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Faults;
@@ -40,8 +41,11 @@ public sealed class FaultWays(PatchingFixture fixture) : IDisposable
         "m");
 
     private readonly WarmPool _warm = WarmPool.Unchecked();
+    private readonly WarmPool _warmForTests = WarmPool.Unchecked();
 
     private HostedScenario Scenario => field ??= new(SystemPlan.Of(Witnesses, new HostedPlan())) { Runtime = fixture.Runtime };
+
+    private TestRunScenario ScenarioOfTests => field ??= new(TestPlan.Of(Witnesses)) { Runtime = fixture.Runtime };
 
     private IReadOnlyList<TestMethod> Tests => field ??= TestResults.Of(Execute(TestPlan.Of(Witnesses), static _ => { }))!.Found;
 
@@ -64,7 +68,11 @@ public sealed class FaultWays(PatchingFixture fixture) : IDisposable
         }
     }
 
-    public void Dispose() => _warm.Dispose();
+    public void Dispose()
+    {
+        _warm.Dispose();
+        _warmForTests.Dispose();
+    }
 
     private static RunResult RunScenario(FaultWay way, HostedFault[] faults, List<(string, double)> seen) =>
         new World(new WorldOptions { Seed = 1 }).Run(async (world, harness) =>
@@ -112,8 +120,12 @@ public sealed class FaultWays(PatchingFixture fixture) : IDisposable
         };
     }
 
-    private RunResult Execute(HostedPlan plan, Action<string> print) =>
-        Scenario.Run(new() { Seed = 1 }, plan with { RunTimeout = RealTime.NoTimeout }, _warm, print).Result;
+    private RunResult Execute(HostedPlan plan, Action<string> print)
+    {
+        HostedScenario scenario = plan is TestPlan ? ScenarioOfTests : Scenario;
+        WarmPool warm = plan is TestPlan ? _warmForTests : _warm;
+        return scenario.Run(new() { Seed = 1 }, plan with { RunTimeout = RealTime.NoTimeout }, warm, print).Result;
+    }
 
     private sealed record Peers(IReadOnlyList<Machine> Machines, List<(string, double)> Seen) : IFaultyMachines
     {
