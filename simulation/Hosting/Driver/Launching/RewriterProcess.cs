@@ -1,4 +1,4 @@
-// Inside a guest, rewriting is slow, because every hash code passes the simulator's hooks, and it leaves hundreds of megabytes behind. The
+// Inside a guest, rewriting is slow, because every hash code passes the simulator's hooks, and it retains hundreds of megabytes. The
 // driver cannot do it either: rewritten code refers to the guest's version of .NET, which may be a later one.
 //
 // The rewriter only fills the cache. If it fails for any reason, the guest finds no entry and rewrites the assembly itself, so errors need

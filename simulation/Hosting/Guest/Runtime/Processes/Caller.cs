@@ -42,7 +42,7 @@ internal static class Caller
     /// around anything that must be part of the run, such as a call of the program's code, a wait or a socket. To return to the program
     /// for those, use <see cref="CaptureProgram"/>.
     /// </para>
-    /// <para>Only adapters call it, where control passes from a program to the simulator. The logic behind them never does.</para>
+    /// <para>Only adapters call it, where control passes from a program to the simulator. The logic that they call never does.</para>
     /// </remarks>
     public static T Unsimulated<T>(Func<T> action)
     {
