@@ -5,7 +5,11 @@ namespace SimGraph.Simulation.Faults;
 /// <see cref="MachineFault.Other"/> or <see cref="TriggeredFault{TKind}.Argument"/>. New kinds go at the end, because plans depend on the
 /// order.
 /// </summary>
+#if REGRESSION_PACKAGE
+internal enum MachineFaultKind
+#else
 public enum MachineFaultKind
+#endif
 {
     /// <summary>The process is killed.</summary>
     Crash,

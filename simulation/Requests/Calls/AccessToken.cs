@@ -15,22 +15,22 @@ internal sealed partial record AccessToken(ulong Hash, TimeSpan Lifetime)
     public TimeSpan IssuedAt { get; init; }
 
     [GeneratedRegex(@"""access_?token""\s*:\s*""([^""]+)""", Options)]
-    private static partial Regex Token { get; }
+    private static partial Regex Token();
 
     [GeneratedRegex(@"""expires_?in""\s*:\s*""?([1-9][0-9]{0,8})\b", Options)]
-    private static partial Regex Seconds { get; }
+    private static partial Regex Seconds();
 
     [GeneratedRegex(@"\nAuthorization: *Bearer +([^\r]+)", Options)]
-    private static partial Regex Bearer { get; }
+    private static partial Regex Bearer();
 
     /// <summary>Returns null unless the body of an answer has a token and its lifetime.</summary>
     public static AccessToken? IssuedIn(string? body) =>
-        body is not null && HashOf(Token.Match(body)) is { } hash && Seconds.Match(body) is { Success: true } seconds
+        body is not null && HashOf(Token().Match(body)) is { } hash && Seconds().Match(body) is { Success: true } seconds
             ? new AccessToken(hash, TimeSpan.FromSeconds(int.Parse(seconds.Groups[1].Value, CultureInfo.InvariantCulture)))
             : null;
 
     /// <summary>Returns the hash of the token in the headers of a request; null if there is none.</summary>
-    public static ulong? SentIn(string headers) => HashOf(Bearer.Match(headers));
+    public static ulong? SentIn(string headers) => HashOf(Bearer().Match(headers));
 
     private static ulong? HashOf(Match token)
     {

@@ -31,7 +31,7 @@ internal sealed partial class HttpConversation : Conversation
         }
 
         (string method, string target, var content) = Http1Protocol.ReadWholeRequest(request);
-        string name = Identifier.Replace(MessageText.Line($"{method} {target.Split('?')[0]}", NameMax), "/*");
+        string name = Identifier().Replace(MessageText.Line($"{method} {target.Split('?')[0]}", NameMax), "/*");
         ObservedCall call = Combine([name], messages, [0]) with
         {
             Faults = CallFault.OfRoundTrip(canBeRefused: true),
@@ -91,7 +91,7 @@ internal sealed partial class HttpConversation : Conversation
         [.. "HTTP/1.1 503 Service Unavailable\r\nContent-Length: 0\r\n\r\n"u8];
 
     /// <summary>Whether a header, written as <c>name:value</c>, lets a server recognize a repeated request.</summary>
-    public static bool IsIdempotencyKey(string header) => KeyHeader.IsMatch($"\n{header}");
+    public static bool IsIdempotencyKey(string header) => KeyHeader().IsMatch($"\n{header}");
 
     private static string? ResultIn(ReadOnlySpan<byte> answer)
     {
@@ -113,16 +113,16 @@ internal sealed partial class HttpConversation : Conversation
 
     private static string? KeyIn(ReadOnlySpan<byte> request)
     {
-        Match key = KeyHeader.Match(HeadOf(request));
+        Match key = KeyHeader().Match(HeadOf(request));
         return key.Success ? key.Groups[1].Value : null;
     }
 
     /// <summary>A segment of a path with a digit or an address, unless it is a version.</summary>
     [GeneratedRegex("/(?!v[0-9.]+(?:/|$))[^/0-9@]*[0-9@][^/]*")]
-    private static partial Regex Identifier { get; }
+    private static partial Regex Identifier();
 
     [GeneratedRegex(
         @"\n(?:[\w-]*idempoten[\w-]*|(?:repeatability|paypal)-request-id): *([^\r]+)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex KeyHeader { get; }
+    private static partial Regex KeyHeader();
 }

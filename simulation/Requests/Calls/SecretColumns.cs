@@ -18,30 +18,30 @@ internal static partial class SecretColumns
 
     // The status of a payment, or the action in a log.
     [GeneratedRegex(@"authori[sz]ed|authenticated|log[_-]?in|sign[_-]?(?:in|up)", Options)]
-    private static partial Regex Event { get; }
+    private static partial Regex Event();
 
     // A column such as authorized_by or last_login_at records who acted or when, and holds no secret.
     [GeneratedRegex(@"(?:authori[sz]ed|authenticated|log[_-]?in|sign[_-]?(?:in|up))(?=_?(?:by|at|date|time)$)", Options)]
-    private static partial Regex RecordOfEvent { get; }
+    private static partial Regex RecordOfEvent();
 
     [GeneratedRegex(@"""[^""]{0,100}""\s{0,8}:")]
-    private static partial Regex JsonName { get; }
+    private static partial Regex JsonName();
 
     [GeneratedRegex(
         @"hash|digest|salt|security_?stamp|otp|nonce|verifier|seed|answer|recovery|(?:key|code|value|data)s?\d*$|(?<![a-z])pin(?![a-z])",
         Options)]
-    private static partial Regex Companion { get; }
+    private static partial Regex Companion();
 
     [GeneratedRegex("(?:status|state|type|kind)$", Options)]
-    private static partial Regex Label { get; }
+    private static partial Regex Label();
 
     /// <summary>Whether a column is hidden whatever its row is.</summary>
     public static bool IsSecret(string? column) =>
-        Secrets.AreMentionedIn(column) && Secrets.AreMentionedIn(RecordOfEvent.Replace(column!, " "));
+        Secrets.AreMentionedIn(column) && Secrets.AreMentionedIn(RecordOfEvent().Replace(column!, " "));
 
     /// <summary>Whether a value is hidden wherever it is, as JSON with a member <c>token</c> is.</summary>
     public static bool ContainsSecret(string? value) =>
-        Secrets.AreMentionedIn(value) && Secrets.AreMentionedIn(Event.Replace(value!, " "));
+        Secrets.AreMentionedIn(value) && Secrets.AreMentionedIn(Event().Replace(value!, " "));
 
     /// <summary>
     /// Whether a value says that another one of its row is a secret, as "smtp_password" and "Password of the mail server" do, but not
@@ -63,7 +63,7 @@ internal static partial class SecretColumns
     /// <summary>
     /// Whether a value mentions a secret. The name of a member of JSON does not count, because it concerns only that member.
     /// </summary>
-    public static bool NamesSecret(string? value) => ContainsSecret(value) && ContainsSecret(JsonName.Replace(value!, " "));
+    public static bool NamesSecret(string? value) => ContainsSecret(value) && ContainsSecret(JsonName().Replace(value!, " "));
 
     /// <summary>Returns what the names and the values of a row say about it.</summary>
     public static SecretScope ScopeOf(IEnumerable<(string Name, string? Value)> columns)
@@ -96,8 +96,8 @@ internal static partial class SecretColumns
 
         return scope switch
         {
-            SecretScope.Columns => Companion.IsMatch(column),
-            SecretScope.Row => !Label.IsMatch(column),
+            SecretScope.Columns => Companion().IsMatch(column),
+            SecretScope.Row => !Label().IsMatch(column),
             _ => false,
         };
     }

@@ -45,7 +45,7 @@ internal sealed partial class SqlSecrets
             return;
         }
 
-        _isOpaque = sql.Length > LengthMax || sql.Contains('\\', StringComparison.Ordinal) || DollarQuote.IsMatch(sql);
+        _isOpaque = sql.Length > LengthMax || sql.Contains('\\', StringComparison.Ordinal) || DollarQuote().IsMatch(sql);
         if (_isOpaque)
         {
             Scope = SecretScope.Row;
@@ -98,11 +98,11 @@ internal sealed partial class SqlSecrets
 
     // A backslash may or may not escape a quote, so all that follows it within a literal is hidden, up to the last quote.
     [GeneratedRegex(@"\\'.*(?=')", RegexOptions.Singleline)]
-    private static partial Regex AfterEscapedQuote { get; }
+    private static partial Regex AfterEscapedQuote();
 
     // PostgreSQL's $$text$$ and $tag$text$tag$.
     [GeneratedRegex(@"(?<![\w$])\$(?:[^\W\d]\w*)?\$")]
-    private static partial Regex DollarQuote { get; }
+    private static partial Regex DollarQuote();
 
     /// <param name="index">The position among the parameters, from 0.</param>
     public bool HidesParameter(int index) =>
@@ -285,14 +285,14 @@ internal sealed partial class SqlSecrets
     private string WithoutAnyText()
     {
         // An apostrophe in a dollar quote or a comment begins no literal, so it is unknown where the literals after it are.
-        string sql = DollarQuote.Match(_sql) is { Success: true } quote ? $"{_sql[..quote.Index]}'" : _sql;
+        string sql = DollarQuote().Match(_sql) is { Success: true } quote ? $"{_sql[..quote.Index]}'" : _sql;
         bool mayHaveComment = sql.Contains("/*", StringComparison.Ordinal) || sql.Contains("--", StringComparison.Ordinal);
         if (mayHaveComment && sql.IndexOf('\'', StringComparison.Ordinal) is >= 0 and var first)
         {
             return sql[..first] + HiddenLiteral;
         }
 
-        return SqlText.HideLiterals(AfterEscapedQuote.Replace(sql, string.Empty));
+        return SqlText.HideLiterals(AfterEscapedQuote().Replace(sql, string.Empty));
     }
 
     private string WithMasks(Func<string, string?, bool> isHidden)

@@ -23,24 +23,24 @@ internal readonly partial record struct SqlToken(int Start, string Text)
     [GeneratedRegex(
         """--[^\n]*|/\*.*?(?:\*/|\z)|::\w+|'(?>[^']+|'')*'?|""" + $@"{Identifier}(?:\.{Identifier})*\.?|[<>!=]+|\S",
         RegexOptions.Singleline)]
-    private static partial Regex Pattern { get; }
+    private static partial Regex Pattern();
 
     // A bracket directly after a word, or around a value, belongs to an array of PostgreSQL.
     [GeneratedRegex("""'[^']*'|"[^"]*"|`[^`"]+`|(?<![\w")\]])\[[^\]["'(?]+\]""")]
-    private static partial Regex Quoted { get; }
+    private static partial Regex Quoted();
 
     [GeneratedRegex(Identifier)]
-    private static partial Regex Part { get; }
+    private static partial Regex Part();
 
     /// <summary>Turns <c>`name`</c> and <c>[name]</c>, which SQLite accepts, into <c>"name"</c>. No position changes.</summary>
     public static string WithStandardQuotes(string sql) => !sql.AsSpan().ContainsAny('`', '[') ? sql
-        : Quoted.Replace(sql, static quoted => quoted.Value is ['`' or '[', .. var name, _] ? $"\"{name}\"" : quoted.Value);
+        : Quoted().Replace(sql, static quoted => quoted.Value is ['`' or '[', .. var name, _] ? $"\"{name}\"" : quoted.Value);
 
     /// <summary>Omits comments, casts, and the prefixes of literals, such as the X of <c>X'00'</c>.</summary>
     public static SqlToken[] Split(string sql)
     {
         List<SqlToken> tokens = [];
-        foreach (ValueMatch match in Pattern.EnumerateMatches(sql))
+        foreach (ValueMatch match in Pattern().EnumerateMatches(sql))
         {
             var token = new SqlToken(match.Index, sql.Substring(match.Index, match.Length));
             bool isCommentOrCast = token.Text is ['-' or '/' or ':', _, ..];
@@ -55,7 +55,7 @@ internal readonly partial record struct SqlToken(int Start, string Text)
     }
 
     /// <summary>Returns the qualifiers of a name, and then the name itself, without their quotes.</summary>
-    public string[] Parts() => !Text.Contains('.') ? [Name] : [.. Part.Matches(Text).Select(static part => part.Value.Trim('"'))];
+    public string[] Parts() => !Text.Contains('.') ? [Name] : [.. Part().Matches(Text).Select(static part => part.Value.Trim('"'))];
 
     /// <summary>Whether it is one of some keywords or signs.</summary>
     public bool Is(params ReadOnlySpan<string> words)

@@ -18,11 +18,11 @@ internal sealed partial class LookupCall : DoubtAboutChanges
 
     // RFC 6749, section 4.4.
     [GeneratedRegex(@"(?:^|&)grant_type=client_credentials(?:&|$)")]
-    private static partial Regex TokenRequest { get; }
+    private static partial Regex TokenRequest();
 
     // In GraphQL, only an operation that begins with "mutation" may change anything.
     [GeneratedRegex(@"""query""\s*:\s*""(?:\s|\\[nrt])*(?:query\b|\{)")]
-    private static partial Regex GraphQlQuery { get; }
+    private static partial Regex GraphQlQuery();
 
     public static bool MayBeLookup(EffectPart change, Expectation expected)
     {
@@ -39,7 +39,7 @@ internal sealed partial class LookupCall : DoubtAboutChanges
     protected override string Condition(Effect excused, Breach breach) => $"{NamesOf(excused)} changes nothing";
 
     private static bool IsSafeByProtocol(ObservedCall call) =>
-        call.Body is { } body && (TokenRequest.IsMatch(body) || GraphQlQuery.IsMatch(body));
+        call.Body is { } body && (TokenRequest().IsMatch(body) || GraphQlQuery().IsMatch(body));
 
     private static bool AnswersLikeLookup(ObservedCall call, Expectation expected)
     {

@@ -51,7 +51,7 @@ internal sealed partial class ComparedKeys
     }
 
     [GeneratedRegex(@"(?<![\dA-Fa-f])0*(\d+)$")]
-    private static partial Regex FinalNumber { get; }
+    private static partial Regex FinalNumber();
 
     /// <summary>Returns the rows of all other stores, and the keys that hold data.</summary>
     public IEnumerable<RowChange> RowsOf(RequestOutcome outcome) =>
@@ -116,7 +116,7 @@ internal sealed partial class ComparedKeys
                 IEnumerable<(string, string)> places =
                     from one in CellsOf(outcome)
                     where one.Subject != pattern
-                    group FinalNumber.Match(one.Cell.New ?? string.Empty).Groups[1].Value by (one.Subject, one.Cell.Name) into numbers
+                    group FinalNumber().Match(one.Cell.New ?? string.Empty).Groups[1].Value by (one.Subject, one.Cell.Name) into numbers
                     where numbers.Contains(number) && numbers.Count() >= taken
                     select numbers.Key;
                 common = common?.Intersect(places) ?? places;

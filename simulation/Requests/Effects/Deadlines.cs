@@ -27,7 +27,7 @@ internal sealed class Deadlines
             return null;
         }
 
-        decimal minutes = Math.Ceiling((Nearest(place, distance) ?? distance) / TimeSpan.SecondsPerMinute);
+        decimal minutes = Math.Ceiling((Nearest(place, distance) ?? distance) / 60);
         return minutes > 0 ? string.Create(CultureInfo.InvariantCulture, $"now + {minutes} min") : null;
     }
 

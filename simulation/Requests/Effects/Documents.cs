@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text;
 using System.Text.Json;
 using System.Text.Unicode;
@@ -68,8 +67,7 @@ internal static class Documents
             ['X' or 'x', '\'', .. var rest, '\''] => rest,
             _ => string.Empty,
         };
-        byte[] bytes = new byte[digits.Length / 2];
-        bool isBinary = Convert.FromHexString(digits, bytes, out _, out _) == OperationStatus.Done;
-        return isBinary && bytes is [(byte)'{' or (byte)'[', ..] && Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : text;
+        byte[] bytes = digits.Length % 2 == 0 && digits.All(char.IsAsciiHexDigit) ? Convert.FromHexString(digits) : [];
+        return bytes is [(byte)'{' or (byte)'[', ..] && Utf8.IsValid(bytes) ? Encoding.UTF8.GetString(bytes) : text;
     }
 }

@@ -14,20 +14,20 @@ internal sealed partial class Masks
     private readonly Dictionary<string, Mask> _learned = [];
 
     [GeneratedRegex(@"\d\d?:\d\d:\d\d(?:[.,]\d+)?|[\da-fA-F]{8}(?:-?[\da-fA-F]{4}){6}")]
-    private static partial Regex TimeOrGuid { get; }
+    private static partial Regex TimeOrGuid();
 
     [GeneratedRegex(@"[\w+/=$.%*-]{16,}|\d{10,}(?:\.\d+)?")]
-    private static partial Regex Token { get; }
+    private static partial Regex Token();
 
     [GeneratedRegex(@"-?\d+(?:\.\d+)?")]
-    private static partial Regex Number { get; }
+    private static partial Regex Number();
 
     public static string? Apply(Mask mask, string? value) => value is null ? null : mask switch
     {
         Mask.None => value,
-        Mask.Times => TimeOrGuid.Replace(value, Hidden),
-        Mask.Tokens => Token.Replace(Apply(Mask.Times, value)!, Hidden),
-        Mask.Digits => Number.Replace(Apply(Mask.Tokens, value)!, Hidden),
+        Mask.Times => TimeOrGuid().Replace(value, Hidden),
+        Mask.Tokens => Token().Replace(Apply(Mask.Times, value)!, Hidden),
+        Mask.Digits => Number().Replace(Apply(Mask.Tokens, value)!, Hidden),
         _ => Hidden,
     };
 

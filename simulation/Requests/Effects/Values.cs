@@ -8,7 +8,7 @@ internal static class Values
     private const int CodeMax = 9;
 
     // Wide enough for the local time of any zone.
-    private const long NearSeconds = 15 * TimeSpan.SecondsPerHour;
+    private const long NearSeconds = 15 * 60 * 60;
 
     public static decimal? NumberOf(string? text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number) && Math.Abs(number) < long.MaxValue

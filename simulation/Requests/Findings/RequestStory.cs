@@ -3,7 +3,6 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
@@ -97,13 +96,13 @@ internal sealed partial class RequestStory
         }
     }
 
-    private int FaultPosition => _lines.FindIndex(static line => line.Kind == StoryEntryKind.Fault);
+    public int FaultPosition => _lines.FindIndex(static line => line.Kind == StoryEntryKind.Fault);
 
     [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
-    private static partial Regex Columns { get; }
+    private static partial Regex Columns();
 
     [GeneratedRegex("(?<=')[0-9a-f]{8}(-[0-9a-f]{4}){4}(?=[0-9a-f]{8}')", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex StartOfGuid { get; }
+    private static partial Regex StartOfGuid();
 
     public IEnumerable<string> Lines() =>
     [
@@ -111,20 +110,11 @@ internal sealed partial class RequestStory
         .. _lines.Select(line => $"{LabelOf(line).PadRight(_lines.Max(one => LabelOf(one).Length))}  {line.Text}"),
     ];
 
-    /// <summary>Links each line to the event that has sent its call.</summary>
-    public Story Over(IReadOnlyList<TraceRecord> events)
-    {
-        long EventOf(ObservedCall call) => (events.FirstOrDefault(one => one.Step == call.Step && one.Kind == TraceKind.Send)
-            ?? events.LastOrDefault(one => one.Step <= call.Step))?.Number ?? 0;
-        StoryLine[] lines = [.. _lines.Select(line => new StoryLine(EventOf(line.Call), line.Call.At, $"{LabelOf(line)} {line.Text}"))];
-        return new Story(lines, lines.ElementAtOrDefault(FaultPosition)?.Event ?? 0);
-    }
-
     // The tables and the conditions of a query matter more than its columns. A GUID looks as it does in the key of a row.
     public static string Shortened(string text, int lengthMax = TextLengthMax)
     {
-        text = StartOfGuid.Replace(SafeText.Of(text), "…");
-        return StoryText.Printable(text.Length <= lengthMax ? text : Columns.Replace(text, "…"), lengthMax);
+        text = StartOfGuid().Replace(SafeText.Of(text), "…");
+        return StoryText.Printable(text.Length <= lengthMax ? text : Columns().Replace(text, "…"), lengthMax);
     }
 
     // A poll that finds no work touches no row, and may then roll its transaction back.
@@ -188,7 +178,7 @@ internal sealed partial class RequestStory
         }
     }
 
-    private string LabelOf(StoryEntry line) => line.Kind switch
+    public string LabelOf(StoryEntry line) => line.Kind switch
     {
         StoryEntryKind.Fault => "FAULT",
         StoryEntryKind.Gap => "…",

@@ -55,8 +55,8 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
 
     /// <summary>Is equal for attempts that are refused for the same reason.</summary>
     public string Signature =>
-        $"{exchange.Status} {Statements.Length} {exchange.Error?.Frames.ElementAtOrDefault(0)?.Place} {Values.Replace(Refusal, "_")} "
-        + Values.Replace($"{exchange.RedirectPath}", "_")
+        $"{exchange.Status} {Statements.Length} {exchange.Error?.Frames.ElementAtOrDefault(0)?.Place} {Values().Replace(Refusal, "_")} "
+        + Values().Replace($"{exchange.RedirectPath}", "_")
         + (IsTurnedAway ? $" {step.HasLogin} {string.Join(' ', exchange.Page.SessionReads)}" : null);
 
     /// <summary>Why it has not reached its route, in words that are the same for other routes with that obstacle.</summary>
@@ -75,7 +75,7 @@ internal sealed partial class Attempt(RequestStep step, Exchange exchange)
     };
 
     [GeneratedRegex(@"\S*(\d|anna|bert)\S*")]
-    private static partial Regex Values { get; }
+    private static partial Regex Values();
 
     // The order in which ASP.NET Core checks a request. A handler that has found its rows comes last.
     private int Stage => exchange.Status switch

@@ -11,16 +11,17 @@ internal static partial class InputNames
     public const int Same = 3, SameEnding = 2, Contained = 1;
 
     [GeneratedRegex(@"\p{Lu}+s?(?!\p{Ll})|\p{Lu}?\p{Ll}+")]
-    private static partial Regex Word { get; }
+    private static partial Regex Word();
 
     [GeneratedRegex("(ies|es|s|y|e)$")]
-    private static partial Regex Ending { get; }
+    private static partial Regex Ending();
 
     /// <summary>Returns "product id" for <c>ProductId</c> and for <c>product_id</c>.</summary>
-    public static string WordsOf(string name) => string.Join(' ', Word.Matches(name).Select(static word => word.Value)).ToLowerInvariant();
+    public static string WordsOf(string name) =>
+        string.Join(' ', Word().Matches(name).Select(static word => word.Value)).ToLowerInvariant();
 
     /// <summary>Returns "categor" for <c>Categories</c> and for <c>category</c>.</summary>
-    public static string StemOf(string name) => Ending.Replace(string.Concat(name.Where(char.IsLetter)).ToLowerInvariant(), string.Empty);
+    public static string StemOf(string name) => Ending().Replace(string.Concat(name.Where(char.IsLetter)).ToLowerInvariant(), string.Empty);
 
     public static bool IsMentioned(string name, string text) =>
         name is not [] && $" {WordsOf(text)} ".Contains($" {WordsOf(name)} ", StringComparison.Ordinal);

@@ -53,11 +53,11 @@ internal static partial class InventedValues
     ];
 
     [GeneratedRegex(@"(?<![\w.-])[0-9]{1,7}(\.[0-9]+)?\b")]
-    private static partial Regex Number { get; }
+    private static partial Regex Number();
 
     // Words in quotes, and the items of a list such as "one of: Open, Paid or Sent".
     [GeneratedRegex("""(?<=['"])[\w-]{2,30}(?=['"])|(?<=: |, | or | be |\(|\[)[A-Za-z][\w-]{1,29}(?=,| or |\.|\)|\]|$)""")]
-    private static partial Regex Suggested { get; }
+    private static partial Regex Suggested();
 
     /// <param name="step">The request.</param>
     /// <param name="input">One of its inputs that has no children.</param>
@@ -66,7 +66,8 @@ internal static partial class InventedValues
     {
         // The texts go into files, so they must not repeat a secret that the application has quoted.
         refusal = Secrets.Hide(refusal);
-        double[] numbers = [.. Number.Matches(refusal).Select(static one => double.Parse(one.Value, CultureInfo.InvariantCulture)).Take(4)];
+        double[] numbers =
+            [.. Number().Matches(refusal).Select(static one => double.Parse(one.Value, CultureInfo.InvariantCulture)).Take(4)];
         bool isEnd = InputNames.Has(input.Name, EndOfPeriod);
         string time = isEnd ? "11:00:00" : "10:00:00";
         IEnumerable<InputValue> examples = ExamplesOf(step, input).Select(static json => new InputValue(json));
@@ -117,7 +118,7 @@ internal static partial class InventedValues
 
         // A logged-in user's address is already taken, so this request needs a different one.
         bool namesOther = step.HasLogin && InputNames.Has(input.Name, "mail|user ?name");
-        IEnumerable<string> suggested = Suggested.Matches(refusal).Select(static word => word.Value)
+        IEnumerable<string> suggested = Suggested().Matches(refusal).Select(static word => word.Value)
             .Where(word => InputNames.Similarity(word, input.Name) < InputNames.SameEnding);
         IEnumerable<InputValue> all =
         [

@@ -13,14 +13,14 @@ internal static partial class PatternSample
         (?<atom>\((?>\\.|\[(\\.|[^\]])*\]|[^()]|(?<open>\()|(?<-open>\)))*(?(open)(?!))\)|\[(\\.|[^\]])*\]|\\[pP]\{\w+\}|\\.|.)
         ((?<sign>[*+?])\??|\{(?<count>\d{1,4})(,\d*)?\})?
         """, RegexOptions.IgnorePatternWhitespace | RegexOptions.ExplicitCapture)]
-    private static partial Regex Piece { get; }
+    private static partial Regex Piece();
 
     [GeneratedRegex(@"^\?(:|<\w+>)")]
-    private static partial Regex GroupName { get; }
+    private static partial Regex GroupName();
 
     /// <summary>Takes the first of alternatives, and ignores lookarounds. So the result may not match.</summary>
     public static string Of(string pattern) => string.Concat(
-        from piece in Piece.Matches(pattern).TakeWhile(static piece => piece.Value != "|")
+        from piece in Piece().Matches(pattern).TakeWhile(static piece => piece.Value != "|")
         from round in Enumerable.Range(0, CountOf(piece))
         select OfAtom(piece.Groups["atom"].Value, round));
 
@@ -48,7 +48,7 @@ internal static partial class PatternSample
     {
         if (atom is ['(', .. var inner, ')'])
         {
-            return GroupName.Replace(inner, string.Empty) is [not '?', ..] content ? Of(content) : string.Empty;
+            return GroupName().Replace(inner, string.Empty) is [not '?', ..] content ? Of(content) : string.Empty;
         }
 
         string[] fitting = [.. Alphabet.Select(static letter => $"{letter}").Where(letter => MayMatch(letter, $"^{atom}$"))];

@@ -16,7 +16,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
     private readonly InputChoices _choices = new(catalog);
 
     [GeneratedRegex(@"\b(X-[A-Z][\w-]+|Idempotency-Key)\b")]
-    private static partial Regex HeaderName { get; }
+    private static partial Regex HeaderName();
 
     /// <summary>Returns a step with the next free name of its route.</summary>
     public static RequestStep Renamed(RequestStep step)
@@ -93,7 +93,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
     private static List<(RequestStep, int)> WithNamedHeaders(Attempt refused)
     {
         List<RouteInput> inputs = refused.Step.Route!.Shape.Inputs;
-        IEnumerable<string> named = HeaderName.Matches(refused.Refusal).Select(static match => match.Value);
+        IEnumerable<string> named = HeaderName().Matches(refused.Refusal).Select(static match => match.Value);
         string? name = named.Except(inputs.Select(static one => one.Name)).FirstOrDefault();
         if (name is null)
         {

@@ -9,16 +9,16 @@ internal static partial class CurlCommand
     private const string Json = "application/json";
 
     [GeneratedRegex("""(?:'(?<text>[^']*)'|"(?:\\(?<text>["\\$])|(?<text>[^"]))*"|(?<text>\{\{[^{}]+\}\})|\\?(?<text>[^\s\\]))+""")]
-    private static partial Regex Word { get; }
+    private static partial Regex Word();
 
     // These options do not change the request.
     [GeneratedRegex("^(?:-[sSkLivf]+|--(?:silent|show-error|insecure|location|include|verbose|fail|compressed|url))$")]
-    private static partial Regex Ignored { get; }
+    private static partial Regex Ignored();
 
     /// <exception cref="UsageException">The command has no URL, or an option that is not supported.</exception>
     public static HttpEntry Read(int line, string command)
     {
-        Queue<string> words = new(Word.Matches(command).Skip(1).Select(TextOf).Where(static word => !Ignored.IsMatch(word)));
+        Queue<string> words = new(Word().Matches(command).Skip(1).Select(TextOf).Where(static word => !Ignored().IsMatch(word)));
         var entry = new HttpEntry(line, string.Empty, string.Empty);
         List<string> data = [];
         string type = "application/x-www-form-urlencoded";

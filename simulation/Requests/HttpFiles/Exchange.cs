@@ -56,7 +56,7 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
 
     /// <summary>The path to which it redirects; null if it does not.</summary>
     public string? RedirectPath => Statuses.IsRedirection(SentStatus) && Response.ValuesOf("Location").FirstOrDefault() is { } url
-        ? OriginAndQuery.Replace(url, string.Empty)
+        ? OriginAndQuery().Replace(url, string.Empty)
         : null;
 
     /// <summary>The cookies that it sets, without those that only carry a message, which may be that of a refusal.</summary>
@@ -79,16 +79,16 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
             string body = PageValues.IsPage(Response) ? string.Empty : Response.Text;
             string said = $"{Page.Text} {(JsonValues.Parse(body) is { } json ? MessagesIn(json) : body.Split("   at ")[0])}".Trim();
             bool showsException = thrown is not [] && (Statuses.IsServerError(Status) || said is []);
-            string text = Blanks.Replace(HideSecrets(showsException ? thrown : said), " ").Trim();
+            string text = Blanks().Replace(HideSecrets(showsException ? thrown : said), " ").Trim();
             return text[..Math.Min(text.Length, RefusalLengthMax)];
         }
     }
 
     [GeneratedRegex(@"\s+")]
-    private static partial Regex Blanks { get; }
+    private static partial Regex Blanks();
 
     [GeneratedRegex(@"^\w+://[^/]*|[?#].*")]
-    private static partial Regex OriginAndQuery { get; }
+    private static partial Regex OriginAndQuery();
 
     private string Inputs => WebUtility.UrlDecode($"{Request.Path} {Request.Text}");
 

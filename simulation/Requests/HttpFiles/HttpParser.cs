@@ -33,33 +33,33 @@ internal sealed partial class HttpParser
     }
 
     [GeneratedRegex(@"^@(?<name>[^\s=]+)\s*=\s*(?<value>.*)", Options)]
-    private static partial Regex Variable { get; }
+    private static partial Regex Variable();
 
     [GeneratedRegex(@"^(#+|//+)\s*@(?<name>[\w-]+)[\s=]*(?<value>.*)", Options)]
-    private static partial Regex Directive { get; }
+    private static partial Regex Directive();
 
     // Neither a title such as "Delete all users" nor the keyword `query` of GraphQL begins a request.
     [GeneratedRegex("""
         ^( (?<method>GET|HEAD|POST|PUT|PATCH|DELETE|OPTIONS|TRACE|(?-i:QUERY|run))\s+(?![\w\s]+\s\w+$)
          | (?=https?://|/|\{\{[^{}]+\}\}) )(?<url>\S.*)
         """, Options | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex RequestLine { get; }
+    private static partial Regex RequestLine();
 
     [GeneratedRegex(@"(^|\s)HTTP/\d.*$", Options)]
-    private static partial Regex Version { get; }
+    private static partial Regex Version();
 
     [GeneratedRegex(@"^([\w.!$*+^|~-]|\{\{[^{}]+\}\})+\s*:", Options)]
-    private static partial Regex Header { get; }
+    private static partial Regex Header();
 
     [GeneratedRegex(@"^(>\s*\{%|>\s.*\.[jt]s$|>>!?\s+\S*[./]\S+$|<>\s|\?\?\s)", Options)]
-    private static partial Regex Handler { get; }
+    private static partial Regex Handler();
 
     // JSON, XML, an included file or a multipart body.
     [GeneratedRegex(@"^\s*([{\[<""]|--)", Options)]
-    private static partial Regex StructuredBody { get; }
+    private static partial Regex StructuredBody();
 
     [GeneratedRegex("json|xml|urlencoded|multipart/", Options)]
-    private static partial Regex StructuredType { get; }
+    private static partial Regex StructuredType();
 
     private bool IsInBlock => _index < _lines.Length && !Line.StartsWith("###", StringComparison.Ordinal);
 
@@ -88,12 +88,14 @@ internal sealed partial class HttpParser
     {
         // The separator itself may have the name.
         string? name =
-            _index > 0 && Directive.Match(_lines[_index - 1].Trim()) is { Groups: [_, { Value: "name" }, var given] } ? given.Value : null;
+            _index > 0 && Directive().Match(_lines[_index - 1].Trim()) is { Groups: [_, { Value: "name" }, var given] }
+                ? given.Value
+                : null;
         bool keepsCookies = true, isUnderstood = true;
         List<ScriptAssignment> preparations = [];
         while (IsInBlock)
         {
-            if (Directive.Match(Line) is { Groups: [_, var directive, var value] })
+            if (Directive().Match(Line) is { Groups: [_, var directive, var value] })
             {
                 name = directive.Value == "name" ? value.Value : name;
                 keepsCookies &= directive.Value != "no-cookie-jar";
@@ -107,7 +109,7 @@ internal sealed partial class HttpParser
                 ReadCurl(Annotate);
                 continue;
             }
-            else if (!IsComment(Line) && RequestLine.Match(Line) is { Groups: [_, var method, var url] }
+            else if (!IsComment(Line) && RequestLine().Match(Line) is { Groups: [_, var method, var url] }
                 && (isUnderstood || method.Success))
             {
                 string verb = method.Value switch { "" => "GET", HttpEntry.Run => HttpEntry.Run, var other => other.ToUpperInvariant() };
@@ -147,7 +149,7 @@ internal sealed partial class HttpParser
 
     private bool TryReadVariable()
     {
-        if (Variable.Match(Line) is not { Groups: [_, var name, var value] })
+        if (Variable().Match(Line) is not { Groups: [_, var name, var value] })
         {
             return false;
         }
@@ -164,7 +166,7 @@ internal sealed partial class HttpParser
             return;
         }
 
-        var url = new StringBuilder(Version.Replace(entry.Target, string.Empty).Trim());
+        var url = new StringBuilder(Version().Replace(entry.Target, string.Empty).Trim());
         for (; IsInBlock && Line is not []; _index++)
         {
             if (IsComment(Line) || TryReadVariable())
@@ -172,13 +174,13 @@ internal sealed partial class HttpParser
                 continue;
             }
 
-            if (Header.IsMatch(Line))
+            if (Header().IsMatch(Line))
             {
                 entry.Headers.Add(Line);
             }
             else if (entry.Headers is [] && ContinuesUrl(url))
             {
-                url.Append(Version.Replace(Line, string.Empty).Trim());
+                url.Append(Version().Replace(Line, string.Empty).Trim());
             }
             else
             {
@@ -202,11 +204,11 @@ internal sealed partial class HttpParser
         bool keepsLines = isText || isMultipart || entry.ContentType.Contains("xml", StringComparison.OrdinalIgnoreCase);
         for (; IsInBlock; _index++)
         {
-            if (Handler.IsMatch(Line))
+            if (Handler().IsMatch(Line))
             {
                 entry.Assignments.AddRange(ReadScript());
             }
-            else if (RequestLine.Match(Line) is { Groups: [_, { Success: true }, { Value: ['/' or '{', ..] or ['h', 't', 't', 'p', ..] }] })
+            else if (RequestLine().Match(Line).Groups is [_, { Success: true }, { Value: ['/' or '{', ..] or ['h', 't', 't', 'p', ..] }])
             {
                 Report("this request counts as the body of the previous one. Put a line with ### before it");
                 entry.Body.Add(_lines[_index]);
@@ -227,32 +229,33 @@ internal sealed partial class HttpParser
     // In JSON and in a form, a line that looks like a comment or a variable is meant as one. In a text it may be content.
     private bool HasTextBody(string type)
     {
-        if (StructuredType.IsMatch(type))
+        if (StructuredType().IsMatch(type))
         {
             return false;
         }
 
         string? first = NextContent();
         bool isDeclared = type.StartsWith("text/", StringComparison.OrdinalIgnoreCase) && first is not ['<', ' ' or '@', ..];
-        return isDeclared || (first is not null && !StructuredBody.IsMatch(first));
+        return isDeclared || (first is not null && !StructuredBody().IsMatch(first));
     }
 
     private bool ContinuesUrl(StringBuilder url)
     {
         bool beginsWithSeparator = Line[0] is '?' or '&' or '/';
         bool awaitsParameter = url is [.., '?' or '&'];
-        return beginsWithSeparator || awaitsParameter || Version.IsMatch(Line);
+        return beginsWithSeparator || awaitsParameter || Version().IsMatch(Line);
     }
 
-    private bool MayFollowHeaders() => Line is [] || StructuredBody.IsMatch(Line) || Handler.IsMatch(Line) || RequestLine.IsMatch(Line);
+    private bool MayFollowHeaders() =>
+        Line is [] || StructuredBody().IsMatch(Line) || Handler().IsMatch(Line) || RequestLine().IsMatch(Line);
 
     // Variables often follow a body, to name parts of its response. After a text, only one that the file uses counts.
-    private bool IsDefinition(bool isText) => Variable.Match(Line) is { Groups: [_, var name, _] }
+    private bool IsDefinition(bool isText) => Variable().Match(Line) is { Groups: [_, var name, _] }
         && NextContent() is null && (!isText || _usedNames.Contains(name.Value));
 
     private string? NextContent() => _lines.Skip(_index).Select(static line => line.Trim())
-        .TakeWhile(static line => !line.StartsWith("###", StringComparison.Ordinal) && !Handler.IsMatch(line))
-        .FirstOrDefault(static line => HasContent(line) && !Variable.IsMatch(line));
+        .TakeWhile(static line => !line.StartsWith("###", StringComparison.Ordinal) && !Handler().IsMatch(line))
+        .FirstOrDefault(static line => HasContent(line) && !Variable().IsMatch(line));
 
     private List<ScriptAssignment> ReadScript()
     {

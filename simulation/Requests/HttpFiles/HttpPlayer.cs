@@ -15,7 +15,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     private const int EntriesMax = 1000;
 
     private readonly HttpVariables _variables = new(application, environment);
-    private readonly OrderedDictionary<string, string> _cookies = [];
+    private readonly List<string> _cookies = [];
     private readonly Stack<string> _running = [];
     private int _entries;
 
@@ -23,22 +23,22 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     public List<string> Problems { get; } = [];
 
     [GeneratedRegex(@"^(\w+://)?[^/?]*/*|#.*")]
-    private static partial Regex HostAndFragment { get; }
+    private static partial Regex HostAndFragment();
 
     [GeneratedRegex(@"^<(@\w*)?\s+(\S.*)")]
-    private static partial Regex IncludedFile { get; }
+    private static partial Regex IncludedFile();
 
     [GeneratedRegex(@"(?<=^Authorization:Basic )([^\s:]+)[\s:](.*)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex PlainLogin { get; }
+    private static partial Regex PlainLogin();
 
     // The editors do not send these headers, but compute a login or a body from them.
     [GeneratedRegex(
         @"^(?:Authorization:(?:Digest|AWS|COGNITO)(?= [^\s=]+ )|X-Request-Type:GraphQL)",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Instruction { get; }
+    private static partial Regex Instruction();
 
     [GeneratedRegex(@"(\{\{[^{}]+\}\})|\s*([=&])\s*")]
-    private static partial Regex FormSeparator { get; }
+    private static partial Regex FormSeparator();
 
     /// <param name="path">The path from the folder of the project.</param>
     /// <param name="text">The content of a generated file; null to read the user's.</param>
@@ -97,11 +97,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         };
         Problems.AddRange(_variables.Undefined.Select(name => $"{exchange.Place}: {name} is not defined, and is sent as it is"));
         _variables.Remember(entry, exchange);
-        foreach (string cookie in entry.KeepsCookies ? exchange.Response.Cookies : [])
-        {
-            _cookies[cookie.Split('=')[0]] = cookie;
-        }
-
+        _cookies.AddRange(entry.KeepsCookies ? exchange.Response.Cookies : []);
         return [exchange];
     }
 
@@ -120,11 +116,11 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         var request = new HttpMessage([.. entry.Headers.Select(HeaderOf)], [])
         {
             Method = entry.Method,
-            Path = $"/{HostAndFragment.Replace(_variables.ReplaceInUrl(entry.Target), string.Empty)}",
+            Path = $"/{HostAndFragment().Replace(_variables.ReplaceInUrl(entry.Target), string.Empty)}",
         };
-        if (Array.Find(request.Headers, Instruction.IsMatch) is { } header)
+        if (Array.Find(request.Headers, Instruction().IsMatch) is { } header)
         {
-            throw new UsageException($"{Instruction.Match(header).Value.Split(':')[1]} is not supported");
+            throw new UsageException($"{Instruction().Match(header).Value.Split(':')[1]} is not supported");
         }
 
         request = entry.KeepsCookies ? WithJar(request) : request;
@@ -135,15 +131,15 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     private HttpMessage WithJar(HttpMessage request)
     {
         string[] own = [.. request.ValuesOf("Cookie").SelectMany(static line => line.Split(';', StringSplitOptions.TrimEntries))];
-        string[] added =
-            [.. _cookies.Values.Where(static cookie => cookie.Split('=', 2) is [_, not []]).ExceptBy(own.Select(NameOf), NameOf)];
+        IEnumerable<string> latest = _cookies.GroupBy(NameOf, static (_, versions) => versions.Last());
+        string[] added = [.. latest.Where(static cookie => cookie.Split('=', 2) is [_, not []]).ExceptBy(own.Select(NameOf), NameOf)];
         IEnumerable<string> others = request.Headers.Where(static line => !line.StartsWith("Cookie:", StringComparison.OrdinalIgnoreCase));
         return added is [] ? request : request with { Headers = [.. others, $"Cookie:{string.Join("; ", own.Concat(added))}"] };
 
         static string NameOf(string cookie) => cookie.Split('=')[0];
     }
 
-    private string HeaderOf(string line) => PlainLogin.Replace(
+    private string HeaderOf(string line) => PlainLogin().Replace(
         string.Join(':', _variables.Replace(line).Split(':', 2, StringSplitOptions.TrimEntries)),
         static login => Convert.ToBase64String(Encoding.UTF8.GetBytes($"{login.Groups[1]}:{login.Groups[2]}")));
 
@@ -152,9 +148,9 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         if (type.Contains("x-www-form-urlencoded", StringComparison.OrdinalIgnoreCase))
         {
             string form = string.Concat(entry.Body.Where(static line => !HttpParser.IsComment(line))).Trim();
-            return IncludedFile.IsMatch(form)
+            return IncludedFile().IsMatch(form)
                 ? BytesOf(file, form)
-                : InvalidBytes.Encode(_variables.ReplaceInForm(FormSeparator.Replace(form, "$1$2")));
+                : InvalidBytes.Encode(_variables.ReplaceInForm(FormSeparator().Replace(form, "$1$2")));
         }
 
         byte[] lineBreak = type.Contains("multipart/", StringComparison.OrdinalIgnoreCase) ? [.. "\r\n"u8] : [.. "\n"u8];
@@ -164,7 +160,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
 
     private byte[] BytesOf(HttpFile file, string line)
     {
-        if (IncludedFile.Match(line.Trim()) is not { Groups: [_, var hasVariables, var name] })
+        if (IncludedFile().Match(line.Trim()) is not { Groups: [_, var hasVariables, var name] })
         {
             return InvalidBytes.Encode(_variables.Replace(line));
         }

@@ -20,7 +20,7 @@ internal sealed partial class HttpScript
 
     public HttpScript(string code)
     {
-        foreach (Match statement in Statement.Matches(Comment.Replace(code, "${text}")))
+        foreach (Match statement in Statement().Matches(Comment().Replace(code, "${text}")))
         {
             IsComplete &= statement.Value.Trim() is var text && (text is [] || TryRead(text));
         }
@@ -32,43 +32,43 @@ internal sealed partial class HttpScript
     public bool IsComplete { get; } = true;
 
     [GeneratedRegex($@"(?<text>{Quoted}) | //[^\n]* | /\*.*?\*/", Options)]
-    private static partial Regex Comment { get; }
+    private static partial Regex Comment();
 
     // A line break ends a statement, unless it is next to an operator or within the arguments of a call.
     [GeneratedRegex("(" + Quoted + @" | [(,+=]\s* | \n\s*[).+] | [^;{}\n])+", Options)]
-    private static partial Regex Statement { get; }
+    private static partial Regex Statement();
 
     [GeneratedRegex($@"^(?<scope>client\.(variables\.)?global | request\.variables)\.set\( {Name} ,(?<value>.*?)\)?$", Options)]
-    private static partial Regex Setter { get; }
+    private static partial Regex Setter();
 
     [GeneratedRegex(@"^((var|let|const)\s+)? (?<name>\w+) \s* (?<operator>[-+*/]?=) (?<value>.*)", Options)]
-    private static partial Regex Declaration { get; }
+    private static partial Regex Declaration();
 
     [GeneratedRegex($@"({Quoted} | [^+])+", Options)]
-    private static partial Regex Term { get; }
+    private static partial Regex Term();
 
     [GeneratedRegex("""^("(?<text>[^"\\]*)" | '(?<text>[^'\\]*)' | (?<text>-?\d+(\.\d+)? | true | false))$""", Options)]
-    private static partial Regex Literal { get; }
+    private static partial Regex Literal();
 
     [GeneratedRegex($@"^((client\.global | request\.(variables|environment))\.get\({Name}\) | (?<name>\$[\w.]+(\([\d\s,]*\))?))$", Options)]
-    private static partial Regex Variable { get; }
+    private static partial Regex Variable();
 
     [GeneratedRegex($@"^response\.headers\.valueOf\({Name}\)$", Options)]
-    private static partial Regex Header { get; }
+    private static partial Regex Header();
 
     [GeneratedRegex("""^(?<root>response\.body | \w+) (?<path>(\.\w+ | \[(\d+ | "[^"]*" | '[^']*')\])*)$""", Options)]
-    private static partial Regex Member { get; }
+    private static partial Regex Member();
 
     private bool TryRead(string statement)
     {
-        if (Setter.Match(statement) is { Success: true, Groups: var set })
+        if (Setter().Match(statement) is { Success: true, Groups: var set })
         {
             bool isGlobal = set["scope"].Value.StartsWith("client", StringComparison.Ordinal);
             Assignments.Add(new(set["name"].Value, TemplateOf(set["value"].Value), isGlobal));
             return Assignments[^1].Template is not null;
         }
 
-        if (Declaration.Match(statement) is not { Success: true, Groups: var declared })
+        if (Declaration().Match(statement) is not { Success: true, Groups: var declared })
         {
             return statement.Split('(')[0] is "client.log" or "console.log";
         }
@@ -88,7 +88,7 @@ internal sealed partial class HttpScript
 
     private string? TemplateOf(string expression)
     {
-        string[] terms = [.. Term.Matches(expression).Select(static term => term.Value.Trim())];
+        string[] terms = [.. Term().Matches(expression).Select(static term => term.Value.Trim())];
         string?[] templates = Array.ConvertAll(terms, TemplateOfTerm);
 
         // Without a string, a plus sign may add numbers.
@@ -96,22 +96,22 @@ internal sealed partial class HttpScript
         return isText && !templates.Contains(null) ? string.Concat(templates) : null;
     }
 
-    private string? TemplateOfTerm(string term) => Literal.Match(term) is { Success: true } literal ? literal.Groups["text"].Value
+    private string? TemplateOfTerm(string term) => Literal().Match(term) is { Success: true } literal ? literal.Groups["text"].Value
         : ReferenceOf(term) is { } reference ? $"{{{{{reference}}}}}" : null;
 
     private string? ReferenceOf(string term)
     {
-        if (Variable.Match(term) is { Groups: [_, var variable] })
+        if (Variable().Match(term) is { Groups: [_, var variable] })
         {
             return variable.Value;
         }
 
-        if (Header.Match(term) is { Groups: [_, var header] })
+        if (Header().Match(term) is { Groups: [_, var header] })
         {
             return $"{Response}.headers.{header}";
         }
 
-        if (Member.Match(term) is not { Groups: [_, { Value: var root }, { Value: var path }] })
+        if (Member().Match(term) is not { Groups: [_, { Value: var root }, { Value: var path }] })
         {
             return null;
         }

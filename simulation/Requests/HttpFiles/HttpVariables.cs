@@ -33,10 +33,10 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
     public IEnumerable<string> Undefined => _request.Undefined.Distinct();
 
     [GeneratedRegex(@"\{\{([^{}]+)\}\}")]
-    private static partial Regex Reference { get; }
+    private static partial Regex Reference();
 
     [GeneratedRegex(@"^[^.]+\.(?:(?:request|response)\.(?:body|headers)|row\.|mail\.)")]
-    private static partial Regex PartOfRequest { get; }
+    private static partial Regex PartOfRequest();
 
     /// <summary>Call it before the texts of each request.</summary>
     public void MoveTo(HttpFile file, HttpEntry entry)
@@ -104,7 +104,7 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
     private void Expand(StringBuilder result, string template, Context context, string? owner, int depth)
     {
         int end = 0;
-        foreach (Match match in Reference.Matches(template))
+        foreach (Match match in Reference().Matches(template))
         {
             string name = match.Groups[1].Value.Trim();
             if (depth > DepthMax || ++_request.Replacements > ReplacementsMax || _request.Length > LengthMax)
@@ -164,7 +164,7 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
             result.Append(SystemValueOf(name, site)
                 ?? (isHost ? "localhost" : throw new UsageException($"{{{{{name}}}}} is not supported, or has no value")));
         }
-        else if (name.Split('.', 2) is [var request, var part] && (_exchanges.ContainsKey(request) || PartOfRequest.IsMatch(name)))
+        else if (name.Split('.', 2) is [var request, var part] && (_exchanges.ContainsKey(request) || PartOfRequest().IsMatch(name)))
         {
             Exchange earlier = _exchanges.GetValueOrDefault(request)
                 ?? throw new UsageException($"no request with the name '{request}' has been sent before");
@@ -190,7 +190,7 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
         [var word, var variable] when Is(word, "$processEnv") => application.VariableOf(NameOf(variable)),
         [HttpEnvironment.Shared, var variable] => _environment.Find(_request.File, variable, HttpEnvironment.Shared),
         [['$', ..], ..] => null,
-        _ when PartOfRequest.IsMatch(name) => null,
+        _ when PartOfRequest().IsMatch(name) => null,
         _ => _request.File.VariableAt(_request.Line, name) ?? _environment.Find(_request.File, name),
     };
 

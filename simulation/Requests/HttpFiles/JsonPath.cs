@@ -16,14 +16,14 @@ internal static partial class JsonPath
         | \[\?\(?\s*@(?<tested>(\.[\w-]+|\['[^']*'\])*)\s*
             ((?<operator>[=!]=|[<>]=?)=?\s*('(?<value>[^']*)' | "(?<value>[^"]*)" | (?<value>[\w.-]+)))?\s*\)?\] )
         """, RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
-    private static partial Regex Segment { get; }
+    private static partial Regex Segment();
 
     /// <summary>Returns the first match, as REST Client does; null if there is none, or if the path is not supported.</summary>
     public static JsonElement? First(JsonElement? root, string path)
     {
         const int NodesMax = 100_000;
         path = path is ['$', .. var rest] ? rest : path;
-        MatchCollection segments = Segment.Matches(path);
+        MatchCollection segments = Segment().Matches(path);
         JsonElement[] nodes = root is { } json && segments.Sum(static segment => segment.Length) == path.Length ? [json] : [];
         foreach (GroupCollection segment in segments.Select(static one => one.Groups))
         {

@@ -13,7 +13,8 @@ internal static class JsonValues
     {
         try
         {
-            return text is [] ? null : JsonElement.Parse(text, Lenient);
+            using JsonDocument? document = text is [] ? null : JsonDocument.Parse(text, Lenient);
+            return document?.RootElement.Clone();
         }
         catch (Exception exception) when (exception is JsonException or ArgumentException)
         {

@@ -11,20 +11,20 @@ internal static partial class PageValues
     [GeneratedRegex("""
         (?:href|action)="(?:\w+://[^/"]+)?(?:/\w+)*?/(?<name>[a-z]\w*)(?:/[a-z]\w*)?(?:/|\?id=)(?<value>\d+|[\da-f-]{24,36})["&?]
         """, RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Link { get; }
+    private static partial Regex Link();
 
     [GeneratedRegex("""<input(?=[^<>]*\stype="hidden")(?=[^<>]*\sname="(?<name>[A-Za-z][\w.]*)")[^<>]*\svalue="(?<value>[^"]+)["]""")]
-    private static partial Regex HiddenField { get; }
+    private static partial Regex HiddenField();
 
     [GeneratedRegex("""<select[^<>]*\sname="(?<name>[\w.]+)"(?:(?!</select)[\s\S]){0,2000}?\svalue="(?!0")(?<value>[^"]+)["]""")]
-    private static partial Regex FirstOption { get; }
+    private static partial Regex FirstOption();
 
     /// <summary>Lists parts such as <c>link.Books</c> and <c>field.Book.AuthorId</c>, each with its first value.</summary>
     public static IEnumerable<(string Part, string Value)> Of(HttpMessage response)
     {
         string html = string.Concat(response.ValuesOf("Location").Select(static url => $"href=\"{url}\""))
             + (IsPage(response) ? response.Text : null);
-        return Find("link", Link).Concat(Find("field", HiddenField)).Concat(Find("field", FirstOption)).DistinctBy(static one => one.Part);
+        return Find("link", Link()).Concat(Find("field", HiddenField())).Concat(Find("field", FirstOption())).DistinctBy(static one => one.Part);
 
         IEnumerable<(string Part, string Value)> Find(string kind, Regex pattern) =>
             pattern.Matches(html).Select(match => ($"{kind}.{match.Groups["name"]}", WebUtility.HtmlDecode(match.Groups["value"].Value)));

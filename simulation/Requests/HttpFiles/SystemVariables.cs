@@ -13,14 +13,14 @@ internal sealed partial class SystemVariables(IWebApplication application)
     private int _draws;
 
     [GeneratedRegex("""'[^']*'|"[^"]*"|[^\s(),]+""")]
-    private static partial Regex Word { get; }
+    private static partial Regex Word();
 
     /// <summary>Returns null if the variable is not supported, or has no value.</summary>
     /// <exception cref="UsageException">An argument is invalid.</exception>
     public string? Evaluate(string expression)
     {
         string[] words =
-            [.. Word.Matches(expression).Select(static word => word.Value is ['"' or '\'', .. var bare, _] ? bare : word.Value)];
+            [.. Word().Matches(expression).Select(static word => word.Value is ['"' or '\'', .. var bare, _] ? bare : word.Value)];
         try
         {
             return Evaluate(words[0], words[1..]);
@@ -44,7 +44,7 @@ internal sealed partial class SystemVariables(IWebApplication application)
         ("$RANDOMINT" or "$RANDOM.INTEGER", []) => Between(0, 1000),
         ("$RANDOMINT" or "$RANDOM.INTEGER", [var min, var max]) => Between(LongOf(min), LongOf(max)),
         ("$RANDOM.ALPHABETIC" or "$RANDOM.ALPHANUMERIC", [var length]) => Letters(LengthOf(length)),
-        ("$RANDOM.HEXADECIMAL", [var length]) => Convert.ToHexStringLower(Draw(LengthOf(length)))[..LengthOf(length)],
+        ("$RANDOM.HEXADECIMAL", [var length]) => Convert.ToHexString(Draw(LengthOf(length)))[..LengthOf(length)].ToLowerInvariant(),
         ("$RANDOM.EMAIL", []) => $"{Letters(8)}@example.com",
         ("$TIMESTAMP", _) => TimeAt(arguments).ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture),
         ("$ISOTIMESTAMP" or "$DATETIME" or "$LOCALDATETIME", []) => TimeFormat.Apply(application.Now, "iso8601"),

@@ -8,17 +8,17 @@ internal static partial class TimeFormat
 {
     // A token that only Day.js has, and outside of its brackets none that only .NET has.
     [GeneratedRegex(@"^(?=.*[YDSAa\[])(?>\[[^\]]*\]|[^yf'])*$")]
-    private static partial Regex OfDayJs { get; }
+    private static partial Regex OfDayJs();
 
     [GeneratedRegex(@"\[[^\]]*\]|YYYY|YY|M{1,4}|DD?|d{1,4}|HH?|hh?|mm?|ss?|SSS|ZZ?|[Aa]")]
-    private static partial Regex DayJsToken { get; }
+    private static partial Regex DayJsToken();
 
     /// <exception cref="FormatException">The format is malformed.</exception>
     public static string Apply(DateTimeOffset time, string format) => format switch
     {
         "iso8601" => InDotNet(time, "yyyy-MM-ddTHH:mm:ss.fffZ"),
         "rfc1123" => InDotNet(time, "R"),
-        _ when OfDayJs.IsMatch(format) => DayJsToken.Replace(format, token => InDayJs(time, token.Value)),
+        _ when OfDayJs().IsMatch(format) => DayJsToken().Replace(format, token => InDayJs(time, token.Value)),
         _ => InDotNet(time, format),
     };
 

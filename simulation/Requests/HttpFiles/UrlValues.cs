@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Requests.HttpFiles;
 internal static partial class UrlValues
 {
     [GeneratedRegex(@"^[\w.~+-]*(?:%[0-9A-Fa-f]{2}[\w.~+-]*)+$")]
-    private static partial Regex Escaped { get; }
+    private static partial Regex Escaped();
 
     public static string InUrl(string value, string before)
     {
@@ -29,5 +29,5 @@ internal static partial class UrlValues
         return isRelative && Uri.TryCreate(new Uri($"http://localhost{path}"), link, out Uri? whole) ? whole.PathAndQuery : link;
     }
 
-    private static string Escape(string value) => Escaped.IsMatch(value) ? value : Uri.EscapeDataString(value);
+    private static string Escape(string value) => Escaped().IsMatch(value) ? value : Uri.EscapeDataString(value);
 }

@@ -9,7 +9,7 @@ internal static class FormTokens
     public static bool IsToken(string value) => value.StartsWith(Start, StringComparison.Ordinal);
 
     /// <summary>Removes the tokens from HTML. In other bodies, such a payload may be a login that the response issues.</summary>
-    public static string RemoveFrom(string body) => !body.AsSpan().TrimStart().StartsWith('<')
+    public static string RemoveFrom(string body) => body.AsSpan().TrimStart() is not ['<', ..]
         ? body
         : string.Concat(body.Split(Start).Select(static (part, index) => index == 0 ? part : part[part.TakeWhile(IsOfToken).Count()..]));
 

@@ -42,7 +42,7 @@ internal sealed partial record Route
 
     // A pattern has a question mark only inside the braces of a parameter.
     [GeneratedRegex(@"\?[a-z]+=[^\s{}]+(?!\S)")]
-    private static partial Regex SelectorText { get; }
+    private static partial Regex SelectorText();
 
     /// <param name="method">The HTTP method.</param>
     /// <param name="pattern">The pattern, which may end with a selector.</param>
@@ -51,7 +51,7 @@ internal sealed partial record Route
         : new() { HttpMethod = method, Pattern = pattern };
 
     /// <summary>Removes the selectors from a text with routes. A baseline or a recording may name all handlers of a pattern so.</summary>
-    public static string WithoutSelectors(string text) => SelectorText.Replace(text, string.Empty);
+    public static string WithoutSelectors(string text) => SelectorText().Replace(text, string.Empty);
 
     public static Route OfMethod(string type, string method) => new() { Class = type, Method = method };
 

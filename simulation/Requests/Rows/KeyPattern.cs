@@ -10,11 +10,11 @@ internal static partial class KeyPattern
 
     // Digits and addresses occur in identifiers. A long token may lack them by chance.
     [GeneratedRegex(@"[\d@]|[A-Za-z]{32}")]
-    private static partial Regex Variable { get; }
+    private static partial Regex Variable();
 
     // Keys without colons begin with words too: product_7, or a prefix directly before a GUID.
     [GeneratedRegex(@"^\D*?(?=[\da-fA-F]{8}(?:-[\da-fA-F]{4}){4})|^(?:[A-Za-z]{1,31}[_./|-])*")]
-    private static partial Regex Prefix { get; }
+    private static partial Regex Prefix();
 
     public static (string Pattern, string Row) Split(string key)
     {
@@ -24,9 +24,9 @@ internal static partial class KeyPattern
         {
             // Patterns appear in titles and baselines, which must not have the secret in a key such as token:abc.
             bool isSecret = i > 0 && Secrets.AreMentionedIn(segments[i - 1]);
-            if (isSecret || Variable.IsMatch(segments[i]))
+            if (isSecret || Variable().IsMatch(segments[i]))
             {
-                int kept = i == 0 ? Prefix.Match(segments[i]).Length : 0;
+                int kept = i == 0 ? Prefix().Match(segments[i]).Length : 0;
                 variables.Add(segments[i][kept..]);
                 segments[i] = segments[i][..kept] + Any;
             }

@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Text.RegularExpressions;
 
 namespace SimGraph.Simulation.Trace.Messages;
@@ -36,7 +35,7 @@ internal static partial class Secrets
 
     private const string Key = "(?:(?<=[?&_:])" + OtherKey + "=|sessions?:)" + Generated + "(?<secret>" + Word + ")";
     private const string Setting = "(?:" + Name + Assignment + "|" + ShortName + @"(?:=|\\?""[ ]?:[ ]?))" + Value;
-    private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}?" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Hidden + "|"
+    private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Hidden + "|"
         + Quoted + "|" + Word + ")";
 
     private const string Url = @"://[^\s/:@]{0,100}:(?<secret>[^\s/]{1,300})@";
@@ -46,24 +45,22 @@ internal static partial class Secrets
     private const string Bearer = @"\bbearer[ ](?<secret>[\w.~+/=-]{8,})|(?<![\w-])(?<secret>(?-i:eyJ)[\w-]{8,}\.[\w.-]*)";
     private const string Pem = @"BEGIN[ A-Z]{1,20}PRIVATE KEY-----(?<secret>[^-]+)";
 
-    private static readonly SearchValues<string> Hints = SearchValues.Create(
-        ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "://", "ident", "bearer", "eyJ"],
-        StringComparison.OrdinalIgnoreCase);
+    private static readonly Keywords Hints = new(
+        ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "://", "ident", "bearer", "eyJ"]);
 
     // Each match of Mention has one of these, and searching for them is much faster.
-    private static readonly SearchValues<string> MentionHints = SearchValues.Create(
-        ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "bearer", "log", "crypt"],
-        StringComparison.OrdinalIgnoreCase);
+    private static readonly Keywords MentionHints = new(
+        ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "bearer", "log", "crypt"]);
 
     /// <summary>Returns the text with <see cref="Mask"/> in place of each secret. Call it before the text is shortened.</summary>
-    public static string Hide(string text) => text.AsSpan().ContainsAny(Hints) ? Secret().Replace(text, Masked) : text;
+    public static string Hide(string text) => Hints.OccurIn(text) ? Secret().Replace(text, Masked) : text;
 
     /// <summary>Returns what <see cref="Hide"/> replaces.</summary>
     public static IEnumerable<string> FindIn(string text) =>
         Secret().Matches(text).Select(static match => match.Groups["secret"].Value.Trim('"', '\''));
 
     /// <summary>Whether a name, path or statement suggests that the values which belong to it are secret.</summary>
-    public static bool AreMentionedIn(ReadOnlySpan<char> text) => text.ContainsAny(MentionHints) && Mention().IsMatch(text);
+    public static bool AreMentionedIn(ReadOnlySpan<char> text) => MentionHints.OccurIn(text) && Mention().IsMatch(text);
 
     /// <summary>Whether a variable or an option with this name has a secret as its value.</summary>
     public static bool IsNameOfSecret(string name) => SecretName().IsMatch(name);

@@ -47,7 +47,9 @@ internal static class TestRecording
             Repeat = finding.Command,
             Break = breakCommand,
             Protocols = ServerProtocols.All,
-            Story = finding.Request?.Story().Over(trace.Events) ?? new TestStory(trace, finding).Select(violation),
+            Story = finding.Request is { } request
+                ? LinkedStory.Of(request.Story(), trace.Events)
+                : new TestStory(trace, finding).Select(violation),
             Similar = finding.Passing is { } passing ? Compare(title, trace.Events, passing, showsClock) : null,
         };
     }
