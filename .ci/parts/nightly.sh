@@ -35,7 +35,9 @@ nightly_debug() {
 
 nightly_packages() {
     prepare
-    step "packages" .ci/checks/packages
+    step "packages" .ci/checks/packages "$work/feed"
+    step "regression tests of the samples" .ci/checks/regression "$work/feed" tickets bakery strict
+    step "regression tests on .NET 8" .ci/checks/regression "$work/feed" net8
     step "benchmarks" dotnet run -c Release --no-build --project tests/Benchmarks/Micro -- --inProcess --job Dry --filter "*"
 }
 
@@ -170,6 +172,7 @@ nightly_wine() {
     step "install Wine" .ci/platforms/wine/install "$work/wine"
     step "commands under Wine" offline nice .ci/platforms/wine/check "$work/wine" commands server
     step "tests under Wine" offline nice .ci/platforms/wine/check "$work/wine" tests
+    step "regression tests under Wine" offline nice .ci/platforms/wine/check "$work/wine" regression
 }
 
 nightly_arm64() {

@@ -28,6 +28,9 @@ jobs:
       - name: Tests of trials and rules
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: dotnet test -c Release --no-build --project tests/Requests/SimGraph.Requests.Tests.csproj
+      - name: Tests of trials without the simulator
+        if: ${{ !cancelled() && steps.build.outcome == 'success' }}
+        run: dotnet test -c Release --no-build --project tests/Regression/SimGraph.Regression.Tests.csproj
       - name: FsCheck properties
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: dotnet test -c Release --no-build --project properties/Stops/SimGraph.Stops.Tests.csproj

@@ -198,6 +198,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
     [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
+    [InlineData("simulation/Regression", "SimGraph.Regression")]
     [InlineData("soak/Core", "SimGraph.Soak")]
     [InlineData("soak/Full", "SimGraph.Soak")]
     public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(

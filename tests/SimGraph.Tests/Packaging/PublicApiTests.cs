@@ -15,12 +15,14 @@ public sealed class PublicApiTests
         string[] projects =
         [
             .. Directory.GetDirectories(RepositoryFiles.Find(part)).Where(static folder => Path.GetFileName(folder) != "template")
-                .SelectMany(static folder => Directory.GetFiles(folder, "*.csproj")).Where(HasPublicTypes),
+                .SelectMany(static folder => Directory.GetFiles(folder, "*.csproj")),
         ];
 
         Assert.NotEmpty(projects);
-        Assert.All(projects, static project => Assert.Single(Directory.GetParent(project)!.GetFiles("PublicAPI.Shipped.txt")));
+        Assert.DoesNotContain(projects, static project => !IsChecked(project) && HasPublicTypes(project));
     }
+
+    private static bool IsChecked(string project) => Directory.GetParent(project)!.GetFiles("PublicAPI.Shipped.txt") is [_];
 
     private static bool HasPublicTypes(string project)
     {
