@@ -1,0 +1,149 @@
+using System.Data;
+using System.Data.Common;
+using System.Net.Sockets;
+using System.Reflection;
+using Microsoft.EntityFrameworkCore;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Regression.Databases;
+
+/// <summary>What differs between kinds of databases. The package references no provider, so it finds their members by name.</summary>
+internal abstract class Dialect(string name)
+{
+    /// <summary>How long a statement waits for a lock that the application has not released.</summary>
+    protected const int LockSeconds = 5;
+
+    protected const BindingFlags AnyInstance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+
+    public CallProtocol Protocol { get; } = new(name, ServerRole.Database) { IsSql = true };
+
+    public virtual int CommandSeconds => 300;
+
+    /// <summary>The number of statements in one command.</summary>
+    public virtual int BatchSize => 500;
+
+    /// <summary>Runs first in each transaction. It applies settings, and selects values that change with the schema.</summary>
+    public abstract string? Prologue { get; }
+
+    protected virtual IsolationLevel Isolation => IsolationLevel.RepeatableRead;
+
+    /// <summary>The property of a connection that has the server's number of its session.</summary>
+    protected virtual string SessionProperty => string.Empty;
+
+    protected virtual string? DefaultPort => null;
+
+    public static Dialect Of(DbConnection connection) => ProviderOf(connection.GetType()).Namespace switch
+    {
+        "Microsoft.Data.Sqlite" => new SqliteDialect(),
+        "Npgsql" => new PostgreSqlDialect(),
+        "MySqlConnector" or "MySql.Data.MySqlClient" => new MySqlDialect(),
+        "Microsoft.Data.SqlClient" or "System.Data.SqlClient" => new SqlServerDialect(),
+        _ => new ModelDialect(),
+    };
+
+    /// <summary>Is equal for all connections to one database. It omits the host, which can have many names.</summary>
+    public virtual string KeyOf(DbConnection connection)
+    {
+        string? port = Setting(connection, "Host", "Server")?.Split(':') is [_, var ofHost] ? ofHost : Setting(connection, "Port");
+        return $"{Protocol.Name} {(DefaultPort is null ? null : port ?? DefaultPort)} {NameOf(connection).ToUpperInvariant()}";
+    }
+
+    public virtual bool IsInMemory(DbConnection connection) => false;
+
+    public virtual string NameOf(DbConnection connection) => Try(() => connection.Database) ?? string.Empty;
+
+    public object? SessionOf(DbConnection open) => Property(open, SessionProperty) is int id and not 0 ? id : null;
+
+    /// <summary>Returns the provider's own exception if possible, because retrying strategies and catch clauses examine it.</summary>
+    public DbException CreateFailure(DbConnection connection, MachineFaultKind kind)
+    {
+        Type provider = ProviderOf(connection.GetType());
+        IOException? reset = kind == MachineFaultKind.TransientError ? null
+            : new IOException("The connection was reset.", new SocketException((int)SocketError.ConnectionReset));
+        return Try(() => CreateFailure(type => provider.Assembly.GetType($"{provider.Namespace}.{type}")!, reset)) as DbException
+            ?? new TransientException(reset);
+    }
+
+    public DatabaseException Translate(Exception error) => error switch
+    {
+        DatabaseException own => own,
+        DbException failed when IsLockError(failed) => new("the application still has an open transaction or a lock") { IsLocked = true },
+        _ => new(error.Message.TrimEnd('.')) { Code = (error as DbException)?.SqlState },
+    };
+
+    /// <summary>Unlike the connection string of an open connection, a clone has the password and the data source.</summary>
+    public virtual DbConnection CreateConnection(DbConnection original) =>
+        (DbConnection)((original as ICloneable)?.Clone() ?? New(original.GetType(), original.ConnectionString));
+
+    public virtual T InTransaction<T>(Session session, bool writes, Func<T> work)
+    {
+        using DbTransaction transaction = session.Transaction = session.Connection.BeginTransaction(Isolation);
+        try
+        {
+            T result = work();
+            transaction.Commit();
+            return result;
+        }
+        finally
+        {
+            session.Transaction = null;
+        }
+    }
+
+    /// <summary>Only the first call gets the context.</summary>
+    public abstract Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps);
+
+    public virtual string Select(Table table) => $"select {table.SelectList} from {table.Sql}";
+
+    public virtual string Limit(int rows) => $" limit {rows}";
+
+    public virtual IEnumerable<string> Undo(List<Snapshot.Difference> differences) =>
+        differences.SelectMany(one => one.Surplus.Select(row => Delete(one.Table, row)))
+            .Concat(differences.SelectMany(one => one.Missing.Select(row => Insert(one.Table, row))));
+
+    public virtual bool? WaitsForLock(Session session, int id) => null;
+
+    protected static object New(Type type, params object?[] arguments) =>
+        Activator.CreateInstance(type, AnyInstance, null, arguments, null)!;
+
+    protected static object? Property(object owner, string name) => Try(() => owner.GetType().GetProperty(name)?.GetValue(owner));
+
+    protected static string? Setting(DbConnection connection, params string[] synonyms) => Try(() =>
+    {
+        var settings = new DbConnectionStringBuilder { ConnectionString = connection.ConnectionString };
+        return Array.Find(synonyms, settings.ContainsKey) is { } key ? (string)settings[key] : null;
+    });
+
+    protected static Type ProviderOf(Type type) => type.BaseType is { IsAbstract: false } parent ? ProviderOf(parent) : type;
+
+    /// <summary>Providers throw all kinds of exceptions for a disposed connection or a wrong setting. An observer must not.</summary>
+    protected static T? Try<T>(Func<T?> read)
+    {
+        try
+        {
+            return read();
+        }
+        catch (Exception)
+        {
+            return default;
+        }
+    }
+
+    /// <param name="typeOf">Finds a type of the provider.</param>
+    /// <param name="reset">The cause of a broken connection; null for a transient error of the server.</param>
+    protected virtual object? CreateFailure(Func<string, Type> typeOf, IOException? reset) => null;
+
+    protected virtual bool IsLockError(DbException error) => false;
+
+    protected virtual string Delete(Table table, object?[] row) => $"delete from {table.Sql} where {table.ConditionOnKey(row)}";
+
+    protected virtual string Insert(Table table, object?[] row) =>
+        $"insert into {table.Sql} ({table.ColumnList}) values ({table.ValuesOf(row)})";
+
+    private sealed class TransientException(IOException? reset) : DbException(reset?.Message ?? "A transient error has occurred.", reset)
+    {
+        public override bool IsTransient => true;
+    }
+}

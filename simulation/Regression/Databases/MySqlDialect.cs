@@ -1,0 +1,125 @@
+using System.Data.Common;
+using System.Text.RegularExpressions;
+using Microsoft.EntityFrameworkCore;
+using SimGraph.Hosting.Requests.Rows;
+
+namespace SimGraph.Regression.Databases;
+
+/// <summary>MySQL and MariaDB. It covers the database of the connection, since the server's other ones may not be disposable.</summary>
+internal sealed class MySqlDialect() : Dialect("MySQL")
+{
+    private const int LockTimeout = 1205, Deadlock = 1213;
+    private const string Id = "concat('`', replace(t.table_name, '`', '``'), '`')";
+    private const string Keys = "information_schema.key_column_usage where table_schema = database()";
+
+    // Dropping a trigger would commit, so a crash could lose it.
+    private const string Tables = $"""
+        select {Id}, {Id}, table_name, table_name in (select referenced_table_name from {Keys}), null,
+          case when table_type <> 'BASE TABLE' then 'the server records its history'
+            when engine not in (select engine from information_schema.engines where transactions = 'YES') then 'it has no transactions'
+            when table_name in (select event_object_table from information_schema.triggers where event_object_schema = database()
+              and event_manipulation <> 'UPDATE') then 'the server cannot suspend its triggers' end
+        from information_schema.tables t where table_schema = database() and table_type in ('BASE TABLE', 'SYSTEM VERSIONED') order by 3
+        """;
+
+    private const string Columns = $"""
+        select {Id}, column_name, column_key = 'PRI', extra like '%auto_increment%', parent, cast(data_type as char)
+        from information_schema.columns t left join (select table_name, column_name, min(referenced_table_name) parent
+          from {Keys} group by 1, 2) k using (table_name, column_name)
+        where table_schema = database() and coalesce(generation_expression, '') = '' order by ordinal_position
+        """;
+
+    public override string Prologue => $"""
+        set sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', time_zone = '+00:00', foreign_key_checks = 0,
+          lock_wait_timeout = {LockSeconds}, innodb_lock_wait_timeout = {LockSeconds};
+        show global status where variable_name regexp '^Com_(create|alter|drop|rename)_(table|db|trigger)$'
+        """;
+
+    protected override string SessionProperty => "ServerThread";
+
+    protected override string DefaultPort => "3306";
+
+    public override T InTransaction<T>(Session session, bool writes, Func<T> work)
+    {
+        try
+        {
+            return base.InTransaction(session, writes, work);
+        }
+        finally
+        {
+            // The connection returns to the pool of the application, which may not reset it.
+            Try(() => session.Execute("""
+                set sql_mode = default, time_zone = default, foreign_key_checks = 1,
+                  lock_wait_timeout = default, innodb_lock_wait_timeout = default
+                """));
+        }
+    }
+
+    public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) => NameOf(session.Connection) is ""
+        ? throw new DatabaseException("the connection string names no database")
+        : Catalog.Of(session.Query(Tables), session.Query(Columns), [], ColumnOf, gaps);
+
+    // The state of a thread lasts until it wakes up, so the lock itself must confirm it.
+    public override bool? WaitsForLock(Session session, int id)
+    {
+        (string? state, string? sql) = Activity();
+        bool? isHeld = state switch
+        {
+            "User lock" => IsNamedLockHeld(session, id, sql ?? string.Empty),
+            not null when Regex.IsMatch(state, "^Waiting for .* lock$") =>
+                session.Query("show open tables where `Database` = database() and In_use > 0") is [] ? null : true,
+            _ => WaitsInInnoDb(session, id),
+        };
+        return isHeld is true ? Activity() == (state, sql) : isHeld;
+
+        (string? State, string? Sql) Activity() =>
+            session.Query("show full processlist").Find(row => row[0] == $"{id}") is { } row ? (row[6], row[7]) : default;
+    }
+
+    // Without a key, the collation must not select another row.
+    protected override string Delete(Table table, object?[] row)
+    {
+        IEnumerable<string> equalities = table.Columns.Select((column, i) => $"hex({column.Read}) <=> hex({Quote(row[i])})");
+        return table.Layout.HasKey ? base.Delete(table, row) : $"delete from {table.Sql} where {string.Join(" and ", equalities)} limit 1";
+    }
+
+    protected override bool IsLockError(DbException error) => Property(error, "Number") is LockTimeout or Deadlock;
+
+    protected override object CreateFailure(Func<string, Type> typeOf, IOException? reset)
+    {
+        const string Message = "Deadlock found when trying to get lock; try restarting transaction";
+        Type type = typeOf("MySqlException");
+        return (type.Namespace, reset) switch
+        {
+            ("MySqlConnector", null) => New(type, Enum.ToObject(typeOf("MySqlErrorCode"), Deadlock), "40001", Message),
+            ("MySqlConnector", _) => New(type, "Failed to read the result set.", reset.InnerException),
+            (_, null) => New(type, Message, Deadlock),
+            _ => New(type, "Fatal error encountered during command execution.", reset),
+        };
+    }
+
+    private static bool? IsNamedLockHeld(Session session, int id, string sql)
+    {
+        const string Constant = @"\s*(?:'[^'\\]*'|\d+)\s*";
+        MatchCollection calls = Regex.Matches(sql, $@"(?i)get_lock\s*\((?:({Constant}|concat\({Constant}(?:,{Constant})*\)),)?");
+        return calls is [{ Groups: [_, { Success: true } name] }]
+            ? session.Query($"select is_used_lock({name.Value}) <> {id}") is [["1"]] : null;
+    }
+
+    // The table INNODB_TRX is a cache, which is not refreshed while it is polled. The status needs the privilege PROCESS.
+    private static bool? WaitsInInnoDb(Session session, int id) =>
+        Try(() => session.Query("show engine innodb status"))?[0][2]?.Split("LIST OF TRANSACTIONS FOR EACH SESSION", 2) is [_, var list]
+            ? Regex.Matches(list, @"\nLOCK WAIT .*\n\w+ thread id (\d+),").Any(match => match.Groups[1].Value == $"{id}") : null;
+
+    private static string Quote(object? text) => TableLayout.Literal((string?)text).Replace(@"\", @"\\", StringComparison.Ordinal);
+
+    private static Column ColumnOf(string name, string type)
+    {
+        string sql = $"`{name.Replace("`", "``", StringComparison.Ordinal)}`";
+
+        // The text of a float has too few digits to restore it.
+        return Regex.IsMatch(type, "binary|blob|bit|geom|point|linestring|polygon|vector")
+            ? new Column(sql, $"hex({sql})", static hex => hex is "" ? "''" : $"0x{hex}")
+            : new Column(sql, $"convert({sql}{(type == "float" ? " + 0e0" : null)} using utf8mb4)", Quote);
+    }
+}
