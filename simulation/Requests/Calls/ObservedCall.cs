@@ -28,6 +28,9 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>What the server has answered, even if that was lost. Null without an answer.</summary>
     public string? Answer { get; init; }
 
+    /// <summary>Whether <see cref="Answer"/> lacks the values of its rows, because its observer cannot see them.</summary>
+    internal bool HasUnknownValues { get; init; }
+
     /// <summary>Whether the answer is an error.</summary>
     public bool IsError { get; init; }
 

@@ -3,6 +3,8 @@ namespace SimGraph.Hosting.Requests.Coverage;
 /// <summary>The reasons for which a request gets fewer trials or comparisons. Those of calls and rows stand where they arise.</summary>
 internal static class RequestGaps
 {
+    public const string UseSimulator = "Run simgraph test --faults.";
+
     private const string UseHttp = "If no checked route calls it, add a test that reaches it through HTTP, or as a service of a new scope.";
     private const string Assert = "Check it in the test, after the request.";
 
@@ -82,7 +84,7 @@ internal static class RequestGaps
 
     /// <param name="trial">The title of a kind of trial.</param>
     public static CoverageGap Unsupported(string trial) =>
-        NotTried($"The trial '{trial}' is possible only in the simulator.", "Run simgraph test --faults.");
+        NotTried($"The trial '{trial}' is possible only in the simulator.", UseSimulator);
 
     public static CoverageGap MissingInputs(IEnumerable<string> names) => NotTried(
         $"Its handler never received a value for {string.Join(", ", names)}.",

@@ -1,3 +1,6 @@
+using System.Text;
+using SimGraph.Hosting.Requests.Coverage;
+
 namespace SimGraph.Hosting.Requests.Outcomes;
 
 /// <summary>What an answer says besides its status.</summary>
@@ -10,4 +13,11 @@ internal readonly record struct AnswerContent(string? Location, string? Body)
 
     /// <summary>See <see cref="PageNotes.Messages"/>.</summary>
     public string? Messages { get; init; }
+
+    public static AnswerContent Of(string? location, byte[] body, string? messages)
+    {
+        int kept = Math.Min(body.Length, CheckLimits.AnswerBytes.Max);
+        string? text = kept == 0 ? null : FormTokens.RemoveFrom(Encoding.UTF8.GetString(body, 0, kept));
+        return new AnswerContent(location, text) { IsCut = kept < body.Length, Messages = messages };
+    }
 }

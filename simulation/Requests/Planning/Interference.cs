@@ -16,10 +16,16 @@ internal static class Interference
         return shareRow || IsInfluenced(request, partnerFirst) || IsInfluenced(partner, requestFirst);
     }
 
-    /// <summary>Whether a query on which a request bases its writes has another answer in a second execution.</summary>
-    public static bool ReadsOtherData(RequestOutcome first, RequestOutcome second) =>
-        ChecksOf(first).Zip(ChecksOf(second))
-            .Any(static pair => pair.First.Name == pair.Second.Name && pair.First.Answer != pair.Second.Answer);
+    /// <summary>Whether a query on which a request bases its writes has another answer in a second execution, or may have.</summary>
+    public static bool ReadsOtherData(RequestOutcome first, RequestOutcome second)
+    {
+        return ChecksOf(first).Zip(ChecksOf(second), Differ).Contains(true);
+
+        bool Differ(ObservedCall one, ObservedCall other) => one.Name == other.Name && (one.Answer != other.Answer || MayDiffer(other));
+
+        bool MayDiffer(ObservedCall query) =>
+            query is { HasUnknownValues: true, HasNoRows: false } && second.Rows.Any(row => row.IsReadBy(query));
+    }
 
     /// <summary>Returns the queries of a request before its last write.</summary>
     public static IEnumerable<ObservedCall> ChecksOf(RequestOutcome outcome)

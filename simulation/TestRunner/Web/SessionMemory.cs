@@ -11,12 +11,12 @@ internal sealed class SessionMemory(IDistributedCache cache) : IDistributedCache
     /// <summary>Returns an action that restores the current sessions, unless their host has stopped and disposed its cache.</summary>
     public Action Save(CancellationToken hostStopping)
     {
-        var saved = _entries.ToList();
+        var saved = Locked(_entries.ToList);
         return () =>
         {
             if (!hostStopping.IsCancellationRequested)
             {
-                _entries.Keys.ToList().ForEach(Remove);
+                Locked(() => _entries.Keys.ToList()).ForEach(Remove);
                 saved.ForEach(entry => Set(entry.Key, entry.Value.Value, entry.Value.Options));
             }
         };
@@ -32,25 +32,36 @@ internal sealed class SessionMemory(IDistributedCache cache) : IDistributedCache
 
     public void Set(string key, byte[] value, DistributedCacheEntryOptions options)
     {
-        _entries[key] = (value, options);
+        Locked(() => _entries[key] = (value, options));
         cache.Set(key, value, options);
     }
 
     public Task SetAsync(string key, byte[] value, DistributedCacheEntryOptions options, CancellationToken token = default)
     {
-        _entries[key] = (value, options);
+        Locked(() => _entries[key] = (value, options));
         return cache.SetAsync(key, value, options, token);
     }
 
     public void Remove(string key)
     {
-        _entries.Remove(key);
+        Locked(() => _entries.Remove(key));
         cache.Remove(key);
     }
 
     public Task RemoveAsync(string key, CancellationToken token = default)
     {
-        _entries.Remove(key);
+        Locked(() => _entries.Remove(key));
         return cache.RemoveAsync(key, token);
+    }
+
+    // Outside the simulator, requests run in parallel.
+    private T Locked<T>(Func<T> use)
+    {
+#if REGRESSION_PACKAGE
+        lock (_entries)
+#endif
+        {
+            return use();
+        }
     }
 }

@@ -88,7 +88,7 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
         }
 
         bool isOfFramework = exception.GetType().Namespace?.Split('.')[0] is "System" or "Microsoft";
-        bool isOfRuntime = ProgrammingErrors.IsMisuse(exception) && exception is not (ArgumentException or KeyNotFoundException);
+        bool isOfRuntime = Misuse.Is(exception) && exception is not (ArgumentException or KeyNotFoundException);
         return !isOfFramework || (own.Contains(exception.TargetSite) && !isOfRuntime);
     }
 }

@@ -1,6 +1,4 @@
-using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Guest.Hosts;
@@ -10,9 +8,6 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 /// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
 internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, RequestCopies.Sender send, CancellationToken hostStopping)
 {
-    // Above the keys that tests usually choose.
-    private const int FirstSwapKey = 1000;
-
     private static readonly TimeSpan TimeLimit = TimeSpan.FromSeconds(RequestOutcome.TimeoutSeconds);
 
     // A pool may still have a broken connection, and a circuit breaker may be open.
@@ -38,11 +33,8 @@ internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, R
 
     public static AnswerContent ContentOf(WebAnswer? answer)
     {
-        byte[] body = answer?.Body ?? [];
-        int kept = Math.Min(body.Length, CheckLimits.AnswerBytes.Max);
-        string? text = kept == 0 ? null : FormTokens.RemoveFrom(Encoding.UTF8.GetString(body, 0, kept));
         string? messages = answer is { Notes: [_, ..] notes } ? Caller.Unsimulated(() => new PageNotes(notes).Messages) : null;
-        return new AnswerContent(answer?.Location, text) { IsCut = kept < body.Length, Messages = messages };
+        return AnswerContent.Of(answer?.Location, answer?.Body ?? [], messages);
     }
 
     public RequestOutcome Retry(RequestTrial trial, int owner) => Complete(trial, owner, RetryPauses);
@@ -73,7 +65,9 @@ internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, R
 
     public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {
-        RequestMessage? message = trial.Partner is { } index ? Caller.Unsimulated(() => MessageOf(held.Plan.Partners[index], owner)) : null;
+        RequestMessage? message = trial.Partner is { } index
+            ? Caller.Unsimulated(() => PairMessages.Of(owner, Original!, held.Plan.Partners[index], held.Test, Execution))
+            : null;
         if (trial.FurtherRequest == FurtherRequest.PartnerReads && message is { Role: PartnerRole.OtherUser })
         {
             // Only the user differs, so that no parameter can explain another answer.
@@ -133,29 +127,5 @@ internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, R
         return answer = send(host == Hosts.Original ? null : host.Parts, message, Enter, cancellation);
 
         void Enter() => (process.Calls.Owner.Value, process.Calls.Host.Value) = (owner, host.Life);
-    }
-
-    /// <summary>Returns what an owner sends in a trial with a partner; null for the request as it is.</summary>
-    private RequestMessage? MessageOf(RequestMessage partner, int owner)
-    {
-        if (partner.Role == PartnerRole.Successor)
-        {
-            // Each execution has a key of its own, because the application may remember the earlier ones in memory, as a saga does.
-            RequestMessage request = RequestValues.WithFresh(Original!, partner.Keys, FirstSwapKey + Execution);
-            return owner == CallOwners.Other ? RequestValues.WithKeyOf(partner, request) : request;
-        }
-
-        if (owner != CallOwners.Other)
-        {
-            return null;
-        }
-
-        if (partner.Role == PartnerRole.FreshCopy)
-        {
-            return RequestValues.WithFresh(Original!, partner.Keys, number: 1);
-        }
-
-        bool hasOwnRows = partner.Route == held.Plan.Route && partner.Origin?.Tests[^1] == held.Test;
-        return hasOwnRows ? partner : partner with { Url = partner.UrlWithKeysOf(held.Plan.Route, Original!.Url) };
     }
 }

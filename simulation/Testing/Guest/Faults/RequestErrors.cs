@@ -97,19 +97,14 @@ internal sealed class RequestErrors
 
     private bool IsInvalidUse(Exception cause) => cause is InvalidOperationException && !_process.OwnCode.Contains(cause.TargetSite);
 
-    // As in `catch (Exception e) { throw new ArgumentException(e.Message); }`, which reports the failure with an unfitting type.
-    private bool QuotesFailure(Exception exception) => _thrown.Select(static one => one.Exception).Any(earlier =>
-        !ProgrammingErrors.IsMisuse(earlier.GetBaseException())
-        && earlier.Message is [_, ..] message && exception.Message.Contains(message, StringComparison.Ordinal));
-
     private RequestError Describe(Exception exception)
     {
         TestFailure failure = TestFailureText.Of(exception, omitsPackages: true);
-        string[] types = [.. ProgrammingErrors.Flatten(exception).Select(static one => one.GetType().ToString())];
+        string[] types = [.. Misuse.Flatten(exception).Select(static one => one.GetType().ToString())];
         return new RequestError(types, failure.Signature, failure.Message)
         {
             Frames = failure.Frames,
-            IsUnrelated = ProgrammingErrors.IsMisuse(exception.GetBaseException()) && !QuotesFailure(exception.GetBaseException()),
+            IsUnrelated = Misuse.IsUnrelated(exception, _thrown.Select(static one => one.Exception)),
             IsInvalidUse = IsInvalidUse(exception.GetBaseException()),
             IsOfDisposedObject = exception is ObjectDisposedException,
             IsOfSignal = IsOfSignal(exception),

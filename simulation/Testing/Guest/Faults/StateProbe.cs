@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Rows;
@@ -46,43 +45,22 @@ internal sealed class StateProbe(ObservedProcess process, HeldRequest held, Requ
             return null;
         }
 
-        RequestOutcome[] usual =
-            held.Plan.References.First(one => one.Trial.Kind == Reference.Sequence && one.Trial.Partner == State.Partner).Outcomes();
+        var probe = new BoundaryProbe(trial, held.Plan);
         process.Calls.Begin();
-        int successes = 0, status = 0;
-        while (successes < State.Count && IsAccepted(status = _setup.SendRepetition(State, successes)))
+        while (probe.Continues && IsAccepted(_setup.SendRepetition(State, probe.Successes)))
         {
             process.Calls.Begin();
-            successes++;
         }
 
         if (Caller.Unsimulated(() => LaterWork.WritesOf(held.Plan.References[0].First)) is not [])
         {
-            AwaitWorkers(status);
+            AwaitWorkers(probe.Status);
         }
 
-        if (successes == State.Count)
-        {
-            return new TrialResult(trial, new RequestOutcome(status));
-        }
+        RequestOutcome? again = probe.IsRefused && process.Rows.Restore() ? Send() : null;
+        return Caller.Unsimulated(() => probe.Conclude(again, held.Gaps.Add));
 
-        // A rate limit in memory refuses the request even with the rows of the test.
-        RequestOutcome? again = process.Rows.Restore() ? Send() : null;
-        bool isInRows = successes > 1 && again is not null && IsAccepted(again.Status);
-        if (successes > 1 && !isInRows)
-        {
-            held.Gaps.Add(RequestGaps.LimitInMemory);
-        }
-
-        return new TrialResult(trial, new RequestOutcome(status))
-        {
-            Second = again,
-            IsVoid = !isInRows,
-            FoundState = isInRows ? State with { Count = successes - 1, Refusal = status } : null,
-        };
-
-        bool IsAccepted(int code) =>
-            Statuses.IsSuccess(code) && Caller.Unsimulated(() => StateChoice.HasUsualWrites(process.Calls.Calls, usual));
+        bool IsAccepted(int status) => Caller.Unsimulated(() => probe.Add(new RequestOutcome(status) { Calls = process.Calls.Calls }));
     }
 
     private TrialResult? WithManyRows()

@@ -10,8 +10,6 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 /// <summary>Brings the application into a <see cref="TrialState"/>. Its methods block, and return false if they fail.</summary>
 internal sealed class StateSetup(ObservedProcess process, HeldRequest held, RequestCopies copies)
 {
-    // The request and its partner keep the first two keys.
-    private const int FirstSpareKey = 2;
     private const int RequestsPerLifetime = 4;
 
     // A day then passes in steps of two minutes.
@@ -90,7 +88,7 @@ internal sealed class StateSetup(ObservedProcess process, HeldRequest held, Requ
 
     /// <summary>Returns the status.</summary>
     public int SendRepetition(TrialState state, int number) =>
-        copies.SendCopy(state.Partner is { } index ? held.Plan.Partners[index].Keys : [], FirstSpareKey + number);
+        copies.SendCopy(state.Partner is { } index ? held.Plan.Partners[index].Keys : [], PairMessages.FirstSpareKey + number);
 
     // One long pause is cheap, but a worker that keeps a session alive would miss its rounds. So a finding needs many short ones.
     private void LetPass(TimeSpan time)

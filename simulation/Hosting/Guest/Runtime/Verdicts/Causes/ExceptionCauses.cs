@@ -10,6 +10,7 @@ using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 
@@ -69,12 +70,12 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
 
     private ExceptionOrigin? OriginOf(Exception exception) => origins.LastOrDefault(origin => origin.Exception == exception);
 
-    private bool IsMistake(Exception exception) => ProgrammingErrors.Flatten(exception).Any(one => one switch
+    private bool IsMistake(Exception exception) => Misuse.Flatten(exception).Any(one => one switch
     {
         // File.Exists hides a failed stat, so the file then seems to be missing.
         _ when ProgrammingErrors.IsAnswerOfFileSystem(one) => OriginOf(one)?.Trail.Fault?.Kind != "stat-error",
         _ when ProgrammingErrors.IsConflict(one) => OriginOf(one)?.Trail.Fault?.Kind != RunCauses.Refusal,
-        _ => ProgrammingErrors.IsMisuse(one) || ProgrammingErrors.IsRejectedStatement(one),
+        _ => Misuse.Is(one) || ProgrammingErrors.IsRejectedStatement(one),
     });
 
     private FaultMark? Of(Exception exception, int replacements)

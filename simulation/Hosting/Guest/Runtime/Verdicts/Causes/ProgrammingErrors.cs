@@ -1,6 +1,6 @@
-using System.Diagnostics;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 
@@ -9,26 +9,12 @@ internal static class ProgrammingErrors
 {
     private const int ErrnoMax = 4095;
 
-    /// <summary>Returns an exception and all its inner exceptions.</summary>
-    public static IEnumerable<Exception> Flatten(Exception exception) => exception switch
-    {
-        AggregateException several => several.InnerExceptions.SelectMany(Flatten).Prepend(exception),
-        { InnerException: { } inner } => Flatten(inner).Prepend(exception),
-        _ => [exception],
-    };
-
-    public static bool AreIn(Exception exception) => Flatten(exception).Any(static one => IsMisuse(one) || IsRejectedStatement(one));
+    public static bool AreIn(Exception exception) =>
+        Misuse.Flatten(exception).Any(static one => Misuse.Is(one) || IsRejectedStatement(one));
 
     /// <summary>Whether the exception reports what a healthy file system answers. A disk fault causes only EIO and ENOSPC.</summary>
     public static bool IsAnswerOfFileSystem(Exception exception) => exception is FileNotFoundException or DirectoryNotFoundException
         or PathTooLongException or IOException { HResult: > 0 and <= ErrnoMax and not (ErrorNumber.InputOutput or ErrorNumber.NoSpace) };
-
-    public static bool IsMisuse(Exception exception) => exception is NullReferenceException or InvalidCastException
-        or IndexOutOfRangeException or ArgumentException or KeyNotFoundException or ArithmeticException or FormatException
-        or ArrayTypeMismatchException or NotImplementedException or NotSupportedException or UnreachableException or MemberAccessException
-        or TypeLoadException or SynchronizationLockException or LockRecursionException or SemaphoreFullException
-        || (exception.GetType() == typeof(InvalidOperationException)
-            && exception.Source is "System.Linq" or "System.Collections" or "System.Private.CoreLib");
 
     /// <summary>Whether a database has aborted a transaction because of another.</summary>
     public static bool IsConflict(Exception exception) => SqlClassOf(exception) == "40";
