@@ -1,0 +1,34 @@
+namespace SimGraph.Regression.Calls;
+
+/// <summary>Receives the events of one request. Its methods run on the threads of that request, and may block or throw.</summary>
+internal abstract class CallListener
+{
+    /// <summary>Returns whether the call is a part of a trial, and so need not pass the <see cref="CallGate"/>.</summary>
+    public abstract bool OnSending(DatabaseCall call);
+
+    /// <summary>The server has executed a call. Its rows may not have been read yet.</summary>
+    /// <param name="id">See <see cref="DatabaseCall.Id"/>.</param>
+    /// <param name="result">A reader, a number of changed rows, or null.</param>
+    public virtual void OnExecuted(object id, object? result)
+    {
+    }
+
+    /// <summary>A call has failed, or its reader is closed.</summary>
+    public virtual void OnEnded(object id, int? changedRows)
+    {
+    }
+
+    /// <summary>A connection begins to open, or has finished that.</summary>
+    public virtual void OnConnecting(bool begins)
+    {
+    }
+
+    public virtual void OnSaving()
+    {
+    }
+
+    /// <summary>The current thread begins or ends to run code of the request. This method must not throw.</summary>
+    public virtual void OnThreadSwitch(bool begins)
+    {
+    }
+}

@@ -1,0 +1,200 @@
+using System.Data.Common;
+using System.Diagnostics;
+using Microsoft.EntityFrameworkCore;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Regression.Calls;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Trace;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
+using ThreadState = System.Threading.ThreadState;
+
+namespace SimGraph.Regression.Executions;
+
+/// <summary>One copy of a request. Each of its calls waits for a permit of the <see cref="CallScheduler"/>. Thread-safe.</summary>
+/// <param name="owner">See <see cref="ObservedCall.Owner"/>.</param>
+/// <param name="shared">What all actors of a search share. It is also their lock.</param>
+internal sealed class Actor(int owner, ActorGroup shared) : CallListener
+{
+    private const string SerializationFailure = "40001";
+    private const int ExceptionsMax = 256;
+
+    private readonly List<ActorCall> _open = [];
+    private readonly List<Thread> _threads = [];
+    private readonly List<Exception> _exceptions = [];
+
+    // Each transaction, with the failure that has aborted it.
+    private readonly Dictionary<object, MachineFaultKind?> _transactions = [];
+    private SourceFrame[] _stack = [];
+    private int _connecting;
+    private bool _hasSentBegin;
+    private bool _hasEnded;
+
+    public int Owner => owner;
+
+    /// <summary>Null until its handler has returned.</summary>
+    public WebAnswer? Response { get => shared.Read(() => field); set => shared.Change(() => field = value); }
+
+    /// <summary>The call that waits for its permit, if any.</summary>
+    public ActorCall? Next => shared.Read(() => _open.Find(static call => call.IsWaiting));
+
+    /// <summary>The calls that the server is executing, or whose rows are being read.</summary>
+    public ActorCall[] Running => shared.Read(() => _open.Where(static call => !call.IsWaiting).ToArray());
+
+    /// <summary>Whether it opens a connection, or has a thread that is not blocked.</summary>
+    public bool IsWorking =>
+        shared.Read(() => _connecting > 0 || _threads.Exists(static thread => !thread.ThreadState.HasFlag(ThreadState.WaitSleepJoin)));
+
+    /// <summary>Whether it has responded, and no task that it has started is still at work.</summary>
+    public bool IsDone => shared.Read(() => Response is not null && !IsWorking && _open.TrueForAll(static call => call.IsExecuted));
+
+    public Exception[] Exceptions => shared.Read(_exceptions.ToArray);
+
+    /// <summary>Fails its waiting and later calls, so that it cannot change the rows of the next execution.</summary>
+    public void End() => shared.Change(() =>
+    {
+        _hasEnded = true;
+        _open.ForEach(static call => call.Permit.TrySetResult(TransientError));
+    });
+
+    public override bool OnSending(DatabaseCall call)
+    {
+        if (shared.HasEnded)
+        {
+            return false;
+        }
+
+        RememberStack();
+        ActorCall? pending = null;
+        shared.Change(() => pending = Add(call));
+        if (pending!.Permit.Task.Result is (RequestLost or TransientError) and var failure)
+        {
+            throw Fail(pending, failure);
+        }
+
+        return true;
+    }
+
+    public override void OnExecuted(object id, object? result)
+    {
+        if (Find(id) is not { } call)
+        {
+            return;
+        }
+
+        call.NoteChangedRows(result as int?);
+        if (call.Observed.Fault == AnswerLost)
+        {
+            // The rest of a batch is executed when its reader closes.
+            (result as DbDataReader)?.Dispose();
+            throw Fail(call, AnswerLost);
+        }
+
+        if (result is DbDataReader { FieldCount: > 0, HasRows: false })
+        {
+            call.Observed = call.Observed with { Answer = "0 rows", HasNoRows = true };
+        }
+
+        shared.Change(() =>
+        {
+            call.IsExecuted = true;
+            _open.RemoveAll(one => one == call && result is not DbDataReader);
+        });
+    }
+
+    public override void OnEnded(object id, int? changedRows)
+    {
+        if (Find(id) is { } call)
+        {
+            call.NoteChangedRows(changedRows);
+            shared.Change(() => _open.Remove(call));
+        }
+    }
+
+    public override void OnConnecting(bool begins)
+    {
+        shared.Change(() => _connecting = Math.Max(0, _connecting + (begins ? 1 : -1)));
+        if (begins)
+        {
+            RememberStack();
+        }
+    }
+
+    public override void OnSaving() => RememberStack();
+
+    public override void OnThreadSwitch(bool begins) => shared.Change(() =>
+    {
+        _threads.Remove(Thread.CurrentThread);
+        _threads.AddRange(begins ? [Thread.CurrentThread] : []);
+    });
+
+    /// <summary>Receives each exception when it is thrown. EF Core has no event for a failed BEGIN, or for the rest of a batch.</summary>
+    public void OnThrown(Exception exception) => shared.Change(() =>
+    {
+        bool isNew = !_exceptions.Remove(exception);
+        _exceptions.Add(exception);
+        _exceptions.RemoveRange(0, Math.Max(0, _exceptions.Count - ExceptionsMax));
+        if (isNew && exception is DbException { SqlState: var state } && Running is [var call])
+        {
+            string answer = $"error {state}".TrimEnd();
+            call.Observed = call.Observed with { Answer = answer, IsError = true, IsSerializationFailure = state == SerializationFailure };
+            _open.Remove(call);
+        }
+    });
+
+    private ActorCall? Find(object id) => Array.Find(Running, call => call.Call.Id == id);
+
+    // After its first await, an operation of EF Core has no frame of the application on its stack.
+    private void RememberStack() =>
+        _stack = shared.WalksStacks && UserFrames.In(new StackTrace(fNeedFileInfo: true)) is [_, ..] frames ? frames : _stack;
+
+    private ActorCall Add(DatabaseCall call)
+    {
+        bool isFirstOfTransaction = call.TransactionId is { } transaction && _transactions.TryAdd(transaction, null);
+        ObservedCall observed = call.Describe(beginsTransaction: isFirstOfTransaction && !_hasSentBegin);
+        _hasSentBegin = call is { Id: DbContext, Transaction: null };
+        var pending = new ActorCall(
+            call, observed with { Owner = owner, Faults = FaultsOf(call, observed), Stack = _stack, Handler = _stack.LastOrDefault() });
+        _open.Add(pending);
+        shared.Note(call, this, isLate: _hasEnded);
+
+        // A server commits nothing of a transaction that has lost its connection or a deadlock, even if the application carries on.
+        MachineFaultKind? abort = _hasEnded ? TransientError : call.TransactionId is null ? null : _transactions[call.TransactionId];
+        if (abort is not null)
+        {
+            pending.Permit.SetResult(abort);
+        }
+
+        return pending;
+    }
+
+    private MachineFaultKind[] FaultsOf(DatabaseCall call, ObservedCall observed)
+    {
+        // A transaction or a query of SQLite locks the whole database. Nothing can overtake it, and nothing can lock it out.
+        if (observed.Protocol == CallProtocol.Sqlite)
+        {
+            return call.Transaction is DbTransaction || Running is not [] ? [] : [Hold, TransientError];
+        }
+
+        // Only a write can lose a deadlock. A lost response differs from a lost request only if the call commits.
+        bool changes = observed.Statements.Any(static sql => sql.Facts.Changes);
+        bool commits = call.Transaction is null ? observed.Writes : observed.Statements.Any(static sql => sql.Facts.Commits);
+        return [Hold, RequestLost, .. commits ? new[] { AnswerLost } : [], .. changes ? new[] { TransientError } : []];
+    }
+
+    private DbException Fail(ActorCall call, MachineFaultKind fault)
+    {
+        DbException failure = call.Call.Dialect.CreateFailure(call.Call.Connection, fault);
+        call.Observed = fault == TransientError ? call.Observed with { Answer = "error", IsError = true } : call.Observed;
+        shared.Change(() =>
+        {
+            _open.Remove(call);
+            _exceptions.Add(failure);
+            if (call.Call.TransactionId is { } transaction && fault != AnswerLost)
+            {
+                _transactions[transaction] = fault;
+            }
+        });
+        (call.Call.Transaction as System.Transactions.Transaction)?.Rollback(failure);
+        return failure;
+    }
+}

@@ -1,0 +1,71 @@
+using Microsoft.EntityFrameworkCore;
+using SimGraph.Regression.Calls;
+
+namespace SimGraph.Regression.Executions;
+
+/// <summary>The lock of all actors of a search, and what only several of them can show.</summary>
+internal sealed class ActorGroup
+{
+    private readonly Dictionary<DbContextId, Actor> _contexts = [];
+    private readonly object _lock = new();
+
+    /// <summary>Whether calls get their source lines, which is slow.</summary>
+    public bool WalksStacks { get; set; }
+
+    /// <summary>After the search, a task that a copy has left behind counts as a worker.</summary>
+    public bool HasEnded { get; set; }
+
+    /// <summary>Whether such a task has made a call during the search.</summary>
+    public bool HasLateCalls { get; private set; }
+
+    /// <summary>Whether two actors have used one context of EF Core.</summary>
+    public bool SharesContext { get; private set; }
+
+    /// <summary>The most ticks that an undisturbed actor has spent waiting for something other than the database.</summary>
+    public int UsualIdleTicks { get; set; }
+
+    /// <summary>Call it within <see cref="Change"/>.</summary>
+    public void Note(DatabaseCall call, Actor actor, bool isLate)
+    {
+        HasLateCalls |= isLate;
+        SharesContext |= call.Context is { ContextId: var id } && !_contexts.TryAdd(id, actor) && _contexts[id] != actor;
+    }
+
+    public T Read<T>(Func<T> read)
+    {
+        lock (_lock)
+        {
+            return read();
+        }
+    }
+
+    public void Change(Action change)
+    {
+        lock (_lock)
+        {
+            change();
+            Monitor.PulseAll(_lock);
+        }
+    }
+
+    /// <summary>Returns false if the time ends first.</summary>
+    public bool WaitUntil(Func<bool> condition, int milliseconds)
+    {
+        long end = Environment.TickCount64 + milliseconds;
+        lock (_lock)
+        {
+            while (!condition())
+            {
+                long left = end - Environment.TickCount64;
+                if (left <= 0)
+                {
+                    return false;
+                }
+
+                Monitor.Wait(_lock, (int)left);
+            }
+
+            return true;
+        }
+    }
+}

@@ -1,0 +1,154 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Regression.Executions;
+
+// The simulator gives each job a new process. Here all jobs share the test's host, and only its rows can be restored. So a confirmation
+// begins with a control: without a fault, the request must still do what its references did.
+
+/// <summary>An application on the real runtime, for one job of the search.</summary>
+internal sealed class RealApplication(TestRequest request, RequestJob job, ActorGroup group, RowGaps gaps) : IApplication
+{
+    // As many as in 12:00:59.
+    private const int DigitsOfTime = 6;
+
+    private SavedState _state = request.Before;
+
+    public RequestMessage? Request => request.Observed.Message;
+
+    public ApplicationStatus Status => new() { SharesContext = group.SharesContext };
+
+    public GapLog Gaps { get; } = new(() => gaps.All);
+
+    public IdleHost Idle { get; } = new(TimeSpan.Zero);
+
+    /// <summary>See <see cref="CallScheduler.HasUnawaitedCall"/>.</summary>
+    public bool HasUnawaitedCall { get; private set; }
+
+    public bool Supports(RequestTrial trial) => RealTimeTrials.Include(trial);
+
+    public bool Enter(TrialState? state)
+    {
+        _state.Restore();
+        if (state is null)
+        {
+            return true;
+        }
+
+        bool isReached = Enumerable.Range(0, state.Count).All(number => Statuses.IsSuccess(Repeat(state, job.Plan, number).Status));
+        _state = _state.SaveAgain();
+        return isReached;
+    }
+
+    public TrialResult Execute(RequestTrial trial, RequestPlan plan)
+    {
+        group.WalksStacks = job is ConfirmJob || plan.References is [];
+        if (trial.IsProbe)
+        {
+            return FindBoundary(trial, plan);
+        }
+
+        AwaitOtherTime(trial, plan);
+        return Run(trial, execution => execution.Execute(trial, plan, retries: job is ConfirmJob { Retries: true }));
+    }
+
+    public TrialResult? Confirm(ConfirmJob job)
+    {
+        if (!Enter(job.Plan.State))
+        {
+            return null;
+        }
+
+        RequestOutcome control = Run(trial: null, static execution => execution.SendCopy([], number: 0, readsRows: true));
+        var usual = new RequestJudge(job.Plan).Expected;
+        if (control.Status != usual.Alone.Status || !usual.Reader.Read(control).Is(usual.Once))
+        {
+            throw new InconclusiveException(
+                $"{job.Plan.Route} may have a defect if {ConditionOf(job.Trial)}. That cannot be confirmed, because the request now behaves "
+                + "differently even without a fault. Look for state outside the rows, such as a cache, a rate limit or a circuit breaker.");
+        }
+
+        _state.Restore();
+        return Execute(job.Trial, job.Plan);
+    }
+
+    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => Run(trial: null, execution =>
+    {
+        execution.SendCopy([], number: 0, readsRows: false);
+        return execution.SendCopy(places, number: 1, readsRows: true);
+    });
+
+    public TrialResult? FindStandstill(TrialResult latest) => null;
+
+    public StateHints ReadHints() => new();
+
+    public bool RestoreRows()
+    {
+        _state.Restore();
+        return true;
+    }
+
+    public bool DropCreatedTables() => false;
+
+    // The judge learns what is generated from the references, so a time in whole seconds must differ between two of them. Otherwise a
+    // trial would fail if the second ends during the search.
+    private static void AwaitOtherTime(RequestTrial trial, RequestPlan plan)
+    {
+        TrialResult[] earlier = [.. plan.References.Where(one => one.Trial.Partner == trial.Partner)];
+        if (trial.Kind is Reference && earlier.Length == 2 && earlier.SelectMany(static one => one.Outcomes()).Any(MayHaveTime))
+        {
+            Thread.Sleep(TimeSpan.FromSeconds(1));
+        }
+
+        static bool MayHaveTime(RequestOutcome outcome) => outcome.Rows.SelectMany(static row => row.Columns.Concat(row.Unchanged))
+            .Select(static column => column.New).Append(outcome.Answer.Body).Any(static text => text?.Count(char.IsDigit) >= DigitsOfTime);
+    }
+
+    private string ConditionOf(RequestTrial trial) => TrialText.ConditionOf(trial, call: null, TrialText.PartnerOf(trial, job.Plan))
+        + (trial.Call is [] ? null : $" at '{Hosting.Requests.Findings.RequestStory.Shortened(trial.Call)}'");
+
+    private RequestOutcome Repeat(TrialState state, RequestPlan plan, int number)
+    {
+        IReadOnlyList<string> keys = state.Partner is { } index ? plan.Partners[index].Keys : [];
+        return Run(trial: null, execution => execution.SendCopy(keys, PairMessages.FirstSpareKey + number, readsRows: false));
+    }
+
+    private TrialResult FindBoundary(RequestTrial trial, RequestPlan plan)
+    {
+        var probe = new BoundaryProbe(trial, plan);
+        while (probe.Continues)
+        {
+            probe.Add(Repeat(trial.State!, plan, probe.Successes));
+        }
+
+        _state.Restore();
+        RequestOutcome? again = probe.IsRefused ? Repeat(trial.State! with { Partner = null }, plan, number: 0) : null;
+        return probe.Conclude(again, Gaps.Add);
+    }
+
+    private T Run<T>(RequestTrial? trial, Func<TrialExecution, T> execute)
+    {
+        using var execution = new TrialExecution(request, _state, group, gaps);
+        try
+        {
+            return execute(execution);
+        }
+        catch (TimeoutException hang)
+        {
+            string cause = trial is null or { Kind: Reference }
+                ? "It may be waiting for a worker, whose calls are held during the trials."
+                : $"That happens if {ConditionOf(trial)}, perhaps because a lock is not released.";
+            throw new InconclusiveException($"A copy of {job.Plan.Route} {hang.Message}. {cause} {RequestGaps.UseSimulator}", hang);
+        }
+        finally
+        {
+            HasUnawaitedCall |= execution.HasUnawaitedCall;
+        }
+    }
+}

@@ -1,0 +1,126 @@
+using System.Runtime.ExceptionServices;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
+using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Regression.Calls;
+using SimGraph.Regression.Verdicts;
+
+namespace SimGraph.Regression.Executions;
+
+/// <summary>Executes the jobs of a <see cref="TrialSearch"/> for one request, and leaves the rows as it has found them.</summary>
+internal sealed class RealSearch(TestRequest target, TestRequest? partner, DatabaseEvents events, RowGaps gaps, TrialReport report)
+{
+    private static readonly CoverageGap LateCalls = new(
+        GapKind.NotCompared, "The request starts a task that uses the database later.", "Check it with simgraph test --faults.");
+
+    private readonly ActorGroup _group = new();
+
+    // The third pass repeats the request until it is refused, which may use up a rate limit. So earlier suspects are confirmed first.
+    private readonly TrialSearch _search =
+        new(new TrialSearchOptions { SeparatePasses = [Pass.Second], IsWanted = route => route == target.Observed.Route });
+
+    private bool _hasUnawaitedCall;
+
+    private TestRequest[] Requests => partner is null ? [target] : [.. new[] { target, partner }.OrderBy(static one => one.Observed.Number)];
+
+    private Route Route => target.Observed.Route;
+
+    private IEnumerable<RequestFinding> Findings => _search.Explain().Select(static cause => cause.Finding!);
+
+    // Whether the calls of a task that is not awaited belong to an execution would depend on the machine's speed.
+    private bool DependsOnSpeed => _group.HasLateCalls && _hasUnawaitedCall;
+
+    /// <summary>Blocks. Its results go into the report, even if it throws.</summary>
+    public void Execute() => events.Gate.Exclusively([.. Requests.SelectMany(static one => one.Before.Databases)], () =>
+    {
+        SavedState[] current = [.. Requests.Select(static one => one.Before.SaveAgain())];
+        AppDomain.CurrentDomain.FirstChanceException += OnThrown;
+        try
+        {
+            Search();
+        }
+        finally
+        {
+            AppDomain.CurrentDomain.FirstChanceException -= OnThrown;
+            AddResults();
+            Array.ForEach(current, Restore);
+            _group.HasEnded = true;
+        }
+    });
+
+    private void Search()
+    {
+        var observed = new ObserveReport { Requests = [.. Requests.Select(static one => one.Observed)] };
+        _search.Add([new ObservedTest(TestRequest.TestName, observed)], areLast: true);
+        while (_search.Next(Findings.Any(report.Fails) ? Pass.Second : Pass.Last) is { } run)
+        {
+            TestRequest request = Requests.Single(one => one.Observed.Number == run.Job.Plan.Target);
+            var application = new RealApplication(request, run.Job, _group, gaps);
+            run.Complete(run.Job is ConfirmJob job ? Confirm(job, application) : Screen((ScreenJob)run.Job, application, request));
+            _hasUnawaitedCall |= application.HasUnawaitedCall;
+        }
+
+        CoverageGap[] fatal = [RequestGaps.NotRepeatable, RequestGaps.Unconfirmed, RequestGaps.UnknownRows];
+        IEnumerable<CoverageGap> obstacles =
+            from log in _search.Logs from gap in log.Coverage.Gaps where log.Tried.Count == 0 || fatal.Contains(gap) select gap;
+        if ((DependsOnSpeed ? LateCalls : obstacles.FirstOrDefault()) is { } obstacle)
+        {
+            throw new InconclusiveException($"{Route} could not be checked. {obstacle.Reason} {obstacle.Remedy}");
+        }
+    }
+
+    private static JobResult Confirm(ConfirmJob job, RealApplication application)
+    {
+        var confirmed = new ConfirmReport(application.Confirm(job)) { Gaps = application.Gaps.All };
+        return new JobResult(confirmed) { Finding = job.Judge(confirmed, testFailure: null) };
+    }
+
+    private JobResult Screen(ScreenJob job, RealApplication application, TestRequest request)
+    {
+        var screening = new Screening(job, application);
+        screening.Execute();
+        ScreenReport screened = screening.Report();
+        if (job.Plan.State is null && screened is { Obstacle: null, References: [{ First: var copy }, ..] })
+        {
+            bool lacksWrites = request.Observed.Calls.Any(TableNames.WritesTable) && !copy.Calls.Any(TableNames.WritesTable);
+            if (copy.Status != request.Observed.Status || lacksWrites)
+            {
+                throw new InconclusiveException(
+                    $"With the same rows, a copy of {Route} gets status {copy.Status}{(lacksWrites ? " and writes nothing" : null)}, "
+                    + "unlike the test's request. Switch off what remembers requests outside the database, such as a cache or a rate limit.");
+            }
+        }
+
+        return new JobResult(screened);
+    }
+
+    private void AddResults()
+    {
+        report.Findings.AddRange(DependsOnSpeed ? [] : Findings);
+        foreach (TrialLog log in _search.Logs)
+        {
+            log.Add(_group.HasLateCalls ? [LateCalls] : []);
+            report.Coverage.Add(log.Coverage);
+        }
+    }
+
+    private void Restore(SavedState current)
+    {
+        try
+        {
+            current.Restore();
+        }
+        catch (DatabaseException failure)
+        {
+            report.Obstacle = $"The database still has the rows of a trial, because they could not be restored: {failure.Message}";
+        }
+    }
+
+    private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown) => (events.Listener.Value as Actor)?.OnThrown(thrown.Exception);
+}

@@ -1,0 +1,138 @@
+using System.Diagnostics;
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Regression.Calls;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Regression.Executions;
+
+/// <summary>Executes one trial or reference, and reads its outcomes. It does not restore the rows.</summary>
+internal sealed class TrialExecution(TestRequest request, SavedState state, ActorGroup group, RowGaps gaps) : IDisposable
+{
+    private readonly CallScheduler _scheduler = new(group, state);
+    private int _reportedCalls;
+
+    /// <summary>See <see cref="CallScheduler.HasUnawaitedCall"/>.</summary>
+    public bool HasUnawaitedCall => _scheduler.HasUnawaitedCall;
+
+    /// <param name="trial">The trial.</param>
+    /// <param name="plan">Its partners and references.</param>
+    /// <param name="retries">See <see cref="Hosting.Requests.Search.Jobs.ConfirmJob.Retries"/>.</param>
+    public TrialResult Execute(RequestTrial trial, RequestPlan plan, bool retries)
+    {
+        bool partnerBegins = trial.IsOfPartner || trial.Kind == Reference.PartnerFirst;
+        Actor first = StartAs(partnerBegins ? CallOwners.Other : CallOwners.Request);
+        int secondOwner = partnerBegins ? CallOwners.Request : CallOwners.Other;
+        if (trial.Kind is Reference)
+        {
+            RequestOutcome alone = Finish(first);
+            bool hasSecond = trial.Kind != Reference.Once && Statuses.IsSuccess(alone.Status);
+            return new TrialResult(trial, alone) { Second = hasSecond ? Finish(StartAs(secondOwner)) : null };
+        }
+
+        bool isInjected = trial.Call is [] || _scheduler.RunUntil(first, new CallPosition(trial.Call, trial.Occurrence), trial.Kind.Fault);
+        if (trial.Kind is OverlapTrial)
+        {
+            Actor second = StartAs(secondOwner);
+            int usualCalls = plan.References.SelectMany(static one => one.Outcomes()).Max(static outcome => outcome.Calls.Count);
+            _scheduler.RunUntil(second, trial.SecondSwitch, MachineFaultKind.Hold, callsMax: 3 * usualCalls);
+            return Complete(new TrialResult(trial, partnerBegins ? Finish(second, first) : Finish(first, second)), isInjected);
+        }
+
+        RequestOutcome outcome = Finish(first);
+        bool repeats = retries || trial.Kind is RepetitionTrial || !Statuses.IsSuccess(outcome.Status);
+        return Complete(new TrialResult(trial, outcome) { Second = isInjected && repeats ? Finish(StartAs(first.Owner)) : null }, isInjected);
+
+        Actor StartAs(int owner)
+        {
+            RequestMessage own = request.Observed.Message!;
+            RequestMessage? partner = plan.Partners.ElementAtOrDefault(trial.Partner ?? -1);
+            return Start(owner, partner is null ? own : PairMessages.Of(owner, own, partner, TestRequest.TestName, execution: 0) ?? own);
+        }
+    }
+
+    /// <summary>Sends a copy without a fault.</summary>
+    /// <param name="places">See <see cref="RequestValues.WithFresh"/>.</param>
+    /// <param name="number">Selects the fresh values.</param>
+    /// <param name="readsRows">Whether the outcome needs its rows.</param>
+    public RequestOutcome SendCopy(IReadOnlyList<string> places, int number, bool readsRows)
+    {
+        RequestMessage own = request.Observed.Message!;
+        return Finish(Start(CallOwners.Request, places is [] ? own : RequestValues.WithFresh(own, places, number)), null, readsRows);
+    }
+
+    public void Dispose() => _scheduler.Dispose();
+
+    private static AnswerContent ContentOf(Actor? actor) =>
+        actor?.Response is { } one ? AnswerContent.Of(one.Location, one.Body, new PageNotes(one.Notes).Messages) : default;
+
+    // Applications turn exceptions into responses in many ways, so the last one that has passed their code counts.
+    private static IEnumerable<RequestError> ErrorsOf(Actor? actor)
+    {
+        Exception[] thrown = actor?.Response?.Status >= RequestOutcome.Threw ? actor.Exceptions : [];
+        IEnumerable<RequestError> errors =
+            from exception in Enumerable.Reverse(thrown)
+            let frames = UserFrames.In(new StackTrace(exception, fNeedFileInfo: true))
+            where frames is not []
+            select Describe(exception, frames) with { IsUnrelated = Misuse.IsUnrelated(exception, thrown) };
+        return errors.Take(1);
+
+        static RequestError Describe(Exception exception, SourceFrame[] frames) => new(
+            [.. Misuse.Flatten(exception).Select(static one => one.GetType().ToString())],
+            $"{exception.GetType().Name} in {frames[0].Method}",
+            $"{exception.GetType().Name}: {exception.Message}\n  at {frames[0]}")
+        {
+            Frames = frames,
+        };
+    }
+
+    private Actor Start(int owner, RequestMessage message)
+    {
+        Actor actor = _scheduler.Add(owner);
+        request.Send(message, actor);
+        return actor;
+    }
+
+    private RequestOutcome Finish(Actor own, Actor? other = null, bool readsRows = true)
+    {
+        _scheduler.Finish();
+        IReadOnlyList<ObservedCall> calls = _scheduler.Calls;
+        var outcome = new RequestOutcome(own.Response!.Value.Status)
+        {
+            OtherStatus = other?.Response!.Value.Status,
+            Answer = ContentOf(own),
+            OtherAnswer = ContentOf(other),
+            IsAnonymous = own.Response.Value.IsAnonymous,
+            Errors = [.. ErrorsOf(own), .. ErrorsOf(other)],
+            Step = _reportedCalls,
+            Calls = [.. calls.Skip(_reportedCalls)],
+            Rows = readsRows ? state.ReadChanges(calls, gaps) : [],
+            ClockTicks = DateTime.UtcNow.Ticks,
+        };
+        _reportedCalls = calls.Count;
+        return outcome;
+    }
+
+    private TrialResult Complete(TrialResult result, bool isInjected)
+    {
+        if (_scheduler.HasTimedOut)
+        {
+            gaps.Add(
+                GapKind.NotTried,
+                "In some orders, a request waits for something that the database does not report, such as a lock in memory.",
+                "Only a timeout shows that here, so check those orders with simgraph test --faults.");
+        }
+
+        if (_scheduler.HasUnknownDatabase)
+        {
+            gaps.Add(
+                GapKind.NotTried, "Some trials use a further database, whose rows are not saved.", "Check them with simgraph test --faults.");
+        }
+
+        return result with { IsInjected = isInjected, IsVoid = _scheduler.HasTimedOut || _scheduler.HasUnknownDatabase };
+    }
+}

@@ -1,0 +1,72 @@
+using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Regression.Executions;
+
+namespace SimGraph.Regression.Sessions;
+
+/// <summary>Decides which requests of a test get a search, and explains if none does.</summary>
+/// <param name="route">The pattern of their route.</param>
+/// <param name="partnerRoute">See <see cref="TrialOptions.OverlapsWith"/>.</param>
+internal sealed class RequestChoice(string route, string? partnerRoute)
+{
+    private const int PairsMax = 8;
+
+    private readonly List<ObservedRequest> _all = [];
+    private readonly HashSet<string> _searched = [];
+    private TestRequest? _target, _partner;
+    private int _pairs;
+
+    public bool HasChosen => _searched.Count + _pairs > 0;
+
+    /// <summary>Why it has chosen nothing; otherwise null.</summary>
+    public string? Obstacle => HasChosen ? null : ObstacleOf(_target is null ? route : partnerRoute!);
+
+    public string[] Omissions => _pairs > PairsMax ? [$"Not checked: Only the test's first {PairsMax} pairs of requests overlap."] : [];
+
+    public bool IsTarget(Route other) => RoutePattern.Matches(route, other);
+
+    /// <summary>Takes a request that has ended. Returns the requests to search now, if any.</summary>
+    public (TestRequest Target, TestRequest? Partner)? Add(TestRequest request)
+    {
+        ObservedRequest observed = request.Observed with { Number = _all.Count };
+        _all.Add(observed);
+        if (observed is { Message: null } or { Calls: [] } || !Statuses.IsSuccess(observed.Status))
+        {
+            return null;
+        }
+
+        request = request with { Observed = observed };
+        bool isTarget = IsTarget(observed.Route);
+        if (partnerRoute is null)
+        {
+            // Requests with the same calls would have the same trials.
+            string calls = string.Join('\n', observed.Calls.Select(static call => call.Name));
+            return isTarget && _searched.Add($"{observed.Route}\n{calls}") ? (request, null) : null;
+        }
+
+        // It is paired with the latest earlier request of the other route.
+        bool isPartner = RoutePattern.Matches(partnerRoute, observed.Route);
+        (TestRequest? target, TestRequest? partner) = isPartner ? (_target, request) : (isTarget ? request : null, _partner);
+        _target = isTarget ? request : _target;
+        _partner = isPartner ? request : _partner;
+        return target is not null && partner is not null && ++_pairs <= PairsMax ? (target, partner) : null;
+    }
+
+    private string ObstacleOf(string pattern)
+    {
+        ObservedRequest[] matching = [.. _all.Where(one => RoutePattern.Matches(pattern, one.Route) && one.Number != _target?.Observed.Number)];
+        IEnumerable<Route> sent = RoutePattern.Nearest(pattern, _all.Select(static one => one.Route).Distinct());
+        return Array.Find(matching, static one => Statuses.IsSuccess(one.Status)) switch
+        {
+            _ when _all is [] => "No request of the test was seen. It must reach a TestServer, such as that of a WebApplicationFactory. "
+                + "In another language than C#, call Trials.Attach() before that host is built.",
+            _ when matching is [] =>
+                $"The test sends no {(_target is null ? null : "further ")}request to {pattern}. It sends: {string.Join(", ", sent)}.",
+            null => $"No request to {pattern} has succeeded. The last has status {matching[^1].Status}.",
+            { Message: null } => RequestGaps.Stream.Reason,
+            _ => $"No database call of {pattern} was seen. Only the relational providers of EF Core are observed, so neither InMemory nor "
+                + $"Dapper. {RequestGaps.UseSimulator}",
+        };
+    }
+}

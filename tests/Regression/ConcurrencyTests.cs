@@ -1,0 +1,127 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using SimGraph.Regression;
+using SimGraph.Tests.Regression.Databases;
+using SimGraph.Tests.Regression.Shops;
+using Xunit;
+
+namespace SimGraph.Tests.Regression;
+
+/// <summary>Locks in memory, workers, parallel tests and the clock cause no false finding.</summary>
+public sealed class ConcurrencyTests(DatabaseServers servers)
+{
+    [Fact]
+    public async Task An_order_that_a_lock_in_memory_prevents_is_reported_as_not_checked()
+    {
+        using var mutex = new SemaphoreSlim(1);
+        await using Shop shop = await StartAsync(async (ShopDb db) =>
+        {
+            await mutex.WaitAsync();
+            try
+            {
+                return await ShopRoutes.RecordAsync(db);
+            }
+            finally
+            {
+                mutex.Release();
+            }
+        });
+
+        Assert.Matches("Not checked: .* a lock in memory", await shop.TryAsync("/custom"));
+    }
+
+    [Theory]
+    [MemberData(nameof(SharedDatabases))]
+    public async Task A_parallel_test_neither_disturbs_the_trials_nor_loses_a_write(Provider provider)
+    {
+        await using Shop shop = await Shop.StartAsync(servers.NewDatabase(provider));
+        TaskCompletionSource begun = new(TaskCreationOptions.RunContinuationsAsynchronously), running = new(), ended = new();
+        Task<int> parallel = RestockUntilEndAsync();
+
+        Exception? failure = await Record.ExceptionAsync(() => Trials.RunAsync("POST /*", SellAsync, Shop.Disposable));
+        ended.SetResult();
+
+        Assert.Equal(1000 + await parallel, (await shop.ReadAsync(product: 2)).Stock);
+        Assert.Null(failure);
+
+        async Task SellAsync()
+        {
+            begun.SetResult();
+            await Task.WhenAny(running.Task, parallel);
+            await Task.Yield();
+            await shop.PostAsync("/atomic");
+        }
+
+        async Task<int> RestockUntilEndAsync()
+        {
+            await begun.Task;
+            int count = 0;
+            for (; !ended.Task.IsCompleted; count++)
+            {
+                await shop.PostAsync("/other-product");
+                running.TrySetResult();
+            }
+
+            return count;
+        }
+    }
+
+    [Fact]
+    public async Task Rows_that_a_worker_might_repair_are_a_finding_only_if_the_test_says_so()
+    {
+        await using Shop shop = await StartAsync(custom: null, static services => services.AddHostedService<Reconciler>());
+
+        var undecided = await Assert.ThrowsAsync<InconclusiveException>(() => shop.TryAsync("/swallows"));
+
+        Assert.Contains("workers such as Reconciler", undecided.Message, StringComparison.Ordinal);
+        await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/swallows", Shop.Disposable with { FailOn = ["lost-write"] }));
+    }
+
+    [Fact]
+    public async Task A_time_in_whole_seconds_differs_between_the_references()
+    {
+        List<long> times = [];
+        await using Shop shop = await StartAsync((ShopDb db) =>
+        {
+            times.Add(DateTimeOffset.UtcNow.ToUnixTimeSeconds());
+            return ShopRoutes.RecordAsync(db, times[^1]);
+        });
+
+        await shop.TryAsync("/custom");
+
+        // The original comes first, then one copy, and then sequences of two.
+        Assert.NotEqual(times[3], times[4]);
+    }
+
+    [Fact]
+    public async Task A_handler_that_calls_another_test_host_keeps_its_HttpContext()
+    {
+        var accessor = new HttpContextAccessor();
+        bool hasContext = false;
+        await using Shop inner = await StartAsync(custom: null, static services => services.AddHttpContextAccessor());
+        await using Shop outer = await StartAsync(CallInnerAsync, static services => services.AddHttpContextAccessor());
+
+        await outer.PostAsync("/custom");
+
+        Assert.True(hasContext);
+
+        async Task CallInnerAsync()
+        {
+            await inner.PostAsync("/no-call");
+            hasContext = accessor.HttpContext is not null;
+        }
+    }
+
+    // Threads cannot share the one connection of a database in memory.
+    public static IEnumerable<TheoryDataRow<Provider>> SharedDatabases() =>
+        VerdictTests.Providers.Where(static row => row.Data != Provider.SqliteInMemory);
+
+    private Task<Shop> StartAsync(Delegate? custom, Action<IServiceCollection>? services = null) =>
+        Shop.StartAsync(servers.NewDatabase(Provider.SqliteInMemory), custom, services);
+
+    private sealed class Reconciler : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.CompletedTask;
+    }
+}

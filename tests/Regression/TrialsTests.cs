@@ -1,0 +1,144 @@
+using System.Data.Common;
+using Microsoft.AspNetCore.Http;
+using Microsoft.EntityFrameworkCore;
+using SimGraph.Regression;
+using SimGraph.Tests.Regression.Databases;
+using SimGraph.Tests.Regression.Shops;
+using Xunit;
+
+namespace SimGraph.Tests.Regression;
+
+/// <summary>The reports, options and refusals of <see cref="Trials"/>.</summary>
+public sealed class TrialsTests(DatabaseServers servers)
+{
+    [Fact]
+    public async Task A_finding_has_its_calls_source_lines_rows_and_rule()
+    {
+        await using Shop shop = await StartAsync();
+
+        string text = (await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/read-then-write", new()))).Message;
+
+        Assert.StartsWith("error: POST /read-then-write has a lost update if two copies overlap", text, StringComparison.Ordinal);
+        Assert.Matches(@"second → sqlite +UPDATE ""Products"" SET ""Stock"" = 4 .* ShopRoutes.cs:\d+", text);
+        Assert.Matches(@"(?s)Stock 5 → 4.*Stock 5 → 3.*Rule: lost-update", text);
+    }
+
+    [Fact]
+    public async Task A_pass_names_its_accepted_findings_and_what_only_the_simulator_checks()
+    {
+        await using Shop shop = await StartAsync();
+        string? output = null;
+
+        string text = await shop.TryAsync("/two-writes", new() { Accept = ["partial-write"], Output = report => output = report });
+
+        Assert.Matches("(?s)^accepted: POST /two-writes .*Only `simgraph test --faults` checks: background workers", text);
+        Assert.Equal(text, output);
+        Assert.Throws<ArgumentException>(() => new TrialOptions { Accept = ["partial"] });
+    }
+
+    [Theory]
+    [InlineData("POST /no-call", "No database call of POST /no-call was seen", "/no-call")]
+    [InlineData("POST /refused", "The last has status 400", "/refused")]
+    [InlineData("POST /atomc", "It sends: POST /atomic", "/atomic")]
+    [InlineData("POST /atomic", "No request of the test was seen")]
+    public async Task A_test_without_a_trial_is_inconclusive(string route, string reason, params string[] paths)
+    {
+        await using Shop shop = await StartAsync();
+
+        var failure = await Assert.ThrowsAsync<InconclusiveException>(() => Trials.RunAsync(route, () => shop.PostAsync(paths)));
+
+        Assert.Contains(reason, failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_database_in_a_file_gets_no_copy_of_the_request_unless_it_is_declared_disposable()
+    {
+        int requests = 0;
+        await using Shop shop =
+            await Shop.StartAsync(servers.NewDatabase(Provider.SqliteFile), (ShopDb db) => ShopRoutes.AddAsync(db, ++requests));
+
+        var failure = await Assert.ThrowsAsync<InconclusiveException>(() => shop.TryAsync("/custom", new()));
+
+        Assert.Contains("DisposableDatabase = true", failure.Message, StringComparison.Ordinal);
+        Assert.Equal((1, 6), (requests, (await shop.ReadAsync()).Stock));
+    }
+
+    [Fact]
+    public async Task The_test_continues_with_the_rows_of_one_request_and_keeps_what_it_writes_later()
+    {
+        await using Shop shop = await StartAsync();
+
+        await Assert.ThrowsAsync<FindingException>(() => Trials.RunAsync("POST /two-writes", () => shop.PostAsync("/two-writes", "/restock")));
+
+        Assert.Equal((7, 1), await shop.ReadAsync());
+    }
+
+    [Fact]
+    public async Task A_failure_of_the_test_counts_only_before_the_trials()
+    {
+        await using Shop shop = await StartAsync();
+
+        await Assert.ThrowsAsync<FormatException>(() => FailAfterAsync("/restock"));
+        Assert.Contains("After the trials, it has failed: wrong", await FailAfterAsync("/atomic"), StringComparison.Ordinal);
+
+        Task<string> FailAfterAsync(string path) => Trials.RunAsync("POST /atomic", async () =>
+        {
+            await shop.PostAsync(path);
+            throw new FormatException("wrong");
+        }, Shop.Disposable);
+    }
+
+    [Theory]
+    [InlineData("/custom", "/restock")]
+    [InlineData("/restock", "/custom")]
+    public async Task A_request_overlaps_with_an_earlier_or_later_partner(params string[] paths)
+    {
+        // The condition protects it from its own copy, but not from a restock.
+        await using Shop shop = await StartAsync(async (ShopDb db) =>
+        {
+            int stock = (await db.Products.SingleAsync(one => one.Id == 1)).Stock;
+            int changed = await db.Products.Where(one => one.Id == 1 && one.Stock >= stock)
+                .ExecuteUpdateAsync(set => set.SetProperty(one => one.Stock, stock - 1));
+            return changed == 1 ? Results.Ok() : Results.Conflict();
+        });
+        await shop.TryAsync("/custom");
+
+        var finding = await Assert.ThrowsAsync<FindingException>(() =>
+            Trials.RunAsync("POST /custom", () => shop.PostAsync(paths), new() { OverlapsWith = "POST /restock" }));
+
+        Assert.Contains("has a lost update if it overlaps with POST /restock", finding.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_failed_call_throws_a_DbException_and_a_mistake_in_its_handler_is_reported()
+    {
+        await using Shop shop = await StartAsync(async (ShopDb db) =>
+        {
+            try
+            {
+                return await ShopRoutes.AddAsync(db, 1);
+            }
+            catch (DbException failure)
+            {
+                return failure.InnerException!.HResult;
+            }
+        });
+
+        var finding = await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/custom", new() { FailOn = ["unrelated-exception"] }));
+
+        Assert.Matches(@"(?s)NullReferenceException.*TrialsTests.cs:\d+", finding.Message);
+    }
+
+    [Fact]
+    public async Task A_request_that_the_host_remembers_is_inconclusive()
+    {
+        int requests = 0;
+        await using Shop shop = await StartAsync(async (ShopDb db) => requests++ == 0 ? await ShopRoutes.RecordAsync(db) : Results.Ok());
+
+        var failure = await Assert.ThrowsAsync<InconclusiveException>(() => shop.TryAsync("/custom"));
+
+        Assert.Contains("writes nothing", failure.Message, StringComparison.Ordinal);
+    }
+
+    private Task<Shop> StartAsync(Delegate? custom = null) => Shop.StartAsync(servers.NewDatabase(Provider.SqliteInMemory), custom);
+}
