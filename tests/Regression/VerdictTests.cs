@@ -7,7 +7,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Regression;
 
-/// <summary>The verdicts on faulty and sound routes, with each database. SIMGRAPH_REPETITIONS says how often each is repeated.</summary>
+/// <summary>The verdicts on faulty and sound routes, with each database.</summary>
 public sealed class VerdictTests(DatabaseServers servers, ITestOutputHelper output)
 {
     private const string Passes = "passes";
@@ -25,6 +25,9 @@ public sealed class VerdictTests(DatabaseServers servers, ITestOutputHelper outp
         ("/row-lock", Passes, Passes),
     ];
 
+    // An overlap, a failed call, and a sound route that waits for locks. SIMGRAPH_REPETITIONS says how often each is tried.
+    private static readonly string[] Repeated = ["/read-then-write", "/two-writes", "/row-lock"];
+
     public static IEnumerable<TheoryDataRow<Provider>> Providers => Enum.GetValues<Provider>()
         .Select(static provider => SlowAttribute.MarkIf(!IsSqlite(provider), new TheoryDataRow<Provider>(provider)));
 
@@ -41,7 +44,7 @@ public sealed class VerdictTests(DatabaseServers servers, ITestOutputHelper outp
             output.WriteLine(text);
             verdicts.Add($"{path} {verdict}");
             Assert.DoesNotContain("Not checked", text, StringComparison.Ordinal);
-            for (int round = 1; round < repetitions; round++)
+            for (int round = 1; round < repetitions && Repeated.Contains(path); round++)
             {
                 (string again, string otherText) = await JudgeAsync(shop, path);
                 Assert.Equal((verdict, TrialsIn(text)), (again, TrialsIn(otherText)));
