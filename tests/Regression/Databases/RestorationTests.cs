@@ -42,7 +42,8 @@ public sealed class RestorationTests(DatabaseServers servers)
             create trigger added after insert on ITEM begin insert into audit values (1); end;
             create trigger removed before delete on item begin insert into audit values (2); end;
             """);
-        const string Change = "delete from kinds; update pairs set a = 'A'; delete from words; insert into words values ('new word'), ('word')";
+        const string Change =
+            "delete from kinds; update pairs set a = 'A'; delete from words; insert into words values ('new word'), ('word')";
 
         AssertRestores(app, Change, """
             select rowid, v, hex(v), kind from kinds; select * from pairs; select * from words where words match 'word';
@@ -82,7 +83,8 @@ public sealed class RestorationTests(DatabaseServers servers)
             create trigger ever after insert or delete on item execute function note(); alter table item enable always trigger ever;
             create trigger never after insert on item execute function note(); alter table item disable trigger never;
             """);
-        const string Change = """truncate "Other".kinds; update sale set id = 11 where id = 1; update sale set item = 0; delete from receipt""";
+        const string Change =
+            """truncate "Other".kinds; update sale set id = 11 where id = 1; update sale set item = 0; delete from receipt""";
 
         AssertRestores(app, Change, """
             select x::text from "Other".kinds x; select tableoid, * from sale; select * from receipt;
