@@ -1,11 +1,8 @@
 using System.Data.Common;
-using System.Net;
 using System.Reflection;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
@@ -61,39 +58,6 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
     private void ClearCaches() => (Services.GetService<IMemoryCache>() as MemoryCache)?.Clear();
 
     private Task<(int, string[], byte[])> ObserveAsync(string method, string path, string[] headers, byte[] body) => setup.IsSearch
-        ? Inputs.ObserveAsync(() => SendAsync(method, path, headers, body))
-        : SendAsync(method, path, headers, body);
-
-    private async Task<(int, string[], byte[])> SendAsync(string method, string path, string[] headers, byte[] body)
-    {
-        try
-        {
-            using var client =
-                new HttpMessageInvoker(Server.CreateHandler(static context => context.Connection.RemoteIpAddress = IPAddress.Loopback));
-            using var request = new HttpRequestMessage(new HttpMethod(method), $"https://localhost{path}");
-            request.Content = body is [] ? null : new ByteArrayContent(body);
-            foreach (string[] header in headers.Select(static line => line.Split(':', 2)))
-            {
-                bool isComputed = header[0].Equals("Content-Length", StringComparison.OrdinalIgnoreCase);
-                if (!isComputed && !request.Headers.TryAddWithoutValidation(header[0], header[1]))
-                {
-                    request.Content?.Headers.TryAddWithoutValidation(header[0], header[1]);
-                }
-            }
-
-            using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
-            IEnumerable<string> answered =
-                from header in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated)
-                from value in header.Value
-                select $"{header.Key}:{value}";
-            return ((int)response.StatusCode, [.. answered], await response.Content.ReadAsByteArrayAsync());
-        }
-#pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers with an error.
-        catch (Exception exception)
-#pragma warning restore CA1031
-        {
-            int status = (exception as BadHttpRequestException)?.StatusCode ?? StatusCodes.Status500InternalServerError;
-            return (status, [], Encoding.UTF8.GetBytes(exception.Message));
-        }
-    }
+        ? Inputs.ObserveAsync(() => RequestSender.SendAsync(Server, method, path, headers, body))
+        : RequestSender.SendAsync(Server, method, path, headers, body);
 }

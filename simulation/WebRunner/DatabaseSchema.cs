@@ -13,6 +13,9 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
     private Type[]? _contexts;
     private bool _awaitsMigrations = setup.SqlScripts is not [] && ContextDatabase.IsLibraryPresent;
 
+    /// <summary>The types of <c>DbContext</c> that the application has registered.</summary>
+    public IEnumerable<Type> Contexts => _contexts ?? [];
+
     /// <summary>Call before the application opens a connection.</summary>
     public void OnOpening(DbConnection connection)
     {
@@ -49,7 +52,7 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
         using IServiceScope scope = services.CreateScope();
         ContextDatabase[] databases =
         [
-            .. from context in _contexts
+            .. from context in Contexts
                let database = new ContextDatabase(scope.ServiceProvider.GetRequiredService(context))
                where database.IsRelational
                select database,

@@ -11,10 +11,10 @@ internal partial class Mailbox : DispatchProxy
     private ApplicationSetup _setup;
 
     [GeneratedRegex(@"^I\w*(Email|Mail|Sms|Smtp)(Sender|SenderService|Service|Services|Client|Provider|er)(`1)?$")]
-    private static partial Regex Sender { get; }
+    private static partial Regex Sender();
 
     /// <summary>An interface whose methods return data does more than sending.</summary>
-    public static bool Replaces(Type type) => type is { IsInterface: true, ContainsGenericParameters: false } && Sender.IsMatch(type.Name)
+    public static bool Replaces(Type type) => type is { IsInterface: true, ContainsGenericParameters: false } && Sender().IsMatch(type.Name)
         && type.GetInterfaces().Append(type).SelectMany(static one => one.GetMethods())
             .All(static method => method.ReturnType == typeof(void) || method.ReturnType.IsInstanceOfType(SuccessOf(method)));
 

@@ -19,7 +19,7 @@ internal sealed partial class SettingsWatch(ApplicationSetup setup) : IConfigura
     // The keys of the host begin with a lowercase letter, and have no sections.
     [GeneratedRegex("^(Logging|Serilog|Kestrel|OTEL|Metrics|Authentication:(Default|Schemes)|ForwardedHeaders|HTTPS?_PORT|ANCM|Aspire"
         + "|AllowedHosts|ReadOnlyDataProtection|[a-z][^:]*$)")]
-    private static partial Regex OfFramework { get; }
+    private static partial Regex OfFramework();
 
     public string[] Missing() => [.. _missing.OrderByDescending(static one => one.Value).Select(static one => one.Key)];
 
@@ -72,7 +72,7 @@ internal sealed partial class SettingsWatch(ApplicationSetup setup) : IConfigura
         public override bool TryGet(string key, out string? value)
         {
             string? given = null;
-            bool isOwnValue = !OfFramework.IsMatch(key) && (Others.Any(other => other.TryGet(key, out given)) || !IsSection(key));
+            bool isOwnValue = !OfFramework().IsMatch(key) && (Others.Any(other => other.TryGet(key, out given)) || !IsSection(key));
             value = isOwnValue ? watch.OnRead(key, given) : null;
             return value is not null;
         }

@@ -16,14 +16,14 @@ internal sealed partial class SqlScripts(ApplicationSetup setup)
 
     // These lines are for psql and for administrators. The simulated server has the database and the user already.
     [GeneratedRegex(@"^\s*(\\.*|((CREATE|DROP|ALTER) (DATABASE|USER|ROLE)|GRANT)\b[^;]*;|ALTER .* OWNER TO .*;)", Options)]
-    private static partial Regex Administration { get; }
+    private static partial Regex Administration();
 
     // pg_dump writes the rows of a table below such a statement, and ends them with the line "\.".
     [GeneratedRegex(@"^(COPY .* FROM stdin\b.*);\r?\n((?s).*?)^\\\.", Options)]
-    private static partial Regex CopiedRows { get; }
+    private static partial Regex CopiedRows();
 
     [GeneratedRegex(@"\b(CREATE|ALTER)\s+(TYPE|DOMAIN|EXTENSION)\b", Options)]
-    private static partial Regex TypeDefinition { get; }
+    private static partial Regex TypeDefinition();
 
     /// <summary>Runs the scripts, unless this database has had them. The connection ends in the state in which it began.</summary>
     /// <param name="connection">A connection of the application.</param>
@@ -63,7 +63,7 @@ internal sealed partial class SqlScripts(ApplicationSetup setup)
             }
 
             int start = 0;
-            foreach (Match copy in CopiedRows.Matches(sql))
+            foreach (Match copy in CopiedRows().Matches(sql))
             {
                 ExecuteStatements(sql[start..copy.Index], connection);
                 NpgsqlCalls.Copy(connection, copy.Groups[1].Value, copy.Groups[2].Value);
@@ -84,13 +84,13 @@ internal sealed partial class SqlScripts(ApplicationSetup setup)
     private static void ExecuteStatements(string sql, DbConnection connection)
     {
         using DbCommand command = connection.CreateCommand();
-        command.CommandText = Administration.Replace(sql, string.Empty);
+        command.CommandText = Administration().Replace(sql, string.Empty);
         if (!string.IsNullOrWhiteSpace(command.CommandText))
         {
             command.ExecuteNonQuery();
         }
 
-        if (TypeDefinition.IsMatch(sql))
+        if (TypeDefinition().IsMatch(sql))
         {
             NpgsqlCalls.ReloadTypes(connection);
         }
@@ -99,7 +99,7 @@ internal sealed partial class SqlScripts(ApplicationSetup setup)
     private void Run(string file, DbConnection connection, bool isMigrated)
     {
         string name = Path.GetFileName(file), sql = File.ReadAllText(file);
-        if (string.IsNullOrWhiteSpace(Administration.Replace(sql, string.Empty)))
+        if (string.IsNullOrWhiteSpace(Administration().Replace(sql, string.Empty)))
         {
             setup.Replaced($"{name} is left out (it has no statement about tables or rows)");
             return;

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Requests.Endpoints;
 
-/// <summary>The headers with which a request gets rights that no route hands out. They work only inside the simulation.</summary>
+/// <summary>The headers with which a request gets rights that no route hands out. They work only under SimGraph.</summary>
 internal static class GrantHeaders
 {
     /// <summary>Logs in a user with this ID, in place of an external identity provider.</summary>

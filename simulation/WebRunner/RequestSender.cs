@@ -1,0 +1,44 @@
+using System.Net;
+using System.Text;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.TestHost;
+
+namespace SimGraph.WebRunner;
+
+/// <summary>Sends a request as a local client over HTTPS, and returns the status, the headers and the body of its response.</summary>
+internal static class RequestSender
+{
+    public static async Task<(int, string[], byte[])> SendAsync(
+        TestServer server, string method, string path, string[] headers, byte[] body)
+    {
+        try
+        {
+            using var client =
+                new HttpMessageInvoker(server.CreateHandler(static context => context.Connection.RemoteIpAddress = IPAddress.Loopback));
+            using var request = new HttpRequestMessage(new HttpMethod(method), $"https://localhost{path}");
+            request.Content = body is [] ? null : new ByteArrayContent(body);
+            foreach (string[] header in headers.Select(static line => line.Split(':', 2)))
+            {
+                bool isComputed = header[0].Equals("Content-Length", StringComparison.OrdinalIgnoreCase);
+                if (!isComputed && !request.Headers.TryAddWithoutValidation(header[0], header[1]))
+                {
+                    request.Content?.Headers.TryAddWithoutValidation(header[0], header[1]);
+                }
+            }
+
+            using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
+            IEnumerable<string> answered =
+                from header in response.Headers.NonValidated.Concat(response.Content.Headers.NonValidated)
+                from value in header.Value
+                select $"{header.Key}:{value}";
+            return ((int)response.StatusCode, [.. answered], await response.Content.ReadAsByteArrayAsync());
+        }
+#pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers with an error.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            int status = (exception as BadHttpRequestException)?.StatusCode ?? StatusCodes.Status500InternalServerError;
+            return (status, [], Encoding.UTF8.GetBytes(exception.Message));
+        }
+    }
+}

@@ -1,0 +1,6 @@
+namespace Pantry;
+
+internal interface IMailSender
+{
+    void Send(string text);
+}

@@ -1,0 +1,131 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.Data.Sqlite;
+using Microsoft.EntityFrameworkCore;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using SimGraph.Regression;
+using SimGraph.Tests.Regression.Databases;
+using Xunit;
+
+namespace SimGraph.Tests.Regression.Files;
+
+/// <summary>Plays a file of tests/Programs/Pantry, which deletes its database whenever it starts.</summary>
+public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
+{
+    private const string Faulty = "POST /jars/{id}/grab", Sound = "POST /jars/{id}/take", RealContent = "the developer's rows";
+
+    private readonly string _realFile = Path.GetTempFileName();
+    private string? _scratch;
+
+    public void Dispose() => File.Delete(_realFile);
+
+    [Fact]
+    public async Task A_finding_fails_the_test_and_its_scratch_database_is_deleted()
+    {
+        FindingException finding = await Assert.ThrowsAsync<FindingException>(() => RunAsync(Faulty, SetupOf("configured")));
+
+        Assert.Contains($"{Faulty} has a lost update", finding.Message, StringComparison.Ordinal);
+        Assert.NotNull(_scratch);
+        Assert.False(Directory.Exists(Path.GetDirectoryName(new SqliteConnectionStringBuilder(_scratch).DataSource)));
+    }
+
+    [Theory]
+    [InlineData("in code")]
+    [InlineData("without context")]
+    [InlineData("without EF Core")]
+    public async Task A_sound_route_passes_with_a_role_a_mail_and_a_row_and_leaves_the_real_database_alone(string way)
+    {
+        string report = await RunAsync(Sound, SetupOf(way));
+
+        Assert.Contains("Replaced: the rights of a user (role=Cook)", report, StringComparison.Ordinal);
+        Assert.DoesNotContain("jars.http:", report, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("changed later", null, "PantryDb has a connection that cannot be redirected")]
+    [InlineData("with cache", null, "The setting ConnectionStrings:Cache may lead to a real server")]
+    [InlineData("configured", "Host=db.invalid;Database=pantry", "Set SIMGRAPH_DATABASE_SERVER")]
+    public async Task What_has_no_substitute_is_refused(string way, string? configured, string reason)
+    {
+        var refusal = await Assert.ThrowsAsync<InconclusiveException>(() => RunAsync(Sound, SetupOf(way, configured)));
+
+        Assert.Contains(reason, refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task An_http_call_reaches_no_server_and_the_message_says_why_its_request_failed()
+    {
+        using var supplier = new TcpListener(IPAddress.Loopback, port: 0);
+        supplier.Start();
+        ApplicationOptions setup = SetupOf("with cache");
+        setup.Settings["ConnectionStrings:Cache"] = "the test's own";
+        setup.Settings["Supplier"] = $"http://{supplier.LocalEndpoint}";
+
+        var failure = await Assert.ThrowsAsync<InconclusiveException>(() => RunAsync("POST /orders", setup));
+
+        Assert.False(supplier.Pending());
+        Assert.Contains("jars.http:13: got 500", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("HTTP calls to 127.0.0.1, which fail", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Larder", "jars.http", "There is no application Larder.dll")]
+    [InlineData("Pantry", "tins.http", "There is no file tins.http")]
+    public async Task A_wrong_name_is_explained(string application, string file, string reason)
+    {
+        var failure = await Assert.ThrowsAsync<InconclusiveException>(() => HttpTrials.RunAsync(Sound, application, file));
+
+        Assert.Contains(reason, failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [Slow]
+    [InlineData(Provider.PostgreSql, "SELECT datname::text FROM pg_database")]
+    [InlineData(Provider.MariaDb, "SHOW DATABASES")]
+    public async Task A_server_keeps_the_real_database_and_loses_the_scratch_one(Provider provider, string listDatabases)
+    {
+        var options = new DbContextOptionsBuilder();
+        servers.NewDatabase(provider)(options);
+        await using var real = new DbContext(options.Options);
+        string? server = real.Database.GetConnectionString();
+        await real.Database.ExecuteSqlRawAsync("CREATE TABLE kept AS SELECT 7 AS number", TestContext.Current.CancellationToken);
+
+        await Assert.ThrowsAsync<FindingException>(() => RunAsync(Faulty, SetupOf($"{provider}", server, server)));
+
+        Assert.Equal([7], real.Database.SqlQueryRaw<int>("SELECT number FROM kept"));
+        Assert.Contains("simgraph_", _scratch, StringComparison.Ordinal);
+        Assert.DoesNotContain("simgraph_", string.Join(' ', real.Database.SqlQueryRaw<string>(listDatabases)), StringComparison.Ordinal);
+    }
+
+    private ApplicationOptions SetupOf(string way, string? configured = null, string? server = null)
+    {
+        var setup = new ApplicationOptions
+        {
+            DatabaseServer = server,
+            Settings = { ["Way"] = way, ["File"] = _realFile },
+            ConfigureServices = services => services.AddOptions<HostOptions>()
+                .Configure<IConfiguration>((_, settings) => _scratch = settings.GetConnectionString("Pantry")),
+        };
+        if (configured is not null)
+        {
+            setup.Settings["ConnectionStrings:Pantry"] = configured;
+        }
+
+        return setup;
+    }
+
+    private async Task<string> RunAsync(string route, ApplicationOptions setup)
+    {
+        await File.WriteAllTextAsync(_realFile, RealContent);
+        try
+        {
+            return await HttpTrials.RunAsync(route, "Pantry", "jars.http", new() { Output = static _ => { } }, setup);
+        }
+        finally
+        {
+            Assert.Equal(RealContent, await File.ReadAllTextAsync(_realFile));
+        }
+    }
+}
