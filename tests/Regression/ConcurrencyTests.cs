@@ -15,20 +15,26 @@ public sealed class ConcurrencyTests(DatabaseServers servers)
     public async Task An_order_that_a_lock_in_memory_prevents_is_reported_as_not_checked()
     {
         using var mutex = new SemaphoreSlim(1);
+        await using Shop shop = await StartAsync((ShopDb db) => RecordAloneAsync(db, mutex));
+
+        // The test's second request must not keep the lock during the trials.
+        string report = await Trials.RunAsync(
+            "POST /custom", () => Task.WhenAll(shop.PostAsync("/custom"), shop.PostAsync("/custom")), Shop.Disposable);
+
+        Assert.Matches("Not checked: .* a lock in memory", report);
+    }
+
+    [Fact]
+    public async Task A_lock_in_memory_around_only_the_write_does_not_hide_a_lost_update()
+    {
+        using var mutex = new SemaphoreSlim(1);
         await using Shop shop = await StartAsync(async (ShopDb db) =>
         {
-            await mutex.WaitAsync();
-            try
-            {
-                return await ShopRoutes.RecordAsync(db);
-            }
-            finally
-            {
-                mutex.Release();
-            }
+            (await db.Products.FindAsync(1))!.Stock--;
+            return await RecordAloneAsync(db, mutex);
         });
 
-        Assert.Matches("Not checked: .* a lock in memory", await shop.TryAsync("/custom"));
+        Assert.Equal(["lost-update"], (await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/custom"))).Rules);
     }
 
     [Theory]
@@ -116,6 +122,19 @@ public sealed class ConcurrencyTests(DatabaseServers servers)
     // Threads cannot share the one connection of a database in memory.
     public static IEnumerable<TheoryDataRow<Provider>> SharedDatabases() =>
         VerdictTests.Providers.Where(static row => row.Data != Provider.SqliteInMemory);
+
+    private static async Task<IResult> RecordAloneAsync(ShopDb db, SemaphoreSlim mutex)
+    {
+        await mutex.WaitAsync();
+        try
+        {
+            return await ShopRoutes.RecordAsync(db);
+        }
+        finally
+        {
+            mutex.Release();
+        }
+    }
 
     private Task<Shop> StartAsync(Delegate? custom, Action<IServiceCollection>? services = null) =>
         Shop.StartAsync(servers.NewDatabase(Provider.SqliteInMemory), custom, services);

@@ -68,9 +68,28 @@ public sealed class TrialsTests(DatabaseServers servers)
     {
         await using Shop shop = await StartAsync();
 
-        await Assert.ThrowsAsync<FindingException>(() => Trials.RunAsync("POST /two-writes", () => shop.PostAsync("/two-writes", "/restock")));
+        await Assert.ThrowsAsync<FindingException>(() =>
+            Trials.RunAsync("POST /two-writes", () => shop.PostAsync("/two-writes", "/restock")));
 
         Assert.Equal((7, 1), await shop.ReadAsync());
+    }
+
+    [Theory]
+    [InlineData]
+    [InlineData("/restock")]
+    public async Task A_later_write_outside_EF_Core_is_kept(params string[] laterPaths)
+    {
+        using var database = new TestDatabase(servers.NewDatabase(Provider.SqliteInMemory));
+        await using Shop shop = await Shop.StartAsync(options => options.UseSqlite(database.Connection));
+
+        await Trials.RunAsync("POST /restock", async () =>
+        {
+            await shop.PostAsync("/restock");
+            database.Run("update Products set Stock = 7 where Id = 2");
+            await shop.PostAsync(laterPaths);
+        }, Shop.Disposable);
+
+        Assert.Equal(7, (await shop.ReadAsync(product: 2)).Stock);
     }
 
     [Fact]
@@ -124,7 +143,8 @@ public sealed class TrialsTests(DatabaseServers servers)
             }
         });
 
-        var finding = await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/custom", new() { FailOn = ["unrelated-exception"] }));
+        var finding = await Assert.ThrowsAsync<FindingException>(() =>
+            shop.TryAsync("/custom", new() { FailOn = ["unrelated-exception"] }));
 
         Assert.Matches(@"(?s)NullReferenceException.*TrialsTests.cs:\d+", finding.Message);
     }

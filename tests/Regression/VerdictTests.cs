@@ -58,7 +58,7 @@ public sealed class VerdictTests(DatabaseServers servers, ITestOutputHelper outp
 
     private static bool IsSqlite(Provider provider) => provider is Provider.SqliteFile or Provider.SqliteInMemory;
 
-    private static string TrialsIn(string report) => Assert.Single(Regex.Matches(report, @"POST \S+: \d+ trials")).Value;
+    private static string TrialsIn(string report) => Assert.Single(Regex.Matches(report, @"\d+ trials of POST")).Value;
 
     private static async Task<(string Verdict, string Text)> JudgeAsync(Shop shop, string path)
     {

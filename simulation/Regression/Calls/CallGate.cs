@@ -22,7 +22,7 @@ internal sealed class CallGate
         var permit = new TaskCompletionSource();
         lock (_open)
         {
-            if (IsClosedTo(call) && !_open.Values.Any(earlier => Continues(call, earlier)))
+            if (IsClosedTo(call) && !_open.Values.Any(earlier => SharesContextOrTransaction(call, earlier)))
             {
                 _held.Add((call, permit));
             }
@@ -64,7 +64,7 @@ internal sealed class CallGate
         }
     }
 
-    private static bool Continues(DatabaseCall call, DatabaseCall earlier) =>
+    private static bool SharesContextOrTransaction(DatabaseCall call, DatabaseCall earlier) =>
         earlier.Context == call.Context || call.Transaction?.Equals(earlier.Transaction) == true;
 
     private bool IsClosedTo(DatabaseCall call) => _closed.Count > 0 && _closed.Contains(call.Database);
@@ -111,7 +111,7 @@ internal sealed class CallGate
         return !IsInUse();
     }
 
-    // A BEGIN that fails has no further event, but its connection is closed. A scope outlives its connections.
+    // A failed BEGIN has no further event, so a closed connection ends its calls too. Only a TransactionScope outlives its connection.
     private bool IsInUse()
     {
         foreach (object id in _open.Where(static one => one is { Key: not Transaction, Value.Connection.State: ConnectionState.Closed })

@@ -13,7 +13,7 @@ internal abstract class CallListener
     {
     }
 
-    /// <summary>A call has failed, or its reader is closed.</summary>
+    /// <summary>A call has failed, its reader is closed, or its transaction has ended.</summary>
     public virtual void OnEnded(object id, int? changedRows)
     {
     }

@@ -66,8 +66,15 @@ internal sealed class DatabaseEvents
                 Listener.Value?.OnExecuted(context, result: null);
                 break;
             case "TransactionCommitted" when data is DbContextEventData { Context: { } context }:
-                Gate.Leave(context);
-                Listener.Value?.OnExecuted(context, result: null);
+                try
+                {
+                    Listener.Value?.OnExecuted(context, result: null);
+                }
+                finally
+                {
+                    End(context, changedRows: null);
+                }
+
                 break;
             case "DataReaderDisposing" when data is DataReaderDisposingEventData one:
                 End(one.Command, one.RecordsAffected);

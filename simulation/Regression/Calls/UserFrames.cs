@@ -4,19 +4,22 @@ using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Regression.Calls;
 
-/// <summary>Finds the application's frames in a stack. Its assemblies have files with symbols, and those of packages do not.</summary>
+/// <summary>Finds the application's frames in a stack. Unlike packages, its assemblies have a PDB file beside them.</summary>
 internal static class UserFrames
 {
     /// <summary>Returns them innermost first, up to the one that the web framework or a completed task has called.</summary>
     public static SourceFrame[] In(StackTrace stack) =>
     [
         .. from frame in stack.GetFrames().TakeWhile(static frame => !ResumesTask(frame)).SkipWhile(static frame => !IsOfUser(frame))
-               .TakeWhile(static frame => frame.GetMethod()?.Module.Name.StartsWith("Microsoft.AspNetCore.", StringComparison.Ordinal) != true)
+               .TakeWhile(static frame => !IsOfWebFramework(frame))
            where IsOfUser(frame)
            select new SourceFrame(NameOf(frame.GetMethod()!), frame.GetFileName()!.Split('/', '\\')[^1], frame.GetFileLineNumber()),
     ];
 
     private static bool ResumesTask(StackFrame frame) => frame.GetMethod()?.Name == "RunContinuations";
+
+    private static bool IsOfWebFramework(StackFrame frame) =>
+        frame.GetMethod()?.Module.Name.StartsWith("Microsoft.AspNetCore.", StringComparison.Ordinal) == true;
 
     private static bool IsOfUser(StackFrame frame) =>
         frame.GetFileName() is not null && frame.GetMethod()?.Module.Assembly is { } assembly && assembly != typeof(UserFrames).Assembly

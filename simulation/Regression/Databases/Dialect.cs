@@ -34,6 +34,12 @@ internal abstract class Dialect(string name)
 
     protected virtual string? DefaultPort => null;
 
+    /// <summary>Rolls a transaction back and begins an empty one, so that the provider can still end it.</summary>
+    protected virtual string? RollBackAndBegin => null;
+
+    /// <summary>Releases the named locks of a session.</summary>
+    protected virtual string? UnlockSession => null;
+
     public static Dialect Of(DbConnection connection) => ProviderOf(connection.GetType()).Namespace switch
     {
         "Microsoft.Data.Sqlite" => new SqliteDialect(),
@@ -64,6 +70,16 @@ internal abstract class Dialect(string name)
             : new IOException("The connection was reset.", new SocketException((int)SocketError.ConnectionReset));
         return Try(() => CreateFailure(type => provider.Assembly.GetType($"{provider.Namespace}.{type}")!, reset)) as DbException
             ?? new TransientException(reset);
+    }
+
+    /// <summary>An injected failure does not reach the server. This releases the locks that a real one would have released.</summary>
+    public void ReleaseLocks(DbConnection connection, DbTransaction? aborted, bool losesSession)
+    {
+        var session = new Session(connection, CommandSeconds) { Transaction = aborted };
+        foreach (string sql in new[] { aborted is null ? null : RollBackAndBegin, losesSession ? UnlockSession : null }.OfType<string>())
+        {
+            Try(() => session.Execute(sql));
+        }
     }
 
     public DatabaseException Translate(Exception error) => error switch

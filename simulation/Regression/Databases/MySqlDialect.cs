@@ -39,6 +39,10 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
 
     protected override string DefaultPort => "3306";
 
+    protected override string RollBackAndBegin => "rollback and chain";
+
+    protected override string UnlockSession => "do release_all_locks()";
+
     public override T InTransaction<T>(Session session, bool writes, Func<T> work)
     {
         try

@@ -70,6 +70,10 @@ internal sealed class PostgreSqlDialect() : Dialect("PostgreSQL")
 
     protected override string DefaultPort => "5432";
 
+    protected override string RollBackAndBegin => "rollback and chain";
+
+    protected override string UnlockSession => "select pg_advisory_unlock_all()::text";
+
     public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) => Catalog.Of(
         session.Query(Tables), session.Query(Columns), session.Query(Suspensions), static (name, _) => ColumnOf(name), gaps);
 

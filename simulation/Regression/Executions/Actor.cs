@@ -21,6 +21,7 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
     private readonly List<ActorCall> _open = [];
     private readonly List<Thread> _threads = [];
     private readonly List<Exception> _exceptions = [];
+    private readonly HashSet<DbContext?> _contextsInTransaction = [];
 
     // Each transaction, with the failure that has aborted it.
     private readonly Dictionary<object, MachineFaultKind?> _transactions = [];
@@ -31,7 +32,7 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
 
     public int Owner => owner;
 
-    /// <summary>Null until its handler has returned.</summary>
+    /// <summary>Null until the request has ended.</summary>
     public WebAnswer? Response { get => shared.Read(() => field); set => shared.Change(() => field = value); }
 
     /// <summary>The call that waits for its permit, if any.</summary>
@@ -55,6 +56,15 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         _hasEnded = true;
         _open.ForEach(static call => call.Permit.TrySetResult(TransientError));
     });
+
+    /// <summary>Their locks would prevent the restoration of the rows.</summary>
+    public void RollBackLeakedTransactions()
+    {
+        foreach (DbContext? context in shared.Read(() => IsDone ? _contextsInTransaction.ToArray() : []))
+        {
+            context?.Database.CurrentTransaction?.Dispose();
+        }
+    }
 
     public override bool OnSending(DatabaseCall call)
     {
@@ -97,12 +107,14 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         shared.Change(() =>
         {
             call.IsExecuted = true;
+            _contextsInTransaction.Add(id as DbContext);
             _open.RemoveAll(one => one == call && result is not DbDataReader);
         });
     }
 
     public override void OnEnded(object id, int? changedRows)
     {
+        shared.Change(() => _contextsInTransaction.Remove(id as DbContext));
         if (Find(id) is { } call)
         {
             call.NoteChangedRows(changedRows);
@@ -194,6 +206,8 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
                 _transactions[transaction] = fault;
             }
         });
+        DbTransaction? aborted = fault == AnswerLost ? null : call.Call.Transaction as DbTransaction;
+        call.Call.Dialect.ReleaseLocks(call.Call.Connection, aborted, losesSession: fault != TransientError);
         (call.Call.Transaction as System.Transactions.Transaction)?.Rollback(failure);
         return failure;
     }

@@ -14,8 +14,8 @@ namespace SimGraph.Regression.Executions;
 /// <summary>Lets the actors of one execution make their calls one at a time. Its methods block.</summary>
 internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDisposable
 {
-    private const int TickMilliseconds = 10, LockTicks = 100, HangTicks = 3000;
-    private const int CallsMax = 5000;
+    private const int TickMilliseconds = 10, KnownLockTicks = 3, LockTicks = 100, HangTicks = 3000;
+    private const int CallsMax = 5000, LastCallMilliseconds = 5000;
 
     private readonly List<Actor> _actors = [];
     private readonly List<ActorCall> _calls = [];
@@ -74,12 +74,19 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         }
     }
 
-    public void Dispose() => _actors.ForEach(static actor => actor.End());
+    public void Dispose()
+    {
+        _actors.ForEach(static actor => actor.End());
+        _actors.ForEach(static actor => actor.RollBackLeakedTransactions());
+
+        // A call that such a transaction has blocked must not write after the rows are restored.
+        group.WaitUntil(() => _actors.SelectMany(static one => one.Running).All(static call => call.IsExecuted), LastCallMilliseconds);
+    }
 
     private ActorCall? NextCall(params Actor[] candidates)
     {
         AwaitRest();
-        if (Array.Find(candidates, static one => one.Next is not null) is not { Next: { } call } actor)
+        if (Array.Find(candidates, IsHeld) is not { Next: { } call } actor)
         {
             return null;
         }
@@ -111,13 +118,16 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         int idleTicks = 0;
         for (int ticks = 0; !ComeToRest(); ticks++)
         {
-            (Actor[] busy, bool isOneHeld) = group.Read(() => (_actors.Where(IsBusy).ToArray(), _actors.Exists(one => one.Next is not null)));
+            (Actor[] busy, bool isOneHeld) = group.Read(() => (_actors.Where(IsBusy).ToArray(), _actors.Exists(IsHeld)));
             bool?[] locks = [.. busy.SelectMany(static actor => actor.Running).Select(state.WaitsForLock)];
             bool isWorking = locks.Contains(false) || busy.Any(static actor => actor.IsWorking) || ThreadPool.PendingWorkItemCount > 0;
             idleTicks += isWorking ? 0 : 1;
-            bool isPatienceOver = idleTicks > LockTicks + (2 * group.UsualIdleTicks) || ticks > HangTicks;
-            HasTimedOut |= isOneHeld && isPatienceOver;
-            if (isOneHeld && (HasTimedOut || locks.Contains(true)))
+
+            // The lock that has caused one timeout usually lasts for several calls of its owner, so further timeouts are shorter.
+            int idleTicksMax = (HasTimedOut ? KnownLockTicks : LockTicks) + (2 * group.UsualIdleTicks);
+            bool timesOut = isOneHeld && (idleTicks > idleTicksMax || ticks > (HasTimedOut ? LockTicks : HangTicks));
+            HasTimedOut |= timesOut;
+            if (timesOut || (isOneHeld && locks.Contains(true)))
             {
                 return;
             }
@@ -149,5 +159,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         return group.Read(() => !_actors.Exists(IsBusy));
     }
 
-    private static bool IsBusy(Actor actor) => actor.Next is null && !actor.IsDone;
+    private static bool IsHeld(Actor actor) => actor.Next is not null;
+
+    private static bool IsBusy(Actor actor) => !IsHeld(actor) && !actor.IsDone;
 }

@@ -15,7 +15,7 @@ namespace SimGraph.Regression.Executions;
 /// <summary>An application on the real runtime, for one job of the search.</summary>
 internal sealed class RealApplication(TestRequest request, RequestJob job, ActorGroup group, RowGaps gaps) : IApplication
 {
-    // As many as in 12:00:59.
+    // A value with fewer digits than 12:00:59 is no time in seconds.
     private const int DigitsOfTime = 6;
 
     private SavedState _state = request.Before;
@@ -96,8 +96,8 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
 
     public bool DropCreatedTables() => false;
 
-    // The judge learns what is generated from the references, so a time in whole seconds must differ between two of them. Otherwise a
-    // trial would fail if the second ends during the search.
+    // The judge ignores the values that differ between references. If all references ran within one second, a timestamp in whole seconds
+    // would seem constant, and a trial in the next second would seem to write a wrong value. So the third reference waits for a second.
     private static void AwaitOtherTime(RequestTrial trial, RequestPlan plan)
     {
         TrialResult[] earlier = [.. plan.References.Where(one => one.Trial.Partner == trial.Partner)];

@@ -16,8 +16,10 @@ namespace SimGraph.Regression.Executions;
 /// <summary>Executes the jobs of a <see cref="TrialSearch"/> for one request, and leaves the rows as it has found them.</summary>
 internal sealed class RealSearch(TestRequest target, TestRequest? partner, DatabaseEvents events, RowGaps gaps, TrialReport report)
 {
-    private static readonly CoverageGap LateCalls = new(
-        GapKind.NotCompared, "The request starts a task that uses the database later.", "Check it with simgraph test --faults.");
+    public const string CheckInSimulator = "Check that with simgraph test --faults.";
+
+    private static readonly CoverageGap LateCalls =
+        new(GapKind.NotCompared, "The request starts a task that uses the database later.", CheckInSimulator);
 
     private readonly ActorGroup _group = new();
 
@@ -27,13 +29,14 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 
     private bool _hasUnawaitedCall;
 
-    private TestRequest[] Requests => partner is null ? [target] : [.. new[] { target, partner }.OrderBy(static one => one.Observed.Number)];
+    private TestRequest[] Requests =>
+        partner is null ? [target] : [.. new[] { target, partner }.OrderBy(static one => one.Observed.Number)];
 
     private Route Route => target.Observed.Route;
 
     private IEnumerable<RequestFinding> Findings => _search.Explain().Select(static cause => cause.Finding!);
 
-    // Whether the calls of a task that is not awaited belong to an execution would depend on the machine's speed.
+    // A task that the handler does not await has made some calls within its execution, and some after it. Speed decides which.
     private bool DependsOnSpeed => _group.HasLateCalls && _hasUnawaitedCall;
 
     /// <summary>Blocks. Its results go into the report, even if it throws.</summary>
@@ -48,9 +51,9 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         finally
         {
             AppDomain.CurrentDomain.FirstChanceException -= OnThrown;
-            AddResults();
             Array.ForEach(current, Restore);
             _group.HasEnded = true;
+            AddResults();
         }
     });
 
@@ -93,7 +96,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
             {
                 throw new InconclusiveException(
                     $"With the same rows, a copy of {Route} gets status {copy.Status}{(lacksWrites ? " and writes nothing" : null)}, "
-                    + "unlike the test's request. Switch off what remembers requests outside the database, such as a cache or a rate limit.");
+                    + "unlike the test's request. Switch off state outside the rows, such as a cache or a rate limit.");
             }
         }
 
@@ -122,5 +125,6 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         }
     }
 
-    private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown) => (events.Listener.Value as Actor)?.OnThrown(thrown.Exception);
+    private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown) =>
+        (events.Listener.Value as Actor)?.OnThrown(thrown.Exception);
 }

@@ -24,6 +24,9 @@ internal sealed class SavedState(Func<Action?> saveSessions)
         return current;
     }
 
+    public bool HasRowsOf(SavedState other) => Databases.SequenceEqual(other.Databases)
+        && _saved.Zip(other._saved).All(static pair => pair.First.Rows.DifferencesFrom(pair.Second.Rows) is []);
+
     /// <summary>Tries all databases, even if one fails.</summary>
     public void Restore()
     {

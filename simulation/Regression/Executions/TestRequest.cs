@@ -1,13 +1,30 @@
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Regression.Hosts;
 
 namespace SimGraph.Regression.Executions;
 
 /// <summary>A successful request of the test, with the means to repeat it.</summary>
 /// <param name="Observed">What it has done.</param>
 /// <param name="Before">The state in which it began.</param>
-/// <param name="Send">Sends a message to its host, and gives the calls and the response to an actor.</param>
-internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, Action<RequestMessage, Actor> Send)
+/// <param name="Sender">Reaches its host.</param>
+internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, RequestSender Sender)
 {
     /// <summary>The search tells tests apart by their names, and there is only one.</summary>
     public const string TestName = "the test";
+
+    /// <summary>Begins to send a copy or a partner. The actor gets its calls and its response.</summary>
+    public void Start(RequestMessage message, Actor actor)
+    {
+        if (Sender.Host.Stopping.IsCancellationRequested)
+        {
+            throw new InconclusiveException("The host has stopped during the trials. If the test has a timeout, make it longer.");
+        }
+
+        WebMessage copy = (message.Method, message.Url, [.. message.Headers], Convert.FromBase64String(message.Body));
+        _ = SendAsync();
+
+        // The scheduler owns this task: it waits for the response.
+        async Task SendAsync() =>
+            actor.Response = await Sender.SendAsync(actor, () => Sender.Host.Send(copy, static () => { }, CancellationToken.None));
+    }
 }

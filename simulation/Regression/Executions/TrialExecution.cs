@@ -45,7 +45,8 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
 
         RequestOutcome outcome = Finish(first);
         bool repeats = retries || trial.Kind is RepetitionTrial || !Statuses.IsSuccess(outcome.Status);
-        return Complete(new TrialResult(trial, outcome) { Second = isInjected && repeats ? Finish(StartAs(first.Owner)) : null }, isInjected);
+        RequestOutcome? retry = isInjected && repeats ? Finish(StartAs(first.Owner)) : null;
+        return Complete(new TrialResult(trial, outcome) { Second = retry }, isInjected);
 
         Actor StartAs(int owner)
         {
@@ -93,7 +94,7 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
     private Actor Start(int owner, RequestMessage message)
     {
         Actor actor = _scheduler.Add(owner);
-        request.Send(message, actor);
+        request.Start(message, actor);
         return actor;
     }
 
@@ -119,6 +120,7 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
 
     private TrialResult Complete(TrialResult result, bool isInjected)
     {
+        // The intended order may not have been reached. The actual one is still judged, since it has really happened.
         if (_scheduler.HasTimedOut)
         {
             gaps.Add(
@@ -129,10 +131,9 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
 
         if (_scheduler.HasUnknownDatabase)
         {
-            gaps.Add(
-                GapKind.NotTried, "Some trials use a further database, whose rows are not saved.", "Check them with simgraph test --faults.");
+            gaps.Add(GapKind.NotTried, "Some trials use a further database, whose rows are not saved.", RealSearch.CheckInSimulator);
         }
 
-        return result with { IsInjected = isInjected, IsVoid = _scheduler.HasTimedOut || _scheduler.HasUnknownDatabase };
+        return result with { IsInjected = isInjected, IsVoid = _scheduler.HasUnknownDatabase };
     }
 }

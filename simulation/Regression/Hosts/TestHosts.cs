@@ -1,5 +1,7 @@
+using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.TestHost;
@@ -12,11 +14,16 @@ namespace SimGraph.Regression.Hosts;
 
 // Parallel tests may send the same request to the same host, and only the execution context tells whose it is. So each TestServer is told
 // to preserve that context. A fixture may start its host long before the first trial, which is why all hosts are prepared.
+//
+// The application must not notice that: it would inherit the test's culture, TransactionScope and HttpContext. So each request keeps only
+// the two values of this package and drops the rest, unless the test has set PreserveExecutionContext itself.
 
 /// <summary>Adds a first middleware to each host of the process. It passes a request to the handler that its sender has set.</summary>
 internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
 {
-    private readonly AsyncLocal<bool> _isInRequest = new();
+    // A test can set PreserveExecutionContext at any time, and no event reports that. The runtime takes each byte but 0 for true, and C#
+    // writes 1. So as long as the property has this byte, only this class has set it.
+    private const byte OwnTrue = 3;
 
     /// <summary>Receives the requests of the current execution context, and the rest of their pipeline.</summary>
     public AsyncLocal<Func<HttpContext, RequestDelegate, Task>?> Handler { get; } = new();
@@ -31,11 +38,11 @@ internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
         return hosts;
     }
 
-    /// <summary>Returns the execution context in which the test has sent a request.</summary>
-    public static ExecutionContext? SenderOf(HttpContext context) => context.Features.Get<ExecutionContext>();
+    /// <summary>Returns the execution context in which a request has reached its host.</summary>
+    public static ExecutionContext SenderOf(HttpContext context) => context.Features.Get<ExecutionContext>() ?? ExecutionContext.Capture()!;
 
     public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) =>
-        app => next(app.Use(rest => context => Handler.Value is { } handle ? handle(context, rest) : rest(context)));
+        app => next(app.Use(rest => context => Handler.Value is { } handle ? HandleAsync(handle, context, rest) : rest(context)));
 
     private static ExecutionContext CaptureEmptyContext()
     {
@@ -46,12 +53,20 @@ internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
         return context!;
     }
 
-    private static void PreserveContexts(IServiceCollection services) =>
-        services.Configure<TestServerOptions>(static options => options.PreserveExecutionContext = true);
+    // A method of its own, because a project without TestServer cannot load these options.
+    private static void PreserveContexts(IServiceCollection services) => services.PostConfigure<TestServerOptions>(static options =>
+        options.PreserveExecutionContext = Unsafe.BitCast<byte, bool>(options.PreserveExecutionContext ? (byte)1 : OwnTrue));
+
+    private async Task HandleAsync(Func<HttpContext, RequestDelegate, Task> handle, HttpContext context, RequestDelegate rest)
+    {
+        // What the application sends to another test host is no request of the test.
+        Handler.Value = null;
+        await handle(context, rest);
+    }
 
     private void AddTo(IServiceCollection services)
     {
-        ServiceDescriptor? factory = services.LastOrDefault(static one => one.ServiceType == typeof(IHttpContextFactory));
+        Type? factory = services.LastOrDefault(static one => one.ServiceType == typeof(IHttpContextFactory))?.ImplementationType;
         if (factory is null || Type.GetType("Microsoft.AspNetCore.TestHost.TestServer, Microsoft.AspNetCore.TestHost") is null)
         {
             return;
@@ -60,33 +75,28 @@ internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
         PreserveContexts(services);
         services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this));
         PageWatch.AddTo(services);
-        if (factory.ImplementationType is { } type)
-        {
-            services.AddSingleton<IHttpContextFactory>(provider =>
-                new ContextFactory(this, (IHttpContextFactory)ActivatorUtilities.CreateInstance(provider, type)));
-        }
+        services.AddSingleton<IHttpContextFactory>(provider => new ContextFactory(
+            this, provider.GetService<IServer>(), (IHttpContextFactory)ActivatorUtilities.CreateInstance(provider, factory)));
     }
 
-    // A handler may call another test host. That request must not inherit its context, or it would clear the IHttpContextAccessor.
-    private void BeginRequest(IFeatureCollection features)
+    private void DropContextOfSender()
     {
-        if (_isInRequest.Value)
-        {
-            CallListener? caller = events.Listener.Value;
-            ExecutionContext.Restore(EmptyContext);
-            events.Listener.Value = caller;
-        }
-
-        features.Set(ExecutionContext.Capture());
-        _isInRequest.Value = true;
+        var kept = (Handler.Value, events.Listener.Value);
+        ExecutionContext.Restore(EmptyContext);
+        (Handler.Value, events.Listener.Value) = kept;
     }
 
     // This is the first code of a host that sees a request.
-    private sealed class ContextFactory(TestHosts hosts, IHttpContextFactory inner) : IHttpContextFactory
+    private sealed class ContextFactory(TestHosts hosts, IServer? server, IHttpContextFactory inner) : IHttpContextFactory
     {
         public HttpContext Create(IFeatureCollection featureCollection)
         {
-            hosts.BeginRequest(featureCollection);
+            if (server is TestServer test && Unsafe.BitCast<bool, byte>(test.PreserveExecutionContext) == OwnTrue)
+            {
+                hosts.DropContextOfSender();
+            }
+
+            featureCollection.Set(ExecutionContext.Capture());
             return inner.Create(featureCollection);
         }
 

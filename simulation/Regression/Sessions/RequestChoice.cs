@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
@@ -12,7 +13,7 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
 {
     private const int PairsMax = 8;
 
-    private readonly List<ObservedRequest> _all = [];
+    private readonly ConcurrentQueue<ObservedRequest> _all = [];
     private readonly HashSet<string> _searched = [];
     private TestRequest? _target, _partner;
     private int _pairs;
@@ -26,11 +27,17 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
 
     public bool IsTarget(Route other) => RoutePattern.Matches(route, other);
 
+    /// <summary>False for a GET if both routes name another method. It may be a long poll, whose response must not be held.</summary>
+    public bool MayChoose(string method) => method != "GET" || MayMatchGet(route) || MayMatchGet(partnerRoute ?? route);
+
+    /// <summary>Remembers a request for the <see cref="Obstacle"/>. Only this method is thread-safe.</summary>
+    public void List(ObservedRequest request) => _all.Enqueue(request);
+
     /// <summary>Takes a request that has ended. Returns the requests to search now, if any.</summary>
     public (TestRequest Target, TestRequest? Partner)? Add(TestRequest request)
     {
         ObservedRequest observed = request.Observed with { Number = _all.Count };
-        _all.Add(observed);
+        List(observed);
         if (observed is { Message: null } or { Calls: [] } || !Statuses.IsSuccess(observed.Status))
         {
             return null;
@@ -53,14 +60,17 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
         return target is not null && partner is not null && ++_pairs <= PairsMax ? (target, partner) : null;
     }
 
+    private static bool MayMatchGet(string pattern) => pattern is ['G' or 'g' or '/' or '*', ..];
+
     private string ObstacleOf(string pattern)
     {
-        ObservedRequest[] matching = [.. _all.Where(one => RoutePattern.Matches(pattern, one.Route) && one.Number != _target?.Observed.Number)];
+        ObservedRequest[] matching =
+            [.. _all.Where(one => RoutePattern.Matches(pattern, one.Route) && !ReferenceEquals(one, _target?.Observed))];
         IEnumerable<Route> sent = RoutePattern.Nearest(pattern, _all.Select(static one => one.Route).Distinct());
         return Array.Find(matching, static one => Statuses.IsSuccess(one.Status)) switch
         {
-            _ when _all is [] => "No request of the test was seen. It must reach a TestServer, such as that of a WebApplicationFactory. "
-                + "In another language than C#, call Trials.Attach() before that host is built.",
+            _ when _all.IsEmpty => "No request of the test was seen. It must reach a TestServer, such as that of a WebApplicationFactory. "
+                + "Outside C#, call Trials.Attach() before that host is built.",
             _ when matching is [] =>
                 $"The test sends no {(_target is null ? null : "further ")}request to {pattern}. It sends: {string.Join(", ", sent)}.",
             null => $"No request to {pattern} has succeeded. The last has status {matching[^1].Status}.",

@@ -20,14 +20,16 @@ namespace SimGraph.Regression.Sessions;
 
 // An ordinary test cannot be repeated: it may insert a unique name, or dispose its host. So it runs once, and the trials happen inside it:
 //
-//   1. At the first call of a request, the rows are saved.
-//   2. The request runs undisturbed. If it belongs to the route and succeeds, the end of its response is held back.
-//   3. The search returns to the saved rows, and executes its trials on copies of the request.
-//   4. The rows of step 2 are restored, and the test continues.
+//   1. A middleware forwards a request to the application. At its first database call, the rows are saved.
+//   2. The request runs to its end undisturbed, but the test does not get the response yet.
+//   3. If it belongs to the route and has succeeded, the search returns to the saved rows, and executes its trials on copies.
+//   4. The rows of step 2 are restored, and the test gets its response.
 
 /// <summary>One call of <see cref="Trials.RunAsync"/>.</summary>
 internal sealed class TrialSession(string route, TrialOptions options, TestHosts hosts, DatabaseEvents events)
 {
+    private static readonly TimeSpan TurnTimeout = TimeSpan.FromSeconds(30);
+
     private readonly object _lock = new();
     private readonly Dictionary<string, Database> _databases = [];
     private readonly RowGaps _gaps = new();
@@ -35,12 +37,12 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
     private readonly RequestChoice _choice = new(route, options.OverlapsWith);
     private readonly RequestUndo _undo = new(events.Gate);
     private ExceptionDispatchInfo? _crash;
+    private Task _latestRequest = Task.CompletedTask;
     private bool _hasEnded;
 
     public async Task<string> RunAsync(Func<Task> test)
     {
         hosts.Handler.Value = HandleAsync;
-        events.Admitted += _undo.OnCall;
         try
         {
             await test();
@@ -63,8 +65,6 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         return text;
     }
 
-    private static Route RouteOf(WebRoute route) => Route.OfHttp(route.Method, route.Pattern);
-
     // The services of ASP.NET Core do not touch the application's rows.
     private static string? WorkerIn(IServiceProvider services) => services.GetServices<IHostedService>()
         .Select(static service => service.GetType())
@@ -76,7 +76,6 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         {
             _hasEnded = true;
             _undo.Execute();
-            events.Admitted -= _undo.OnCall;
             _databases.Values.ToList().ForEach(static database => database.Dispose());
         }
     }
@@ -89,52 +88,67 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         }
 
         RequestInterceptor? interceptor = null;
-        interceptor = new(application, server.Services, server.CreateHandler, arrival => ObserveAsync(arrival, context, interceptor!));
+        interceptor = new(application, server.Services, server.CreateHandler, arrival =>
+            arrival.Message is not null && _choice.MayChoose(context.Request.Method)
+                ? ForwardInTurnAsync(arrival, new RequestSender(context, interceptor!, hosts, events))
+                : arrival.Continue((_, status, _) => _choice.List(new(Number: 0, RequestSender.RouteOf(context)) { Status = status })));
         return interceptor.HandleAsync(context);
     }
 
-    private async Task ObserveAsync(WebArrival arrival, HttpContext context, RequestInterceptor interceptor)
+    // A parallel request of the test might keep a lock in memory while the search holds its calls. So the requests take turns. The timeout
+    // serves a test in which one request waits for another.
+    private async Task ForwardInTurnAsync(WebArrival arrival, RequestSender sender)
     {
-        var before = new SavedState(interceptor.Parts.SaveSessions);
-        var watch = new RequestWatch(call => Save(call, before, context));
-        (WebRoute Route, int Status, string[] Notes) end = (default, 0, []);
-        long earlierWrites = _undo.Writes;
-        events.Listener.Value = watch;
-        await arrival.Continue((route, status, notes) => end = (route, status, notes));
-        events.Listener.Value = null;
-        List<ObservedCall> calls = watch.End();
-        var observed = new ObservedRequest(Number: 0, RouteOf(end.Route))
+        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Task previous = Interlocked.Exchange(ref _latestRequest, turn.Task);
+        await previous.WaitAsync(TurnTimeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        WebAnswer response;
+        try
         {
-            Test = TestRequest.TestName,
-            Status = new PageNotes(end.Notes).MeaningOf(end.Status, () => calls.Exists(static call => call.Writes)),
-            Calls = calls,
-            Message = arrival.Message is var (method, url, headers, body)
-                ? new RequestMessage(method, url, headers, Convert.ToBase64String(body)) { Route = RouteOf(end.Route) }
-                : null,
-        };
-        if (_choice.IsTarget(observed.Route))
+            response = await ForwardAndSearchAsync(arrival, sender);
+        }
+        finally
         {
-            _undo.Add(watch, before, earlierWrites);
+            turn.SetResult();
         }
 
-        ExecutionContext? sender = TestHosts.SenderOf(context);
-        var request = new TestRequest(observed, before, (message, actor) => SendCopy(message, actor, interceptor, sender));
-        string? worker = WorkerIn(context.RequestServices);
+        await response.Relay();
+    }
+
+    private async Task<WebAnswer> ForwardAndSearchAsync(WebArrival arrival, RequestSender sender)
+    {
+        WebMessage message = arrival.Message!.Value;
+        string? worker = WorkerIn((IServiceProvider)sender.Host.Services);
+        var before = new SavedState(sender.Host.SaveSessions);
+        using var watch = new RequestWatch(events, call => Save(call, before, sender.Route));
+        WebAnswer response = await sender.SendAsync(watch, () => arrival.Send(message, static () => { }, arrival.ClientLeft));
+        List<ObservedCall> calls = watch.End();
+        if (sender.Route is not { } reached)
+        {
+            return response;
+        }
+
+        var observed = new ObservedRequest(Number: 0, reached)
+        {
+            Test = TestRequest.TestName,
+            Status = new PageNotes(response.Notes).MeaningOf(response.Status, () => calls.Exists(static call => call.Writes)),
+            Calls = calls,
+            Message = new(message.Method, message.Url, message.Headers, Convert.ToBase64String(message.Body)) { Route = reached },
+        };
 
         // The search blocks, and must inherit neither the context of this request nor a transaction.
         var searched = new TaskCompletionSource<Exception?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        new Thread(() => searched.SetResult(Search(request, watch.Obstacle, worker))) { Name = "trials" }.UnsafeStart();
-        if (await searched.Task is { InnerException: TimeoutException } hang)
-        {
-            // The next request of the test would probably hang too.
-            throw hang;
-        }
+        var request = new TestRequest(observed, before, sender);
+        new Thread(() => searched.SetResult(Search(request, watch, worker))) { Name = "trials" }.UnsafeStart();
+
+        // If a copy hangs, the next request of the test would probably hang too. So the test ends here.
+        return await searched.Task is { InnerException: TimeoutException } hang ? throw hang : response;
     }
 
-    // A middleware may use the database before the route is known.
-    private void Save(DatabaseCall call, SavedState state, HttpContext context)
+    private void Save(DatabaseCall call, SavedState state, Route? reached)
     {
-        if (context.GetEndpoint() is not null && !_choice.IsTarget(RouteOf(RouteNames.Of(context))))
+        // A middleware may use the database before the route is known.
+        if (reached is { } known && !_choice.IsTarget(known))
         {
             return;
         }
@@ -149,7 +163,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         using var outsideTransaction = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
         lock (_lock)
         {
-            if (!_hasEnded && !_report.IsDecided)
+            if (!_hasEnded)
             {
                 events.Gate.Exclusively([call.Database], () => state.Add(call.Database, DatabaseOf(call)));
             }
@@ -160,13 +174,18 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         _databases.GetValueOrDefault(call.Database) ?? (_databases[call.Database] = Database.Open(call.Context, call.Connection, _gaps));
 
     /// <summary>Returns the exception that has ended the search, if any.</summary>
-    private Exception? Search(TestRequest request, string? obstacle, string? worker)
+    private Exception? Search(TestRequest request, RequestWatch watch, string? worker)
     {
         lock (_lock)
         {
             try
             {
-                _report.Obstacle ??= _choice.IsTarget(request.Observed.Route) ? obstacle : null;
+                if (!_hasEnded && _choice.IsTarget(request.Observed.Route))
+                {
+                    _report.Obstacle ??= watch.Obstacle;
+                    _undo.Add(watch, request.Before);
+                }
+
                 if (!_hasEnded && !_report.IsDecided && _choice.Add(request) is var (target, partner))
                 {
                     _report.Worker ??= worker;
@@ -182,23 +201,6 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
                 _report.Obstacle ??= RequestWatch.ObstacleOf(exception);
                 return exception;
             }
-        }
-    }
-
-    // A test may keep its user or its fakes in the execution context, so a copy begins in that of the original.
-    private void SendCopy(RequestMessage message, Actor actor, RequestInterceptor interceptor, ExecutionContext? sender)
-    {
-        ExecutionContext.Run(sender ?? ExecutionContext.Capture()!, state => _ = SendAsync(), state: null);
-
-        // The scheduler owns this task: it waits for the response. The interceptor turns each failure into one.
-        async Task SendAsync()
-        {
-            events.Listener.Value = actor;
-            hosts.Handler.Value = (context, _) => interceptor.HandleAsync(context);
-            WebMessage copy = (message.Method, message.Url, [.. message.Headers], Convert.FromBase64String(message.Body));
-
-            // Old versions of TestServer run the handler on the thread of its client.
-            actor.Response = await Task.Run(() => interceptor.Parts.Send(copy, static () => { }, CancellationToken.None));
         }
     }
 }

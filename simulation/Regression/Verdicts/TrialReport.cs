@@ -50,7 +50,7 @@ internal sealed class TrialReport(TrialOptions options)
 
     private static IEnumerable<string> LinesOf(RouteCoverage route) =>
     [
-        $"{route.Route}: {MessageText.Count(route.Trials, "trial")}.",
+        $"{MessageText.Count(route.Trials, "trial")} of {route.Route}.",
         .. route.DescribeScope().Select(static line => $"  {line}"),
         .. from gap in route.Gaps
            where gap.Remedy != RequestGaps.UseSimulator && gap != RequestGaps.Unfinished

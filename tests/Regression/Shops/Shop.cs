@@ -12,6 +12,8 @@ internal sealed class Shop(WebApplication app) : IAsyncDisposable
 {
     public static TrialOptions Disposable => new() { DisposableDatabase = true, Output = static _ => { } };
 
+    public TestServer Server => app.GetTestServer();
+
     [ModuleInitializer]
     public static void Attach() => Trials.Attach();
 
