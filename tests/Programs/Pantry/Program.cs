@@ -4,6 +4,7 @@ using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Npgsql;
 using Pantry;
 
 const string Code = "48213";
@@ -11,12 +12,17 @@ const string Code = "48213";
 // Without the arguments, no setting of a WebApplicationFactory arrives before Build().
 WebApplicationBuilder builder = WebApplication.CreateBuilder();
 ConfigurationManager settings = builder.Configuration;
-string inCode = $"Data Source={settings["File"]}";
+
+// Only this code can read the escaped setting, so it stands for a connection string that is a constant.
+string inCode = Uri.UnescapeDataString(settings["Escaped"]!);
 settings.AddInMemoryCollection([new("ConnectionStrings:Pantry", inCode), new("ConnectionStrings:Cache", "cache.invalid")]);
 string? way = settings["Way"], configured = settings.GetConnectionString("Pantry");
+Lazy<NpgsqlDataSource> source = new(() => NpgsqlDataSource.Create(inCode));
 builder.Services.AddDbContext<PantryDb>(options => _ = way switch
 {
     "PostgreSql" => options.UseNpgsql(configured),
+    "data source in code" => options.UseNpgsql(source.Value),
+    "MariaDb in code" => options.UseMySql(inCode, MariaDbServerVersion.LatestSupportedServerVersion),
     "MariaDb" => options.UseMySql(configured, ServerVersion.AutoDetect(configured)),
     "in code" or "without context" => options.UseSqlite(inCode),
     _ => options.UseSqlite(configured),

@@ -46,7 +46,7 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
     [Theory]
     [InlineData("changed later", null, "PantryDb has a connection that cannot be redirected")]
     [InlineData("with cache", null, "The setting ConnectionStrings:Cache may lead to a real server")]
-    [InlineData("configured", "Host=db.invalid;Database=pantry", "Set SIMGRAPH_DATABASE_SERVER")]
+    [InlineData("configured", "Host=/no/such/socket;Database=pantry", "Set SIMGRAPH_DATABASE_SERVER")]
     public async Task What_has_no_substitute_is_refused(string way, string? configured, string reason)
     {
         var refusal = await Assert.ThrowsAsync<InconclusiveException>(() => RunAsync(Sound, SetupOf(way, configured)));
@@ -82,39 +82,33 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
 
     [Theory]
     [Slow]
-    [InlineData(Provider.PostgreSql, "SELECT datname::text FROM pg_database")]
-    [InlineData(Provider.MariaDb, "SHOW DATABASES")]
-    public async Task A_server_keeps_the_real_database_and_loses_the_scratch_one(Provider provider, string listDatabases)
+    [InlineData(Provider.PostgreSql, "PostgreSql")]
+    [InlineData(Provider.PostgreSql, "data source in code")]
+    [InlineData(Provider.MariaDb, "MariaDb")]
+    [InlineData(Provider.MariaDb, "MariaDb in code")]
+    public async Task A_server_keeps_the_real_database_and_loses_the_scratch_one(Provider provider, string way)
     {
+        string listDatabases = provider == Provider.PostgreSql ? "SELECT datname::text FROM pg_database" : "SHOW DATABASES";
         var options = new DbContextOptionsBuilder();
         servers.NewDatabase(provider)(options);
         await using var real = new DbContext(options.Options);
         string? server = real.Database.GetConnectionString();
         await real.Database.ExecuteSqlRawAsync("CREATE TABLE kept AS SELECT 7 AS number", TestContext.Current.CancellationToken);
 
-        await Assert.ThrowsAsync<FindingException>(() => RunAsync(Faulty, SetupOf($"{provider}", server, server)));
+        await Assert.ThrowsAsync<FindingException>(() => RunAsync(Faulty, SetupOf(way, server, server)));
 
         Assert.Equal([7], real.Database.SqlQueryRaw<int>("SELECT number FROM kept"));
         Assert.Contains("simgraph_", _scratch, StringComparison.Ordinal);
         Assert.DoesNotContain("simgraph_", string.Join(' ', real.Database.SqlQueryRaw<string>(listDatabases)), StringComparison.Ordinal);
     }
 
-    private ApplicationOptions SetupOf(string way, string? configured = null, string? server = null)
+    private ApplicationOptions SetupOf(string way, string? configured = null, string? server = null) => new()
     {
-        var setup = new ApplicationOptions
-        {
-            DatabaseServer = server,
-            Settings = { ["Way"] = way, ["File"] = _realFile },
-            ConfigureServices = services => services.AddOptions<HostOptions>()
-                .Configure<IConfiguration>((_, settings) => _scratch = settings.GetConnectionString("Pantry")),
-        };
-        if (configured is not null)
-        {
-            setup.Settings["ConnectionStrings:Pantry"] = configured;
-        }
-
-        return setup;
-    }
+        DatabaseServer = server,
+        Settings = { ["Way"] = way, ["Escaped"] = Uri.EscapeDataString(configured ?? $"Data Source={_realFile}") },
+        ConfigureServices = services => services.AddOptions<HostOptions>()
+            .Configure<IConfiguration>((_, settings) => _scratch = settings.GetConnectionString("Pantry")),
+    };
 
     private async Task<string> RunAsync(string route, ApplicationOptions setup)
     {
