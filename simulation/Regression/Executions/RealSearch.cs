@@ -71,7 +71,11 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 
         CoverageGap[] fatal = [RequestGaps.NotRepeatable, RequestGaps.Unconfirmed, RequestGaps.UnknownRows];
         IEnumerable<CoverageGap> obstacles =
-            from log in _search.Logs from gap in log.Coverage.Gaps where log.Tried.Count == 0 || fatal.Contains(gap) select gap;
+            from log in _search.Logs
+            from gap in log.Coverage.Gaps
+            where log.Tried.Count == 0 || fatal.Contains(gap)
+            orderby gap.Remedy == RequestGaps.UseSimulator
+            select gap;
         if ((DependsOnSpeed ? LateCalls : obstacles.FirstOrDefault()) is { } obstacle)
         {
             throw new InconclusiveException($"{Route} could not be checked. {obstacle.Reason} {obstacle.Remedy}");

@@ -6,8 +6,8 @@ namespace SimGraph.Regression.Executions;
 /// <summary>A successful request of the test, with the means to repeat it.</summary>
 /// <param name="Observed">What it has done.</param>
 /// <param name="Before">The state in which it began.</param>
-/// <param name="Sender">Reaches its host.</param>
-internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, RequestSender Sender)
+/// <param name="Forwarder">Reaches its host.</param>
+internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, RequestForwarder Forwarder)
 {
     /// <summary>The search tells tests apart by their names, and there is only one.</summary>
     public const string TestName = "the test";
@@ -15,7 +15,7 @@ internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, 
     /// <summary>Begins to send a copy or a partner. The actor gets its calls and its response.</summary>
     public void Start(RequestMessage message, Actor actor)
     {
-        if (Sender.Host.Stopping.IsCancellationRequested)
+        if (Forwarder.Host.Stopping.IsCancellationRequested)
         {
             throw new InconclusiveException("The host has stopped during the trials. If the test has a timeout, make it longer.");
         }
@@ -25,6 +25,6 @@ internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, 
 
         // The scheduler owns this task: it waits for the response.
         async Task SendAsync() =>
-            actor.Response = await Sender.SendAsync(actor, () => Sender.Host.Send(copy, static () => { }, CancellationToken.None));
+            actor.Response = await Forwarder.SendAsync(actor, () => Forwarder.Host.Send(copy, static () => { }, CancellationToken.None));
     }
 }

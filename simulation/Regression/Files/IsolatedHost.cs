@@ -50,6 +50,9 @@ internal sealed class IsolatedHost(ReferencedProject project, Isolation isolatio
             // The factory finds the application by the assembly of its type argument.
             Type factory = typeof(Factory<>).MakeGenericType(project.Assembly.EntryPoint!.DeclaringType!);
             _factory = (IFactory)Activator.CreateInstance(factory, this)!;
+
+            // The callbacks of a response run outside all middleware, and must be isolated too.
+            _factory.Server.PreserveExecutionContext = true;
             return _factory.Server;
         }
         finally

@@ -50,7 +50,11 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         catch (Exception exception) when (_choice.HasChosen)
         {
             // The copies have reached the test's fakes and caches too, so an assertion such as "one mail is sent" may fail now.
-            _report.Notes.Add($"The rest of the test is not judged. After the trials, it has failed: {exception.Message.Split('\n')[0]}");
+            string cause = exception.Message.Split('\n')[0];
+            if (cause != _report.Obstacle)
+            {
+                _report.Notes.Add($"The rest of the test is not judged. After the trials, it has failed: {cause}");
+            }
         }
         finally
         {
@@ -90,14 +94,14 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         RequestInterceptor? interceptor = null;
         interceptor = new(application, server.Services, server.CreateHandler, arrival =>
             arrival.Message is not null && _choice.MayChoose(context.Request.Method)
-                ? ForwardInTurnAsync(arrival, new RequestSender(context, interceptor!, hosts, events))
-                : arrival.Continue((_, status, _) => _choice.List(new(Number: 0, RequestSender.RouteOf(context)) { Status = status })));
+                ? ForwardInTurnAsync(arrival, new RequestForwarder(context, interceptor!, hosts, events))
+                : arrival.Continue((_, status, _) => _choice.List(new(Number: 0, RequestForwarder.RouteOf(context)) { Status = status })));
         return interceptor.HandleAsync(context);
     }
 
     // A parallel request of the test might keep a lock in memory while the search holds its calls. So the requests take turns. The timeout
     // serves a test in which one request waits for another.
-    private async Task ForwardInTurnAsync(WebArrival arrival, RequestSender sender)
+    private async Task ForwardInTurnAsync(WebArrival arrival, RequestForwarder forwarder)
     {
         var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Task previous = Interlocked.Exchange(ref _latestRequest, turn.Task);
@@ -105,7 +109,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         WebAnswer response;
         try
         {
-            response = await ForwardAndSearchAsync(arrival, sender);
+            response = await ForwardAndSearchAsync(arrival, forwarder);
         }
         finally
         {
@@ -115,15 +119,15 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         await response.Relay();
     }
 
-    private async Task<WebAnswer> ForwardAndSearchAsync(WebArrival arrival, RequestSender sender)
+    private async Task<WebAnswer> ForwardAndSearchAsync(WebArrival arrival, RequestForwarder forwarder)
     {
         WebMessage message = arrival.Message!.Value;
-        string? worker = WorkerIn((IServiceProvider)sender.Host.Services);
-        var before = new SavedState(sender.Host.SaveSessions);
-        using var watch = new RequestWatch(events, call => Save(call, before, sender.Route));
-        WebAnswer response = await sender.SendAsync(watch, () => arrival.Send(message, static () => { }, arrival.ClientLeft));
+        string? worker = WorkerIn((IServiceProvider)forwarder.Host.Services);
+        var before = new SavedState(forwarder.Host.SaveSessions);
+        using var watch = new RequestWatch(events, call => Save(call, before, forwarder.Route));
+        WebAnswer response = await forwarder.SendAsync(watch, () => arrival.Send(message, static () => { }, arrival.ClientLeft));
         List<ObservedCall> calls = watch.End();
-        if (sender.Route is not { } reached)
+        if (forwarder.Route is not { } reached)
         {
             return response;
         }
@@ -138,7 +142,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
 
         // The search blocks, and must inherit neither the context of this request nor a transaction.
         var searched = new TaskCompletionSource<Exception?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var request = new TestRequest(observed, before, sender);
+        var request = new TestRequest(observed, before, forwarder);
         new Thread(() => searched.SetResult(Search(request, watch, worker))) { Name = "trials" }.UnsafeStart();
 
         // If a copy hangs, the next request of the test would probably hang too. So the test ends here.

@@ -8,7 +8,7 @@ using SimGraph.TestRunner.Web;
 namespace SimGraph.Regression.Hosts;
 
 /// <summary>Forwards a request of the test to the application, and later sends its copies.</summary>
-internal sealed class RequestSender(HttpContext arrived, RequestInterceptor interceptor, TestHosts hosts, DatabaseEvents events)
+internal sealed class RequestForwarder(HttpContext arrived, RequestInterceptor interceptor, TestHosts hosts, DatabaseEvents events)
 {
     // A test may keep its user or its fakes in the execution context, or set them with TestServer.SendAsync.
     private readonly ExecutionContext _context = TestHosts.SenderOf(arrived);
