@@ -63,6 +63,14 @@ internal sealed record ObservedCall(string Name, string Text)
 
     public CallAuthor Author { get; init; }
 
+    /// <summary>Whether a relational provider of EF Core makes it.</summary>
+    public bool IsOfEfCore { get; init; }
+
+    /// <summary>Whether Kestrel serves its request, and no <c>TestServer</c>.</summary>
+    public bool IsOnKestrel { get; init; }
+
+    public DatabaseLifetime Lifetime { get; init; }
+
     /// <summary>The package that has called the user's outermost method, such as a message bus. Only the first execution has it.</summary>
     public string? Dispatcher { get; init; }
 

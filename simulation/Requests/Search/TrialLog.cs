@@ -2,6 +2,7 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
@@ -44,6 +45,9 @@ internal sealed class TrialLog(Route route)
     public IReadOnlyCollection<RequestTrial> Tried => _causes.Keys;
 
     public List<SearchRun> Confirmed { get; } = [];
+
+    /// <summary>The failed <see cref="RealTimeTrials"/>. One may give a test to a finding whose own trial needs the simulator.</summary>
+    public List<RequestFinding> FailedInRealTime { get; } = [];
 
     /// <summary>The tables that any execution has changed.</summary>
     public SortedSet<string> Tables { get; } = new(StringComparer.Ordinal);
@@ -89,6 +93,13 @@ internal sealed class TrialLog(Route route)
         if (result.IsVoid)
         {
             return;
+        }
+
+        // The own run of a trial overrules its screening.
+        FailedInRealTime.RemoveAll(known => known.Trial == result.Trial);
+        if (verdict is not null && RealTimeTrials.Include(result.Trial))
+        {
+            FailedInRealTime.Add(new RequestFinding(plan, result, verdict));
         }
 
         _scope.AddRange([.. TrialScope.Of(result, plan).Except(_scope)]);

@@ -1,6 +1,8 @@
 using SimGraph.Hosting.Driver.Scenarios;
+using SimGraph.Hosting.Testing.Driver.Applications;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Driver.Regressions;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -15,15 +17,17 @@ namespace SimGraph.Soak.Commands;
 /// <summary>Shrinks one failure for as long as the user wants, and prints the result.</summary>
 internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Terminal terminal)
 {
+    private const string IsTestAlready = "this run is a test already; `simgraph test` checks its repair";
+
     public bool IsVerbose { get; init; }
 
     public int Run(string artifactFolder, string? testFile, ResultFiles files)
     {
         terminal.Out.WriteLine($"{RunCapture.TitleOf(target.Scenario, target.Profile, target.Case.Seed)}: "
             + $"for {Quantity.Time(options.Time)} at most, {options.Jobs} at a time");
-        if (testFile is not null && target.Case.Plan is TestPlan)
+        if (testFile is not null && target.Case.Plan is TestPlan { Test.Target: null, Faults: [], Http: null })
         {
-            throw new UsageException("--test: this run is a test already; `simgraph test` checks its repair");
+            throw new UsageException($"--test: {IsTestAlready}");
         }
 
         if (testFile is not null && target.Scenario is TestScenario)
@@ -31,7 +35,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
             throw new UsageException("--test: this scenario is a test already; SIMGRAPH_REPLAY=FILE makes it replay the shrunk run");
         }
 
-        if (testFile is not null && !RegressionTestFile.Supports(target.Case))
+        if (testFile is not null && target.Case.Plan is not TestPlan && !RegressionTestFile.Supports(target.Case))
         {
             throw new UsageException("--test: the system of this run was read from no Compose file, so a test cannot load it");
         }
@@ -56,7 +60,8 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         files.Publish(RunSummary.Option, ShrinkSummary.Of(report).ToJson);
         if (testFile is not null)
         {
-            string test = RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile);
+            string test = report.Smallest.Plan is TestPlan plan ? MethodOf(shown, plan)
+                : RegressionTestFile.TextOf(target.Scenario, report.Smallest, report.Last.Result.Violation!, testFile);
             OutputFile.Write("--test", testFile, test);
         }
 
@@ -70,6 +75,29 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
 
         // An interrupted search still saves its partial result.
         return terminal.Interrupted.IsCancellationRequested ? ExitCodes.Interrupted : ExitCodes.Held;
+    }
+
+    /// <summary>Returns the test of a finding of <c>test --faults</c>, and saves the generated requests that it plays.</summary>
+    /// <exception cref="UsageException">The finding has no such test.</exception>
+    private string MethodOf(ShownFailure shown, TestPlan plan)
+    {
+        var scenario = (HostedScenario)target.Scenario;
+        var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = terminal.Interrupted };
+        IEnumerable<FailedTrial> others = FailedTrial.Beside(plan, next => scenario.Run(quiet, next, scenario.Warm, print: null));
+        TestFinding? finding = TestRecording.FindingOf(shown, plan, others);
+        if (finding?.Regression?.Code is null)
+        {
+            string reason = finding?.Regression is null ? IsTestAlready : RegressionText.ObstaclesOf(finding).First();
+            throw new UsageException($"--test: {reason}");
+        }
+
+        if (plan.Http?.FileOf(finding.Run.Tests[^1]) is { } played)
+        {
+            var folder = new RequestFolder($"{Path.ChangeExtension(shown.Recording, null)}-requests");
+            finding = finding with { RequestFile = folder.Write(plan.Http.Generated)[played.Name] };
+        }
+
+        return $"{RegressionText.SourceOf(finding)}\n";
     }
 
     private (ShrinkReport Report, ShownFailure? Shown) Search(string folder)

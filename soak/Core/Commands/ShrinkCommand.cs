@@ -16,14 +16,16 @@ internal static class ShrinkCommand
         """
         Makes a failed run as small as possible: fewer machines, clients, operations, faults, unusual options and random choices,
         while the same check still fails.
-        Writes a recording, which can be shrunk further, and an xunit test. Exit codes: 0 shrunk, 1 wrong usage, or the run does
-        not fail, 130 interrupted.
+        Writes a recording, which can be shrunk further, and an xunit test. For a finding of `test --faults`, the test is a method
+        that you paste into your test class, and that runs without the simulator.
+        Exit codes: 0 shrunk, 1 wrong usage, or the run does not fail or can have no test, 130 interrupted.
         """;
 
     public static Example[] Examples { get; } =
     [
         new("simgraph shrink artifacts/cluster-swarm-42.simgraph --test Bug.cs", "a recorded failure, and a test of it"),
         new("simgraph shrink artifacts/host-swarm-7.simgraph --test Tests/Bug.cs", "the same for hosted programs"),
+        new("simgraph shrink artifacts/post-orders-overlap.simgraph --test test.txt", "the regression test of a request"),
         new("simgraph shrink 42 --scenario fanout --profile brutal", "a seed"),
         new("simgraph shrink artifacts/cluster-swarm-42-shrunk.simgraph --time 10m", "continue to shrink an earlier result"),
     ];
@@ -36,7 +38,7 @@ internal static class ShrinkCommand
         Option<TimeSpan> time = Parsing.TimeOption(TimeSpan.FromSeconds(60), "Time limit, such as 30s or 5m.");
         Option<int?> jobs = CampaignArguments.Jobs();
         Option<string> artifacts = CampaignArguments.Artifacts("Folder for the recording of the shrunk run.");
-        var test = new Option<string?>("--test") { Description = "Write an xunit test of it to this file.", HelpName = "FILE.cs" };
+        var test = new Option<string?>("--test") { Description = "Write a test of it to this file.", HelpName = "FILE.cs" };
         Option<string?> summary = ResultArguments.FileOption(RunSummary.Option, "Also write the result to this file, as JSON.");
         Option<bool> verbose = ReportArguments.VerboseOption();
         var command = new Command(

@@ -26,6 +26,11 @@ internal static class SuiteView
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
         WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], terminal.Out);
         WriteCoverage(report, terminal.Out);
+        if (ranks.SelectMany(static rank => rank).SelectMany(RegressionText.NotesOf).Any())
+        {
+            terminal.Out.WriteLine(RegressionText.Reference);
+        }
+
         if (page is not null)
         {
             terminal.Out.WriteLine($"Page: {TestText.Line(page)}");
@@ -47,7 +52,8 @@ internal static class SuiteView
     public static void WriteFinding(TestFinding finding, Terminal terminal)
     {
         terminal.Out.WriteLine();
-        ReportView.Write(FindingText.Abridge(finding with { Result = Shortened(finding.Result) }, MessageLinesMax), terminal);
+        Finding abridged = FindingText.Abridge(finding with { Result = Shortened(finding.Result) }, MessageLinesMax);
+        ReportView.Write(abridged with { Notes = [.. abridged.Notes, .. RegressionText.NotesOf(finding)] }, terminal);
     }
 
     /// <summary>Prints the failure of a single run, with its whole message.</summary>

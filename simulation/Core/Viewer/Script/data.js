@@ -38,7 +38,7 @@
  * @typedef {Record<'name' | 'column' | 'actual' | 'expected', string>} Row
  * @typedef {{actual: string, expected: string, rows: Row[], omitted: number}} RowTable
  * @typedef {{path: string, lines: {number: number, parts: string[], steps: ?number[]}[]}} Excerpt
- * @typedef {Record<'id' | 'rank' | 'title' | 'command', string>
+ * @typedef {Record<'id' | 'rank' | 'title' | 'command' | 'test', string> & {testObstacles: string[]}
  *     & {basis: ?{isWitnessed: boolean, sentence: string}, place: ?string, repair: ?string, sameColumn: string[]}
  *     & {explanation: string[], steps: Step[], rows: ?RowTable, sources: Excerpt[], threads: ?string}} Finding
  * @typedef {{name: string, state: string, scope: string[], gaps: string[],

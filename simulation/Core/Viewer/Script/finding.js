@@ -14,6 +14,8 @@ export function findingView(finding) {
     }
     parts.push(...commandBlock('Reproduce', command));
     if (command && !threads) parts.push(element('p', 'quiet', 'Add --picture run.html to see the threads of this run.'));
+    parts.push(...commandBlock('Regression test', finding.test));
+    parts.push(...finding.testObstacles.map(sentence => element('p', 'quiet', sentence)));
     if (sources.length > 0) parts.push(element('h2', '', 'Your code'), ...sources.map(excerptView));
     return parts;
 }

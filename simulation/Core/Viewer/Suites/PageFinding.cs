@@ -30,6 +30,12 @@ internal sealed record PageFinding(string Id, string Rank, string Title)
 
     public string Command { get; init; } = string.Empty;
 
+    /// <summary>The source code of its regression test; empty if it has none.</summary>
+    public string Test { get; init; } = string.Empty;
+
+    /// <summary>Sentences that say why it has no such test.</summary>
+    public IReadOnlyList<string> TestObstacles { get; init; } = [];
+
     /// <summary>The <see cref="PageData"/> of its run; null if the events have not been collected.</summary>
     public byte[]? Threads { get; init; }
 }

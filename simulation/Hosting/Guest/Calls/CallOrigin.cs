@@ -13,11 +13,17 @@ internal sealed record CallOrigin(int Owner, List<SourceFrame> Frames)
 
     public CallAuthor Author { get; init; }
 
+    public bool IsOfEfCore { get; init; }
+
+    public bool IsOnKestrel { get; init; }
+
     public ObservedCall AddTo(ObservedCall call) => call with
     {
         Owner = Owner,
         Stack = Frames.ToArray(),
         Author = Author,
+        IsOfEfCore = IsOfEfCore,
+        IsOnKestrel = IsOnKestrel,
         Worker = Frames.LastOrDefault()?.Method,
         Handler = Frames.Find(frame => frame.Method == Handler),
     };

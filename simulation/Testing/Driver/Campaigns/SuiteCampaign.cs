@@ -2,6 +2,7 @@ using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+using SimGraph.Hosting.Testing.Driver.Regressions;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
@@ -206,6 +207,8 @@ internal sealed class SuiteCampaign(
         TestFinding[][] groups = ColumnGroups.Of(findings.Where(finding => finding.Request is not null && !_options.Accepts(finding)));
         TestFinding[] JoinedWith(TestFinding finding) => [.. Array.Find(groups, group => group.Contains(finding))?.Except([finding]) ?? []];
         findings = Array.ConvertAll(findings, finding => finding.Among(findings, coverage, source.Searches.SendersOf, JoinedWith(finding)));
+        var printer = new TestPrinter(assembly.Path, assembly.Plan.Http);
+        findings = Array.ConvertAll(findings, one => one with { Regression = printer.Print(one.Run, one.Result, one.OtherTrials) });
         review.Record(findings);
         KnownDifferences.AddTo(findings, assembly.Path);
         return Array.ConvertAll(unrepeatable is null ? findings : [.. findings, unrepeatable], _options.FailOn.Apply);

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rules;
 using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Testing.Driver.Regressions;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
@@ -49,6 +50,12 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
 
     /// <summary>Null unless a trial has broken a rule. It has all that reports say about the request.</summary>
     public RequestFinding? Request => Result.Finding;
+
+    /// <summary>The trials of its requests from which its <see cref="Regression"/> may come, beside its own.</summary>
+    public IReadOnlyList<FailedTrial> OtherTrials { get; init; } = [];
+
+    /// <summary>Null until its campaign has ended, and if it needs no fault.</summary>
+    public PrintedTest? Regression { get; init; }
 
     /// <summary>For a race or a deadlock between requests: the routes that have shown it.</summary>
     public IReadOnlyList<Route> RacingRoutes { get; init; } = [];

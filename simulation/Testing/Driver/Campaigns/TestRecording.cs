@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Testing.Driver.Failures;
+using SimGraph.Hosting.Testing.Driver.Regressions;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -15,7 +16,10 @@ namespace SimGraph.Hosting.Testing.Driver.Campaigns;
 internal static class TestRecording
 {
     /// <summary>Returns the finding of a replayed run; null unless its tests have failed.</summary>
-    public static TestFinding? FindingOf(ShownFailure? shown, TestPlan? plan)
+    /// <param name="shown">The failure of the run.</param>
+    /// <param name="plan">Its plan.</param>
+    /// <param name="others">See <see cref="TestFinding.OtherTrials"/>.</param>
+    public static TestFinding? FindingOf(ShownFailure? shown, TestPlan? plan, params IEnumerable<FailedTrial> others)
     {
         if (plan is null || TestResults.Of(shown?.Outcome?.Result) is not { IsFailure: true } result)
         {
@@ -28,6 +32,7 @@ internal static class TestRecording
         {
             Command = shown!.Run.Repeat,
             Sources = new(plan.WorkloadPath() is { } assembly ? [assembly] : []),
+            Regression = plan.WorkloadPath() is { } tests ? new TestPrinter(tests, plan.Http).Print(run, result, others) : null,
         };
     }
 

@@ -87,7 +87,13 @@ internal sealed class CallOrigins
         bool isSentByCopy = Context is CallOwners.Request or CallOwners.Other && library is not { HasLoop: true };
         if (isSentByCopy && Recall?.Invoke(call) is { } known)
         {
-            return new CallOrigin(Context, [.. known.Stack]) { Handler = known.Handler?.Method, Author = known.Author };
+            return new CallOrigin(Context, [.. known.Stack])
+            {
+                Handler = known.Handler?.Method,
+                Author = known.Author,
+                IsOfEfCore = known.IsOfEfCore,
+                IsOnKestrel = known.IsOnKestrel,
+            };
         }
 
         LogicalStack stack = _stacks.Walk();
@@ -131,6 +137,9 @@ internal sealed class CallOrigins
 
     private static bool SendsByItself(ClientLibrary library, LogicalStack stack) =>
         stack.Frames is [] && !stack.Examine(library.IsCalledIn);
+
+    private static bool HasModule(LogicalStack stack, string name) =>
+        stack.Examine(methods => methods.Select(static method => method.Module).Distinct().Any(module => module.ScopeName == name));
 
     private List<MethodBase> OwnMethodsIn(LogicalStack stack) =>
         stack.Examine(methods => methods.Where(method => _watch.Process.OwnCode.Contains(method.DeclaringType)).ToList());
@@ -227,6 +236,8 @@ internal sealed class CallOrigins
             {
                 Handler = frames is [] ? null : stack.Examine(HandlerIn),
                 Author = MayOwn ? AuthorOf(stack) : default,
+                IsOfEfCore = MayOwn && HasModule(stack, "Microsoft.EntityFrameworkCore.Relational.dll"),
+                IsOnKestrel = MayOwn && HasModule(stack, "Microsoft.AspNetCore.Server.Kestrel.Core.dll"),
             };
             return () => known;
         }

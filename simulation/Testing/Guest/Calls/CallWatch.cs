@@ -111,6 +111,9 @@ internal sealed class CallWatch : ICallWatch
     /// <summary>Receives the server of each new connection, and of all bytes in either direction.</summary>
     public Action<Machine>? Contacting { get; set; }
 
+    /// <summary>Whether a server exists only for the tests, also outside the simulator.</summary>
+    public Predicate<Machine> IsTemporary { get; set; } = static _ => false;
+
     /// <summary>Returns the calls with an <see cref="ObservedCall.Effect"/>, once for each idempotency key.</summary>
     public static List<ObservedCall> EffectsOf(IEnumerable<ObservedCall> calls)
     {
@@ -229,6 +232,7 @@ internal sealed class CallWatch : ICallWatch
         {
             Step = world.Scheduler.Steps,
             At = world.Now,
+            Lifetime = running.Server is { } server && IsTemporary(server) ? DatabaseLifetime.Temporary : call.Lifetime,
             IsOfReplica = running.Host is { IsReplica: true },
             Dispatcher = ProbesWrites && call.Writes ? Origins.FindDispatcher() : null,
         };

@@ -1,8 +1,10 @@
 using System.Globalization;
 using System.Runtime.InteropServices;
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
+using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Simulation.Faults;
@@ -12,7 +14,7 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Hosting.Testing.Guest.Calls;
 
 /// <summary>Observes the statements of SQLite. Nothing can be lost on the way to a library, but its database can be locked.</summary>
-internal sealed class SqliteCalls(CallWatch watch)
+internal sealed partial class SqliteCalls(CallWatch watch)
 {
     private const int Busy = 5, Locked = 6, Row = 100, Done = 101;
     private const int RunningMax = 64;
@@ -24,6 +26,10 @@ internal sealed class SqliteCalls(CallWatch watch)
 
     private readonly List<Execution> _running = [];
     private readonly TextCache<SqlStatement[]> _statements = Caller.Unsimulated(SqlStatement.NewCache);
+
+    // The names come from Path.GetTempFileName or from a GUID. A file with a fixed name may be the developer's, even in that folder.
+    [GeneratedRegex("^" + ProgramUser.TemporaryFolder + @"/(tmp\w{6}\.tmp|.*[0-9a-f]{8}(-?[0-9a-f]{4}){6})")]
+    private static partial Regex TemporaryFile { get; }
 
     private SqliteLibraries Sqlite => watch.Process.Assemblies.Sqlite;
 
@@ -70,6 +76,13 @@ internal sealed class SqliteCalls(CallWatch watch)
     private static bool UsesLatestWrite(ObservedCall call) => call.Statements.Any(static sql =>
         sql.Text.Contains("last_insert_rowid", StringComparison.OrdinalIgnoreCase)
         || sql.Text.Contains("changes(", StringComparison.OrdinalIgnoreCase));
+
+    private static DatabaseLifetime LifetimeOf(string file) => file switch
+    {
+        [] => DatabaseLifetime.InMemory,
+        _ when Caller.Unsimulated(() => TemporaryFile.IsMatch(file)) => DatabaseLifetime.Temporary,
+        _ => DatabaseLifetime.Unknown,
+    };
 
     private bool IsShared(nint connection) =>
         Text("sqlite3_db_filename", connection) is [] && !Sqlite.Connections.Contains((connection, watch.Owner.Value));
@@ -118,7 +131,11 @@ internal sealed class SqliteCalls(CallWatch watch)
         string? withValues = watch.Origins.MayOwn ? Expand(statement) : null;
         SqlSecrets? secrets = withValues is null ? null : Caller.Unsimulated(() => new SqlSecrets(withValues));
         ObservedCall? call = secrets is null ? null : Caller.Unsimulated(() => Describe(sql, withValues!, secrets));
-        call = call is null ? null : call with { IsInTransaction = !Is("sqlite3_get_autocommit", connection) };
+        call = call is null ? null : call with
+        {
+            IsInTransaction = !Is("sqlite3_get_autocommit", connection),
+            Lifetime = LifetimeOf(Text("sqlite3_db_filename", connection)),
+        };
         if (call is null || watch.Add(call with { Faults = FaultsOf(call, statement, connection) }) is not { } entry)
         {
             return null;

@@ -56,6 +56,8 @@ internal sealed class Container(string id, string name, JsonObject config, Machi
 
     public bool IsRunning { get; private set; }
 
+    public bool IsOfTestcontainers { get; } = config["Labels"].Members().ContainsKey("org.testcontainers");
+
     public bool IsPaused => Replica is { Machine.IsPaused: true };
 
     public bool HasStarted => _startedAt != default;

@@ -62,6 +62,9 @@ internal sealed class ContainerEngine
     public uint[]? Resolve(Machine client, string name) => ContainerOn(client) is { } container && name != "localhost"
         ? [.. _objects.MachinesNamed(container, name.TrimEnd('.')).Select(MachineAddresses.Of)] : null;
 
+    /// <summary>Whether Testcontainers has started a machine. A container of Aspire may have the developer's own volume.</summary>
+    public bool IsTemporary(Machine machine) => ContainerOn(machine) is { IsOfTestcontainers: true };
+
     /// <summary>Returns where a new process of a machine prints.</summary>
     public IProgramOutput Watch(Machine machine, IProgramOutput next)
     {

@@ -116,6 +116,7 @@ internal sealed class TestRunExtension(TestPlan plan, string runners, ParentChan
         if (test.Job is { } job)
         {
             observed = new ObservedProcess(_tests, _system!.Calls, server => ServerVariables.Of(_system!.Machines.ReplicaOf(server)));
+            observed.Calls.IsTemporary = server => _engine?.IsTemporary(server) == true;
             JobExecution.Attach(observed, job);
             files?.Attach(observed);
         }

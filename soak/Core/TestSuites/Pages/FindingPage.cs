@@ -39,6 +39,8 @@ internal static class FindingPage
             Rows = finding.Request?.Verdict.Rows,
             Sources = [.. SourceReader.ExcerptsOf(places, finding.Result.SecretFiles)],
             Command = finding.Command,
+            Test = RegressionText.SourceOf(finding),
+            TestObstacles = [.. RegressionText.ObstaclesOf(finding)],
             Threads = hasThreads && run.Events is not [] ? PageData.Encode(run, described.Heading, string.Join('\n', explanation)) : null,
         };
     }

@@ -6,6 +6,7 @@ using SimGraph.Hosting.Requests.Search;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Regressions;
 using SimGraph.Hosting.Testing.Driver.Results;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Kernel;
@@ -243,6 +244,8 @@ internal sealed class RequestSearches
         {
             Failures = cause.Logs.Sum(log => log.TrialsWith(shown.Failure.Signature)),
             Runs = cause.Logs.Sum(static log => log.Tried.Count),
+            OtherTrials =
+                [.. from log in cause.Logs from failed in log.FailedInRealTime select new FailedTrial(log.Confirmed[^1].Tests, failed)],
             RacingRoutes = cause.Finding is null ? [.. cause.Logs.Select(static log => log.Route).Distinct()] : [],
         };
     }
