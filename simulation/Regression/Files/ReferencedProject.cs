@@ -22,7 +22,7 @@ internal sealed class ReferencedProject
 
         // The build writes the manifest. On a machine without the sources, the output folder has copies of the settings.
         string? listed = File.Exists(manifest) ? (string?)JsonNode.Parse(File.ReadAllText(manifest))?[Assembly.FullName!] : null;
-        Folder = Directory.Exists(listed) ? listed : output;
+        Folder = Directory.Exists(listed) ? Path.GetFullPath(listed) : output;
     }
 
     public Assembly Assembly { get; }
