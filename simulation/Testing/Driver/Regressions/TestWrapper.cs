@@ -45,7 +45,7 @@ internal sealed class TestWrapper(CompiledTests compiled, string[] tests, string
             + $"{text.Qualify(PrintedTest.Package)}.Trials.RunAsync({route}, {DelegateOf(text)}{options});");
         string?[] instructions =
         [
-            $"If {model.Name} cannot run twice on one database, make it a private method without attributes.",
+            $"If {model.Name} cannot run twice on one database, give each of the two tests its own.",
             model.HasParameters ? "Keep only the arguments with which the request succeeds." : null,
             code.Contains(Secrets.Mask, StringComparison.Ordinal) ? $"Replace {Secrets.Mask} with the values of {model.Name}." : null,
         ];
