@@ -9,7 +9,7 @@ internal static class RequestGaps
     private const string Assert = "Check it in the test, after the request.";
 
     public static CoverageGap Unfinished =>
-        new(GapKind.Unfinished, "The search has ended before all trials.", "Let it finish, with a longer --time if it has one.");
+        new(GapKind.Unfinished, "The search has ended before all trials.", "Let it finish, with a longer --time or --cpu-time if it has one.");
 
     public static CoverageGap NoSuccess =>
         NotTried("No request of a passing test has succeeded.", "Add a test of its successful case, or let the existing one pass.");

@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Requests.Search;
 
 // This is the algorithm of `simgraph test --faults`, and the method Next shows it. The search executes nothing: its caller reports each
 // test that has run, asks for runs, and completes each with its result. Several runs may be under way, but only one for each request.
-// Inside a run, Screening reaches the application through IApplication, and a confirmation executes one trial in the same way.
+// Inside a run, both a screening and a confirmation reach the application through IApplication.
 //
 // In a large application, no time limit suffices for all trials. So the search goes over all requests in passes, and the first pass has
 // the trials that find most defects. PlannedTrial assigns the passes, and RouteSchedule orders the requests within one.

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Faults;
@@ -65,6 +66,8 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
         RunUntil(second);
         return result with { Second = TakeOutcome(200) };
     }
+
+    public TrialResult? Confirm(ConfirmJob job) => Enter(job.Plan.State) ? Execute(job.Trial, job.Plan) : null;
 
     public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => throw new NotSupportedException("It has no HTTP request.");
 

@@ -83,7 +83,7 @@ internal sealed class FakeSuite(params string[] faulty)
 
     private JobResult Confirm(ConfirmJob job)
     {
-        var report = new ConfirmReport(new FakeApplication(job.Plan, faulty).Execute(job.Trial, job.Plan));
+        var report = new ConfirmReport(new FakeApplication(job.Plan, faulty).Confirm(job));
         return new JobResult(report) { Finding = RefutesSuspects ? null : job.Judge(report, testFailure: null) };
     }
 }

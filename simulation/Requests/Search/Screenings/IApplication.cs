@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Search.Screenings;
@@ -31,6 +32,12 @@ internal interface IApplication
     /// <param name="trial">The trial.</param>
     /// <param name="plan">The partners, and the references so far.</param>
     TrialResult Execute(RequestTrial trial, RequestPlan plan);
+
+    /// <summary>
+    /// Enters the state of a job, and executes its one trial, with the retry and the wait that it asks for. Returns null if that state
+    /// is not reached. A confirmation calls no other method.
+    /// </summary>
+    TrialResult? Confirm(ConfirmJob job);
 
     /// <summary>Sends the request, and then a copy with fresh values at some places. Returns the outcome of that copy.</summary>
     RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places);

@@ -110,7 +110,8 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
             .. Counters.Where(counter => !IsShard || !Premises.Includes(counter.Key)),
             Premises.Of(
                 executed > neverPassed || (IsShard && executed == 0 && Unfinished is []),
-                Unfinished is not [] || Skipped.Any(static project => project.IsLate) ? "no test passed in time. Allow more with --time"
+                Unfinished is not [] || Skipped.Any(static project => project.IsLate)
+                    ? "no test passed in time. Allow more with --time or --cpu-time"
                     : "no test passed: each is skipped, always fails or cannot be simulated. Remove the cause, or select other tests"),
             Premises.Of(Skipped is [], $"the tests of {skipped} did not run. Remove the cause, or pass only the other projects"),
             .. Search is null || IsShard ? [] : new[] { PremiseOf(Search) },
@@ -139,18 +140,18 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
         if (Preemptions is { } bound && TestsBelow(bound) is > 0 and int tests)
         {
             yield return $"{Counted(tests, "test")} did not finish the bound {bound}. Select fewer or smaller tests, "
-                + "lower --preemptions, or allow more with --time";
+                + "lower --preemptions, or allow more with --time or --cpu-time";
         }
 
         if (MustBeComplete && Remainder is not null)
         {
-            yield return "a limit has left work undone, which --fail-on incomplete forbids. Allow more with --time";
+            yield return "a limit has left work undone, which --fail-on incomplete forbids. Allow more with --time or --cpu-time";
         }
     }
 
     private KeyValuePair<string, long> PremiseOf(RouteTotals search) => Premises.Of(
         search.Trials > 0 || Tests.Any(static test => test.Faults.Tried > 0),
-        Remainder is not null ? "no fault was injected in time. Allow more with --time"
+        Remainder is not null ? "no fault was injected in time. Allow more with --time or --cpu-time"
             : search.Unselected is not [] ? "no fault was injected into the selected routes. Select others with --route"
         : HasGenerated ? "no fault was injected, because no request has succeeded with a call to a supported server"
             : "no fault was injected, because no passing test makes its application call a supported database, cache, broker or "

@@ -25,7 +25,7 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     // Two tokens of the same second may be equal, and a worker may complete the request.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    private readonly Action<Action> _asProgram = Caller.CaptureProgram();
+    private readonly CapturedProgram _program = Caller.CaptureProgram();
     private HashSet<string> _changed = [];
     private SecretValues? _secretsOfFiles;
 
@@ -42,15 +42,15 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
 
     public Exchange Send(HttpMessage request)
     {
-        Exchange exchange = AsProgram(() => SendAsProgram(request));
+        Exchange exchange = _program.Run(() => SendAsProgram(request));
         bool mayHaveWritten =
             exchange.Calls.Any(static call => call.Writes || call.HidesWrites) || (exchange.IsSuccess && request.Method != "GET");
-        if (AsProgram(control.HasStopped))
+        if (_program.Run(control.HasStopped))
         {
             throw new InvalidOperationException($"The application has stopped after {exchange.Route}.");
         }
 
-        KeyValuePair<string, string?>[] settings = AsProgram(control.Settings);
+        KeyValuePair<string, string?>[] settings = _program.Run(control.Settings);
         _secretsOfFiles ??= SecretValues.None.WithFiles(SettingsFiles);
         IEnumerable<string> secrets = settings.SelectMany(static one => PlanSecrets.SecretsOf(one.Key, $"{one.Value}"));
         SecretValues? given = null;
@@ -69,15 +69,15 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     public void Reset()
     {
         _changed = [];
-        _asProgram(control.ClearCaches);
-        if (!AsProgram(process.Rows.Restore))
+        _program.Run(control.ClearCaches);
+        if (!_program.Run(process.Rows.Restore))
         {
             throw new InvalidOperationException(
                 process.Rows.Gaps is [.., var gap] ? gap.Reason : "A request has left a lock in the database.");
         }
     }
 
-    public string? VariableOf(string name) => AsProgram(() => Environment.GetEnvironmentVariable(name));
+    public string? VariableOf(string name) => _program.Run(() => Environment.GetEnvironmentVariable(name));
 
     public byte[]? ReadFile(string path)
     {
@@ -99,18 +99,11 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
         }
     }
 
-    private T AsProgram<T>(Func<T> action)
-    {
-        T result = default!;
-        _asProgram(() => result = action());
-        return result;
-    }
-
     private RowChange[] NewChanges()
     {
         (RowChange Row, string Text)[] all =
         [
-            .. from row in AsProgram(process.Rows.Peek)
+            .. from row in _program.Run(process.Rows.Peek)
                select (row, $"{row.Table}\n{row.Key}\n{string.Join('\n', row.Columns.Select(static column => column.New))}"),
         ];
 

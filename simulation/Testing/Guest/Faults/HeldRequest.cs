@@ -57,13 +57,13 @@ internal sealed class HeldRequest(ObservedProcess process, string test, RequestJ
     public void Execute(RequestCopies copies)
     {
         process.Calls.Origins.KnowsLoops = false;
+        var application = new SimulatedApplication(process, this, copies);
         if (job is not ScreenJob screen)
         {
-            new CopyTrials(process, this, copies).Confirm(Confirmation!);
+            Result = Caller.Unsimulated(() => application.Confirm(Confirmation!));
             return;
         }
 
-        var application = new SimulatedApplication(process, this, copies);
         Caller.Unsimulated(() =>
         {
             Screening = new Screening(screen, application);

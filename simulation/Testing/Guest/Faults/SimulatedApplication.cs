@@ -22,7 +22,7 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
     // A timestamp with whole seconds must differ between two references.
     private static readonly TimeSpan ReferencePause = TimeSpan.FromSeconds(1);
 
-    private readonly Action<Action> _asProgram = Caller.CaptureProgram();
+    private readonly CapturedProgram _program = Caller.CaptureProgram();
     private readonly CopyTrials _trials = new(process, held, copies);
     private readonly FurtherRequests _further = new(process, held, copies);
     private readonly StackShortcuts _stacks = new(process.Calls.Origins);
@@ -50,7 +50,7 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
 
     public bool Supports(RequestTrial trial) => true;
 
-    public bool Enter(TrialState? state) => AsProgram(() =>
+    public bool Enter(TrialState? state) => _program.Run(() =>
     {
         _hints = _hints with { EarlierCalls = process.Calls.Calls };
         return _trials.Enter(state);
@@ -62,19 +62,25 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
         _stacks.Prepare(trial, plan);
         if (trial.Kind is Reference)
         {
-            _asProgram(() => process.Sleep(ReferencePause));
+            _program.Run(() => process.Sleep(ReferencePause));
         }
 
         if (plan.References.Count < FirstReferences)
         {
-            return AsProgram(() => ExecuteWithHints(trial));
+            return _program.Run(() => ExecuteWithHints(trial));
         }
 
         WatchStatics();
-        return AsProgram(() => _trials.Execute(trial));
+        return _program.Run(() => _trials.Execute(trial));
     }
 
-    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => AsProgram(() =>
+    public TrialResult? Confirm(ConfirmJob job)
+    {
+        _program.Run(() => _trials.Confirm(job));
+        return held.Result;
+    }
+
+    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => _program.Run(() =>
     {
         process.Calls.Begin();
         copies.SendCopy([], 0);
@@ -82,11 +88,11 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
         return copies.Observe(new(Reference.Sequence), copies.SendCopy(places, number: 1), otherStatus: null, step: 0, earlierCalls);
     });
 
-    public TrialResult? FindStandstill(TrialResult latest) => AsProgram(() => _further.FindStandstill(latest));
+    public TrialResult? FindStandstill(TrialResult latest) => _program.Run(() => _further.FindStandstill(latest));
 
     public StateHints ReadHints() => _hints with { Timers = [.. CoreLibrary.DurationsOfTimers(process.Hosted.Processor)] };
 
-    public bool RestoreRows() => AsProgram(() =>
+    public bool RestoreRows() => _program.Run(() =>
     {
         bool isRestored = process.Rows.Restore();
         if (isRestored && process.Calls.IsBusy)
@@ -97,7 +103,7 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
         return isRestored;
     });
 
-    public bool DropCreatedTables() => AsProgram(process.Rows.DropCreatedTables);
+    public bool DropCreatedTables() => _program.Run(process.Rows.DropCreatedTables);
 
     private TrialResult ExecuteWithHints(RequestTrial reference)
     {
@@ -124,12 +130,5 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
             _statics = new StaticState(process.Calls, process.Code.IsOfApplication);
             _statics.Watch();
         }
-    }
-
-    private T AsProgram<T>(Func<T> action)
-    {
-        T result = default!;
-        _asProgram(() => result = action());
-        return result;
     }
 }

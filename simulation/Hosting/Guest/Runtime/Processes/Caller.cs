@@ -65,14 +65,14 @@ internal static class Caller
     }
 
     /// <summary>
-    /// Call it as a program. Returns a function with which <see cref="Unsimulated"/> code of this thread acts as that program again.
+    /// Call it as a program. With the result, <see cref="Unsimulated"/> code of this thread acts as that program again.
     /// </summary>
-    public static Action<Action> CaptureProgram()
+    public static CapturedProgram CaptureProgram()
     {
         ProcessStatics statics = Process!.Statics;
         int hashSeed = HashSeed.Exchange(0);
         HashSeed.Exchange(hashSeed);
-        return action =>
+        return new CapturedProgram(action =>
         {
             statics.Exchange();
             t_isUnsimulated = false;
@@ -87,6 +87,6 @@ internal static class Caller
                 t_isUnsimulated = true;
                 statics.Exchange();
             }
-        };
+        });
     }
 }
