@@ -106,7 +106,7 @@ internal sealed class RequestSearch
         run.Completed += () =>
         {
             IsRunning = false;
-            Log.NoteReuse(run.Result);
+            Log.NoteReuse(run);
             onResult();
             UpdateLog();
         };

@@ -15,9 +15,19 @@ internal sealed class RouteSchedule(TrialSearchOptions options)
 
     public IReadOnlyList<RequestSearch> All => _all;
 
+    /// <summary>See <see cref="TrialSearchOptions.SeparatePasses"/>.</summary>
+    public IReadOnlyList<Pass> SeparatePasses { get; private set; } = options.SeparatePasses;
+
     /// <summary>Takes further searches of all shards, and schedules those of this one.</summary>
     public void Admit(RequestSearch[] searches, bool areLast)
     {
+        // An earlier search may or may not have begun its first pass, so a change of its passes would depend on --jobs.
+        bool areAll = areLast && _all is [];
+        if (options.RunsAllTrials && areAll && searches.DistinctBy(static search => search.Log.Route).Count() == 1)
+        {
+            SeparatePasses = [];
+        }
+
         _all.AddRange(searches);
         foreach (Route route in searches.Select(static search => search.Log.Route).Where(options.Owns))
         {
@@ -57,12 +67,12 @@ internal sealed class RouteSchedule(TrialSearchOptions options)
 
     // A search that waits for the leader must not confirm a suspect of a later pass meanwhile, or its runs would depend on --jobs.
     private Pass NextPassOf(RequestSearch search) =>
-        options.SeparatePasses.FirstOrDefault(pass => pass > search.Log.FinishedPass, Pass.Last);
+        SeparatePasses.FirstOrDefault(pass => pass > search.Log.FinishedPass, Pass.Last);
 
     // Where a limit may end the pass, the requests take turns, and each route comes before the second request of any. Otherwise one
     // route is finished after the other, which keeps few results in memory.
     private int TurnOf(RequestSearch search, int placeInRoute, Pass pass) =>
-        options.SeparatePasses.Contains(pass) ? placeInRoute + search.RunsIn(pass) : 0;
+        SeparatePasses.Contains(pass) ? placeInRoute + search.RunsIn(pass) : 0;
 
     private void ChooseLeader()
     {

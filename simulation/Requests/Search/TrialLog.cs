@@ -29,6 +29,7 @@ internal sealed class TrialLog(Route route)
     private readonly List<TriedScope> _scope = [];
     private readonly SortedSet<string> _generated = new(StringComparer.Ordinal);
     private bool _hasNewRun;
+    private bool _hasOwnRun;
     private RerunReason? _rerunReason;
 
     public Route Route => route;
@@ -80,10 +81,16 @@ internal sealed class TrialLog(Route route)
 
     public void Add(params IEnumerable<CoverageGap> gaps) => _gaps.AddRange([.. gaps.Except(_gaps)]);
 
-    public void NoteReuse(JobResult result)
+    public void NoteReuse(SearchRun run)
     {
-        _hasNewRun |= !result.IsReused;
-        _rerunReason = RerunReason.Of(_rerunReason, result.RerunReason);
+        // A tour runs again if any of its routes has changed. So it counts only until the request has a run of its own.
+        if (!_hasOwnRun && run.Job is not TourJob)
+        {
+            (_hasOwnRun, _hasNewRun, _rerunReason) = (true, false, null);
+        }
+
+        _hasNewRun |= !run.Result.IsReused;
+        _rerunReason = RerunReason.Of(_rerunReason, run.Result.RerunReason);
     }
 
     public void Count(RequestTrial trial, string? cause) => _causes[trial] = cause;

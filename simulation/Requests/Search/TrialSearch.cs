@@ -53,7 +53,7 @@ internal sealed class TrialSearch(TrialSearchOptions options)
         // The confirmed trials are joined into one finding for each cause.
         Explain();
 
-        foreach (Pass pass in options.SeparatePasses.Append(Pass.Last).Where(pass => pass <= lastPass))
+        foreach (Pass pass in _schedule.SeparatePasses.Append(Pass.Last).Where(pass => pass <= lastPass))
         {
             foreach (RequestSearch request in _schedule.ReadyIn(pass))
             {

@@ -13,6 +13,11 @@ internal sealed record TrialSearchOptions
     /// </summary>
     public IReadOnlyList<Pass> SeparatePasses { get; init; } = [Pass.First, Pass.Second, Pass.Third];
 
+    /// <summary>
+    /// Whether no limit ends the search. Passes then only keep one route from delaying another, so a single route has no separate ones.
+    /// </summary>
+    public bool RunsAllTrials { get; init; }
+
     /// <summary>Whether a time limit may stop a run, and may keep tests from being observed.</summary>
     public bool HasDeadline { get; init; }
 

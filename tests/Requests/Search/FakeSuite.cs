@@ -26,6 +26,9 @@ internal sealed class FakeSuite(params string[] faulty)
     /// <summary>Whether no confirmation has a finding.</summary>
     public bool RefutesSuspects { get; init; }
 
+    /// <summary>The only route that has changed since an earlier search; null if there was no such search.</summary>
+    public string? Edited { get; init; }
+
     public List<SearchRun> Runs { get; } = [];
 
     /// <summary>All screened trials, in their order.</summary>
@@ -45,12 +48,13 @@ internal sealed class FakeSuite(params string[] faulty)
         while (Search.Next(lastPass) is { } run)
         {
             Runs.Add(run);
-            run.Complete(run.Job switch
+            JobResult result = run.Job switch
             {
                 ScreenJob screen => new JobResult(Screen(screen, isClosed: false)),
                 TourJob tour => new JobResult(new TourReport([.. tour.Stops.Select(Visit)])),
                 _ => Confirm((ConfirmJob)run.Job),
-            });
+            };
+            run.Complete(result with { IsReused = Edited is not null && !run.Tests.Contains(Edited) });
         }
 
         return this;

@@ -110,6 +110,27 @@ public sealed class TrialSearchTests
     }
 
     [Fact]
+    public void Without_a_limit_only_a_single_route_has_no_separate_first_pass()
+    {
+        Assert.Equal([$"ScreenJob {A}"], RunsOf(Unlimited().Observe([A]).Run()));
+        Assert.Equal([$"TourJob {A}, {B}", $"ScreenJob {A}", $"ScreenJob {B}"], RunsOf(Unlimited().Observe([A, B]).Run()));
+    }
+
+    [Fact]
+    public void A_single_route_has_the_same_runs_whether_or_not_its_first_pass_begins_before_the_last_test() => Assert.Equal(
+        RunsOf(Unlimited().Observe([A], areLast: false).Run().Observe([]).Run()),
+        RunsOf(Unlimited().Observe([A], areLast: false).Observe([]).Run()));
+
+    [Fact]
+    public void A_route_is_unchanged_although_it_shares_its_tour_with_an_edited_one()
+    {
+        FakeSuite suite = new FakeSuite { Edited = B }.Observe([A, B]);
+
+        Assert.Equal([true, true], suite.Run(Pass.First).Search.Logs.Select(static log => log.Coverage.HasNewRun));
+        Assert.Equal([false, true], suite.Run().Search.Logs.Select(static log => log.Coverage.HasNewRun));
+    }
+
+    [Fact]
     public void The_second_pass_waits_for_the_routes_of_later_tests()
     {
         FakeSuite suite = new FakeSuite().Observe([A], areLast: false).Run();
@@ -121,6 +142,8 @@ public sealed class TrialSearchTests
     [Fact]
     public void A_trial_that_the_application_does_not_support_is_a_gap() => Assert.Contains(
         RequestGaps.Unsupported("cancellation"), new FakeSuite().Observe([A]).Run().Search.Logs.Single().Coverage.Gaps);
+
+    private static FakeSuite Unlimited() => new() { Search = new(new() { SeparatePasses = [Pass.First], RunsAllTrials = true }) };
 
     private static IEnumerable<string> RunsOf(FakeSuite suite) =>
         suite.Runs.Select(static run => $"{run.Job.GetType().Name} {string.Join(", ", run.Tests)}");

@@ -60,7 +60,7 @@ public sealed class EarlyFindingsTests
         }).Run(CancellationToken.None));
 
         Assert.InRange(timer.Period.TotalSeconds, 1, 30);
-        Assert.Contains("Bank: 2 of 3 routes done, about 1 s left", output.ToString(), StringComparison.Ordinal);
+        Assert.Contains("Bank: 2 of 3 routes done, 1 begun, about 1 s left", output.ToString(), StringComparison.Ordinal);
     }
 
     private sealed class ManualTimer : TimeProvider

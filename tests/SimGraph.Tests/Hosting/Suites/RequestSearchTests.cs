@@ -31,18 +31,18 @@ public sealed class RequestSearchTests
     internal static readonly RequestOutcome Nothing = Half with { Rows = [] };
 
     [Fact]
-    public void Each_distinct_request_is_screened_once_and_each_cause_confirmed_once_whatever_the_time()
+    public void Each_distinct_request_is_screened_twice_and_each_cause_confirmed_once_whatever_the_time()
     {
         ScriptedSuite suite = Suite(Half, Half);
 
         SuiteReport report = suite.Explore(Default);
 
         Assert.Equal(
-            [(null, false), (null, false), (1, false), (1, true), (0, false)],
+            [(null, false), (null, false), (1, false), (1, true), (0, false), (1, false), (0, false)],
             suite.Runs.Select(static run => (run.Target?.Target, run.Job is ConfirmJob)));
         Assert.Matches(
             @"(?s)error: POST /transfers leaves a partial write.*FAULT.*UPDATE accounts \(never arrives\) +Bank.cs:7\n.*Repair: .*"
-            + @"of 2 of 3 routes: 4 trials in 3 runs.\n.*No test reaches \(1 route\): GET /health\n.*1 error, 0 warnings",
+            + @"of 2 of 3 routes: 4 trials in 5 runs.\n.*No test reaches \(1 route\): GET /health\n.*1 error, 0 warnings",
             TextOf(report));
         Assert.Contains($"{Transfer}", Assert.Single(TestOutcome.Of(report), static row => row.HasFailed).Failures[0].Summary);
     }

@@ -15,7 +15,7 @@ public sealed class RouteScheduleTests
     private static readonly SuiteOptions Search = new() { InjectsFaults = true, Seeds = 0 };
 
     [Fact]
-    public void After_the_first_screening_come_the_routes_that_have_failed_and_then_the_changed_ones()
+    public void Each_pass_begins_with_the_routes_that_have_failed_and_then_the_changed_ones()
     {
         using var folder = new TemporaryFolder();
         IEnumerable<string> Order(ScriptedRoutes routes)
@@ -26,11 +26,12 @@ public sealed class RouteScheduleTests
             return ScreeningsOf(suite);
         }
 
-        Assert.Equal([A, B, C], Order(new(C)));
-        Assert.Equal([A, C, B], Order(new(B, C) { Edited = B }));
-        Assert.Equal([A, B, C], Order(new()));
-        Assert.Equal([A, C, B], Order(new() { Edited = C }));
-        Assert.Equal([A, B, C], Order(new() { Edited = C }));
+        // After the first pass, the others wait for A, which lists the faults of the workers.
+        Assert.Equal([A, B, C, A, B, C], Order(new(C)));
+        Assert.Equal([C, B, A, A, C, B], Order(new(B, C) { Edited = B }));
+        Assert.Equal([B, C, A, A, B, C], Order(new()));
+        Assert.Equal([C, A, B, A, C, B], Order(new() { Edited = C }));
+        Assert.Equal([A, B, C, A, B, C], Order(new() { Edited = C }));
     }
 
     [Fact, Slow]

@@ -19,7 +19,7 @@ namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 /// <summary>The searches of all distinct requests of an assembly.</summary>
 internal sealed class RequestSearches
 {
-    // Each separate pass repeats the set-up of a request. Without a time limit, that pays only in a larger suite, for its early findings.
+    // The first runs of so few tests end soon. So without a deadline, the search waits for all of them.
     private const int SmallSuite = 32;
 
     private readonly List<RequestSeries> _open = [];
@@ -53,7 +53,9 @@ internal sealed class RequestSearches
             AcceptedTables = options.AcceptedTables,
             Shortcuts = options.Shortcuts,
         };
-        _search = new TrialSearch(IsTimed ? search : search with { SeparatePasses = tests.Length > SmallSuite ? [Pass.First] : [] });
+
+        // Each separate pass repeats the set-up of a request. If all trials run anyway, only the first is worth that, for its early errors.
+        _search = new TrialSearch(IsTimed ? search : search with { SeparatePasses = [Pass.First], RunsAllTrials = true });
     }
 
     /// <summary>Whether no shard has a request to search.</summary>
