@@ -8,8 +8,8 @@ internal static class RequestGaps
     private const string UseHttp = "If no checked route calls it, add a test that reaches it through HTTP, or as a service of a new scope.";
     private const string Assert = "Check it in the test, after the request.";
 
-    public static CoverageGap Unfinished =>
-        new(GapKind.Unfinished, "The search has ended before all trials.", "Let it finish, with a longer --time or --cpu-time if it has one.");
+    public static CoverageGap Unfinished => new(
+        GapKind.Unfinished, "The search has ended before all trials.", "Let it finish, with a longer --time or --cpu-time if it has one.");
 
     public static CoverageGap NoSuccess =>
         NotTried("No request of a passing test has succeeded.", "Add a test of its successful case, or let the existing one pass.");

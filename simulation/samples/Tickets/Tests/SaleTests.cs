@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Tickets.Tests;
 
-public sealed partial class SaleTests(TicketsFactory factory) : IClassFixture<TicketsFactory>
+public sealed class SaleTests(TicketsFactory factory) : IClassFixture<TicketsFactory>
 {
     [Fact]
     public async Task A_sale_takes_one_seat()
