@@ -70,8 +70,9 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
         if (control.Status != usual.Alone.Status || !usual.Reader.Read(control).Is(usual.Once))
         {
             throw new InconclusiveException(
-                $"{job.Plan.Route} may have a defect if {ConditionOf(job.Trial)}. That cannot be confirmed, because the request now behaves "
-                + "differently even without a fault. Look for state outside the rows, such as a cache, a rate limit or a circuit breaker.");
+                $"{job.Plan.Route} may have a defect if {ConditionOf(job.Trial)}. That cannot be confirmed, "
+                + "because the request now behaves differently even without a fault. "
+                + "Look for state outside the rows, such as a cache, a rate limit or a circuit breaker.");
         }
 
         _state.Restore();

@@ -160,8 +160,8 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         if (!options.DisposableDatabase && !call.Dialect.IsInMemory(call.Connection))
         {
             throw new InconclusiveException(
-                $"The trials change and restore the rows of {call.Dialect.NameOf(call.Connection)}, which is not in memory. If that database "
-                + "exists only for tests, declare it: Trials.RunAsync(route, test, new() { DisposableDatabase = true }).");
+                $"The trials change and restore the rows of {call.Dialect.NameOf(call.Connection)}, which is not in memory. If that "
+                + "database exists only for tests, declare it: Trials.RunAsync(route, test, new() { DisposableDatabase = true }).");
         }
 
         using var outsideTransaction = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
