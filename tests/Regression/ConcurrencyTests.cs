@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using SimGraph.Regression;
@@ -82,6 +84,28 @@ public sealed class ConcurrencyTests(DatabaseServers servers)
 
         Assert.Contains("workers such as Reconciler", undecided.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/swallows", Shop.Disposable with { FailOn = ["lost-write"] }));
+    }
+
+    [Fact]
+    public async Task A_write_that_the_handler_does_not_await_is_reported_as_not_checked()
+    {
+        ConcurrentQueue<Task> writes = [];
+        await using Shop shop = await Shop.StartAsync(servers.NewDatabase(Provider.SqliteFile), RestockAsync);
+
+        string report = await shop.TryAsync("/custom");
+        await Task.WhenAll(writes).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+
+        Assert.Contains("Not checked: The request starts a task that writes after the response.", report, StringComparison.Ordinal);
+
+        async Task RestockAsync(ShopDb db, DbContextOptions<ShopDb> options)
+        {
+            await ShopRoutes.AddAsync(db, 1);
+            writes.Enqueue(Task.Run(async () =>
+            {
+                await using var own = new ShopDb(options);
+                await ShopRoutes.RecordAsync(own);
+            }));
+        }
     }
 
     [Fact]

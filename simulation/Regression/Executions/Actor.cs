@@ -33,7 +33,15 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
     public int Owner => owner;
 
     /// <summary>Null until the request has ended.</summary>
-    public WebAnswer? Response { get => shared.Read(() => field); set => shared.Change(() => field = value); }
+    public WebAnswer? Response
+    {
+        get => shared.Read(() => field);
+        set => shared.Change(() =>
+        {
+            field = value;
+            shared.NoteUnawaited(_hasEnded ? [] : _open);
+        });
+    }
 
     /// <summary>The call that waits for its permit, if any.</summary>
     public ActorCall? Next => shared.Read(() => _open.Find(static call => call.IsWaiting));
@@ -167,10 +175,12 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         var pending = new ActorCall(
             call, observed with { Owner = owner, Faults = FaultsOf(call, observed), Stack = _stack, Handler = _stack.LastOrDefault() });
         _open.Add(pending);
-        shared.Note(call, this, isLate: _hasEnded);
+        shared.NoteContext(call, this);
+        shared.NoteUnawaited(Response is null ? [] : [pending]);
+        bool isExcluded = _hasEnded || shared.UnawaitedWrites.Contains(observed.Name);
 
         // A server commits nothing of a transaction that has lost its connection or a deadlock, even if the application carries on.
-        MachineFaultKind? abort = _hasEnded ? TransientError : call.TransactionId is null ? null : _transactions[call.TransactionId];
+        MachineFaultKind? abort = isExcluded ? TransientError : call.TransactionId is null ? null : _transactions[call.TransactionId];
         if (abort is not null)
         {
             pending.Permit.SetResult(abort);

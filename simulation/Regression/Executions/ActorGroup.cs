@@ -1,4 +1,6 @@
+using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Calls;
 
 namespace SimGraph.Regression.Executions;
@@ -15,8 +17,8 @@ internal sealed class ActorGroup
     /// <summary>After the search, a task that a copy has left behind counts as a worker.</summary>
     public bool HasEnded { get; set; }
 
-    /// <summary>Whether such a task has made a call during the search.</summary>
-    public bool HasLateCalls { get; private set; }
+    /// <summary>The names of the writes that have outlasted a response, because the handler does not await them.</summary>
+    public ImmutableHashSet<string> UnawaitedWrites { get; private set; } = [];
 
     /// <summary>Whether two actors have used one context of EF Core.</summary>
     public bool SharesContext { get; private set; }
@@ -25,11 +27,12 @@ internal sealed class ActorGroup
     public int UsualIdleTicks { get; set; }
 
     /// <summary>Call it within <see cref="Change"/>.</summary>
-    public void Note(DatabaseCall call, Actor actor, bool isLate)
-    {
-        HasLateCalls |= isLate;
+    public void NoteContext(DatabaseCall call, Actor actor) =>
         SharesContext |= call.Context is { ContextId: var id } && !_contexts.TryAdd(id, actor) && _contexts[id] != actor;
-    }
+
+    /// <summary>Call it within <see cref="Change"/>.</summary>
+    public void NoteUnawaited(IEnumerable<ActorCall> calls) => UnawaitedWrites =
+        UnawaitedWrites.Union(from call in calls where TableNames.WritesTable(call.Observed) select call.Observed.Name);
 
     public T Read<T>(Func<T> read)
     {

@@ -28,9 +28,6 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
     /// <summary>Whether a call was refused, because the rows of its database are not saved.</summary>
     public bool HasUnknownDatabase { get; private set; }
 
-    /// <summary>Whether a task of an actor has made a call after the response.</summary>
-    public bool HasUnawaitedCall { get; private set; }
-
     public Actor Add(int owner)
     {
         _actors.Add(new Actor(owner, group));
@@ -86,7 +83,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
     private ActorCall? NextCall(params Actor[] candidates)
     {
         AwaitRest();
-        if (Array.Find(candidates, IsHeld) is not { Next: { } call } actor)
+        if (Array.Find(candidates, IsHeld) is not { Next: { } call })
         {
             return null;
         }
@@ -95,7 +92,6 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         {
             _calls.Add(call);
             call.Observed = call.Observed with { Step = _calls.Count };
-            HasUnawaitedCall |= actor.Response is not null;
         }
 
         return _calls.Count <= CallsMax ? call : throw new TimeoutException($"has not ended after {CallsMax} database calls");

@@ -28,9 +28,6 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
 
     public IdleHost Idle { get; } = new(TimeSpan.Zero);
 
-    /// <summary>See <see cref="CallScheduler.HasUnawaitedCall"/>.</summary>
-    public bool HasUnawaitedCall { get; private set; }
-
     public bool Supports(RequestTrial trial) => RealTimeTrials.Include(trial);
 
     public bool Enter(TrialState? state)
@@ -146,10 +143,6 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
                 ? "It may be waiting for a worker, whose calls are held during the trials."
                 : $"That happens if {ConditionOf(trial)}, perhaps because a lock is not released.";
             throw new InconclusiveException($"A copy of {job.Plan.Route} {hang.Message}. {cause} {RequestGaps.UseSimulator}", hang);
-        }
-        finally
-        {
-            HasUnawaitedCall |= execution.HasUnawaitedCall;
         }
     }
 }

@@ -18,16 +18,13 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 {
     public const string CheckInSimulator = "Check that with simgraph test --faults.";
 
+    private const int AttemptsMax = 8;
+
     private static readonly CoverageGap LateCalls =
-        new(GapKind.NotCompared, "The request starts a task that uses the database later.", CheckInSimulator);
+        new(GapKind.NotCompared, "The request starts a task that writes after the response.", CheckInSimulator);
 
     private readonly ActorGroup _group = new();
-
-    // The third pass repeats the request until it is refused, which may use up a rate limit. So earlier suspects are confirmed first.
-    private readonly TrialSearch _search =
-        new(new TrialSearchOptions { SeparatePasses = [Pass.Second], IsWanted = route => route == target.Observed.Route });
-
-    private bool _hasUnawaitedCall;
+    private TrialSearch _search = NewSearch(target);
 
     private TestRequest[] Requests =>
         partner is null ? [target] : [.. new[] { target, partner }.OrderBy(static one => one.Observed.Number)];
@@ -36,9 +33,6 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 
     private IEnumerable<RequestFinding> Findings => _search.Explain().Select(static cause => cause.Finding!);
 
-    // A task that the handler does not await has made some calls within its execution, and some after it. Speed decides which.
-    private bool DependsOnSpeed => _group.HasLateCalls && _hasUnawaitedCall;
-
     /// <summary>Blocks. Its results go into the report, even if it throws.</summary>
     public void Execute() => events.Gate.Exclusively([.. Requests.SelectMany(static one => one.Before.Databases)], () =>
     {
@@ -46,7 +40,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         AppDomain.CurrentDomain.FirstChanceException += OnThrown;
         try
         {
-            Search();
+            SearchWithoutUnawaitedWrites();
         }
         finally
         {
@@ -57,6 +51,37 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         }
     });
 
+    // The third pass repeats the request until it is refused, which may use up a rate limit. So earlier suspects are confirmed first.
+    private static TrialSearch NewSearch(TestRequest target) =>
+        new(new TrialSearchOptions { SeparatePasses = [Pass.Second], IsWanted = route => route == target.Observed.Route });
+
+    // Speed decides whether a write that the handler does not await falls within its execution. So once such a write is known, it always
+    // fails, and the search begins again.
+    private void SearchWithoutUnawaitedWrites()
+    {
+        for (int attempt = 0; attempt < AttemptsMax; attempt++, _search = NewSearch(target))
+        {
+            int known = _group.UnawaitedWrites.Count;
+            try
+            {
+                Search();
+            }
+            catch (InconclusiveException) when (_group.UnawaitedWrites.Count > known)
+            {
+                continue;
+            }
+
+            if (_group.UnawaitedWrites.Count == known)
+            {
+                return;
+            }
+        }
+
+        throw Unchecked(LateCalls);
+    }
+
+    private InconclusiveException Unchecked(CoverageGap cause) => new($"{Route} could not be checked. {cause.Reason} {cause.Remedy}");
+
     private void Search()
     {
         var observed = new ObserveReport { Requests = [.. Requests.Select(static one => one.Observed)] };
@@ -66,7 +91,6 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
             TestRequest request = Requests.Single(one => one.Observed.Number == run.Job.Plan.Target);
             var application = new RealApplication(request, run.Job, _group, gaps);
             run.Complete(run.Job is ConfirmJob job ? Confirm(job, application) : Screen((ScreenJob)run.Job, application, request));
-            _hasUnawaitedCall |= application.HasUnawaitedCall;
         }
 
         CoverageGap[] fatal = [RequestGaps.NotRepeatable, RequestGaps.Unconfirmed, RequestGaps.UnknownRows];
@@ -76,9 +100,9 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
             where log.Tried.Count == 0 || fatal.Contains(gap)
             orderby gap.Remedy == RequestGaps.UseSimulator
             select gap;
-        if ((DependsOnSpeed ? LateCalls : obstacles.FirstOrDefault()) is { } obstacle)
+        if (obstacles.FirstOrDefault() is { } obstacle)
         {
-            throw new InconclusiveException($"{Route} could not be checked. {obstacle.Reason} {obstacle.Remedy}");
+            throw Unchecked(obstacle);
         }
     }
 
@@ -95,7 +119,8 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         ScreenReport screened = screening.Report();
         if (job.Plan.State is null && screened is { Obstacle: null, References: [{ First: var copy }, ..] })
         {
-            bool lacksWrites = request.Observed.Calls.Any(TableNames.WritesTable) && !copy.Calls.Any(TableNames.WritesTable);
+            IEnumerable<ObservedCall> awaited = request.Observed.Calls.Where(call => !_group.UnawaitedWrites.Contains(call.Name));
+            bool lacksWrites = awaited.Any(TableNames.WritesTable) && !copy.Calls.Any(TableNames.WritesTable);
             if (copy.Status != request.Observed.Status || lacksWrites)
             {
                 throw new InconclusiveException(
@@ -109,10 +134,10 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 
     private void AddResults()
     {
-        report.Findings.AddRange(DependsOnSpeed ? [] : Findings);
+        report.Findings.AddRange(Findings);
         foreach (TrialLog log in _search.Logs)
         {
-            log.Add(_group.HasLateCalls ? [LateCalls] : []);
+            log.Add(_group.UnawaitedWrites.IsEmpty ? [] : [LateCalls]);
             report.Coverage.Add(log.Coverage);
         }
     }

@@ -16,9 +16,6 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
     private readonly CallScheduler _scheduler = new(group, state);
     private int _reportedCalls;
 
-    /// <summary>See <see cref="CallScheduler.HasUnawaitedCall"/>.</summary>
-    public bool HasUnawaitedCall => _scheduler.HasUnawaitedCall;
-
     /// <param name="trial">The trial.</param>
     /// <param name="plan">Its partners and references.</param>
     /// <param name="retries">See <see cref="Hosting.Requests.Search.Jobs.ConfirmJob.Retries"/>.</param>
