@@ -24,7 +24,8 @@ internal static partial class PageValues
     {
         string html = string.Concat(response.ValuesOf("Location").Select(static url => $"href=\"{url}\""))
             + (IsPage(response) ? response.Text : null);
-        return Find("link", Link()).Concat(Find("field", HiddenField())).Concat(Find("field", FirstOption())).DistinctBy(static one => one.Part);
+        return Find("link", Link()).Concat(Find("field", HiddenField())).Concat(Find("field", FirstOption()))
+            .DistinctBy(static one => one.Part);
 
         IEnumerable<(string Part, string Value)> Find(string kind, Regex pattern) =>
             pattern.Matches(html).Select(match => ($"{kind}.{match.Groups["name"]}", WebUtility.HtmlDecode(match.Groups["value"].Value)));

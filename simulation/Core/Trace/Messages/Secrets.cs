@@ -46,7 +46,9 @@ internal static partial class Secrets
     private const string Pem = @"BEGIN[ A-Z]{1,20}PRIVATE KEY-----(?<secret>[^-]+)";
 
     private static readonly Keywords Hints = new(
-        ["pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "://", "ident", "bearer", "eyJ"]);
+    [
+        "pass", "pwd", "secret", "credential", "token", "key", "sig", "session", "auth", "cookie", "jwt", "://", "ident", "bearer", "eyJ",
+    ]);
 
     // Each match of Mention has one of these, and searching for them is much faster.
     private static readonly Keywords MentionHints = new(
