@@ -29,7 +29,7 @@ public sealed class UserErrorTests
     [Fact, Slow]
     public void Only_callers_of_decoders_catch_a_FormatException() => Assert.Equal(
         [
-            "ContainerEngine", "FullEdition", "ImageArchive", "MessageLink", "PlainScalar", "PlanText", "ProgrammingErrors", "RunArtifact",
+            "ContainerEngine", "FullEdition", "ImageArchive", "MessageLink", "Misuse", "PlainScalar", "PlanText", "RunArtifact",
             "SystemVariables", "ZoomRun",
         ],
         TypesWith(static body => body.ExceptionHandlers.Any(static handler => IsFormatException(handler.CatchType))
