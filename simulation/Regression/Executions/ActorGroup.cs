@@ -14,7 +14,7 @@ internal sealed class ActorGroup
     /// <summary>Whether calls get their source lines, which is slow.</summary>
     public bool WalksStacks { get; set; }
 
-    /// <summary>After the search, a task that a copy has left behind counts as a worker.</summary>
+    /// <summary>Whether the search is over. A task of a copy that is still running then counts as a worker.</summary>
     public bool HasEnded { get; set; }
 
     /// <summary>The names of the writes that have outlasted a response, because the handler does not await them.</summary>
