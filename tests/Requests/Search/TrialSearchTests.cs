@@ -1,5 +1,7 @@
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 
@@ -14,6 +16,21 @@ public sealed class TrialSearchTests
     {
         Assert.Equal([$"lost-update {A}"], new FakeSuite(A).Observe([A]).Run(Pass.First).Findings);
         Assert.Empty(new FakeSuite().Observe([A]).Run().Findings);
+    }
+
+    [Fact]
+    public void A_direct_request_is_executed_once_and_each_failed_call_gets_its_own_run()
+    {
+        var plan = new RequestPlan { Route = Route.Parse(A), IsDirect = true };
+        var screening = new Screening(new ScreenJob(plan), new FakeApplication(plan, []));
+
+        screening.Execute();
+
+        ScreenReport report = screening.Report();
+        Assert.Equal(Reference.Once, Assert.Single(report.References).Trial.Kind);
+        Assert.Equal(report.NeedOwnRuns, report.Planned);
+        Assert.Equal(2, report.NeedOwnRuns.Count);
+        Assert.All(report.NeedOwnRuns, static trial => Assert.IsAssignableFrom<CallFailureTrial>(trial.Kind));
     }
 
     [Fact]

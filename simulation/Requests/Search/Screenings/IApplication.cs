@@ -28,7 +28,7 @@ internal interface IApplication
     /// <param name="state">Null for the state that the test has left.</param>
     bool Enter(TrialState? state);
 
-    /// <summary>Executes a trial or a reference on copies of the request.</summary>
+    /// <summary>Executes a trial or a reference on copies of the request. A direct request has only one execution.</summary>
     /// <param name="trial">The trial.</param>
     /// <param name="plan">The partners, and the references so far.</param>
     TrialResult Execute(RequestTrial trial, RequestPlan plan);

@@ -14,6 +14,12 @@ internal sealed class ReferenceRuns(IApplication application, RestoredTrials tri
     /// <summary>Returns why the request cannot have trials, or null.</summary>
     public CoverageGap? AddOwn()
     {
+        if (trials.Plan.IsDirect)
+        {
+            trials.AddReferences([Reference.Once], partner: null);
+            return null;
+        }
+
         int databases = application.Status.Databases;
         trials.AddReferences([Reference.Once, Reference.Sequence], partner: null);
 

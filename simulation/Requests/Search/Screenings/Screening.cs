@@ -47,6 +47,12 @@ internal sealed class Screening(ScreenJob job, IApplication application)
             return;
         }
 
+        if (job.Plan.IsDirect)
+        {
+            Plan(TrialList.OfDirectCall(Usual));
+            return;
+        }
+
         PlanTrials();
         long lastStep = job.StepBudget is { } budget ? application.Status.Steps + budget : long.MaxValue;
         while (!IsDamaged && application.Status.Steps <= lastStep && _queue.Next is { } next)
@@ -159,8 +165,10 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         return [.. isSupported[true]];
     }
 
-    // Neither the date nor the memory of the host can be restored. No check has shown that a second host of a reader keeps the database.
-    private bool NeedsOwnRun(RequestTrial trial) => trial.State is { ChangesClocks: true }
+    // A direct request has no copies. Neither the date nor the memory of the host can be restored. No check has shown that a second host
+    // of a reader keeps the database.
+    private bool NeedsOwnRun(RequestTrial trial) => job.Plan.IsDirect
+        || trial.State is { ChangesClocks: true }
         || trial is { EndsWithRead: true, UsesReplica: true }
         || _pairs.Exists(pair => pair.NeedsOwnRuns && pair.AreActorsOf(trial));
 

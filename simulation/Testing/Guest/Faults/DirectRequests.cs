@@ -13,7 +13,6 @@ using SimGraph.Hosting.Requests.Routes;
 // A copy is the same call in a new scope, with copied arguments. If it has another result or other writes, the call gets single faults in
 // the test's own scope instead. The test does not continue after such a trial, so its assertions cannot reveal an ignored failure.
 
-
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>
@@ -23,7 +22,7 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 internal sealed class DirectRequests(ObservedProcess process, HeldRequest? target)
 {
     private Invocation? _open;
-    private DirectTrial? _trial;
+    private DirectApplication? _application;
     private bool _hasEnded;
 
     // The calls and rows of methods that a test runs together cannot be separated.
@@ -100,7 +99,7 @@ internal sealed class DirectRequests(ObservedProcess process, HeldRequest? targe
             return process.Requests.NewOwner();
         }
 
-        _trial = new DirectTrial(process, target);
+        _application = new DirectApplication(process, target);
         return CallOwners.Request;
     }
 
@@ -136,7 +135,7 @@ internal sealed class DirectRequests(ObservedProcess process, HeldRequest? targe
         }
 
         _hasEnded = true;
-        _trial!.End(status == RequestOutcome.Threw, error);
+        _application!.End(status == RequestOutcome.Threw, error);
     }
 
     private sealed record Invocation(ObservedRequest Request, int Owner, MethodBase[] Methods, MethodBase[] Callers, string Positions);

@@ -160,11 +160,11 @@ internal sealed class HandlerRequests
         _process.Calls.Owner.Value = CallWatch.Unobserved;
         if (held.Plan.IsDirect)
         {
-            var trial = new DirectTrial(_process, held);
+            var application = new DirectApplication(_process, held);
             _process.Calls.Owner.Value = CallOwners.Request;
             bool hasFailed = call.Execute().Status != RequestOutcome.Returned;
             _process.Calls.Owner.Value = CallWatch.Unobserved;
-            trial.End(hasFailed, hasFailed ? _process.Errors.Of(CallOwners.Request) : null);
+            application.End(hasFailed, hasFailed ? _process.Errors.Of(CallOwners.Request) : null);
         }
 
         held.Execute(new RequestCopies(_process, held, SendAsync, call.Service.FindHostStopping()));

@@ -38,7 +38,7 @@ internal sealed class HeldRequest(ObservedProcess process, string test, RequestJ
     /// <summary>See <see cref="RequestOutcome.SkipsPipeline"/>.</summary>
     public bool SkipsPipeline { get; set; }
 
-    /// <summary>Null until the screening of its copies has begun.</summary>
+    /// <summary>Null until its screening has begun.</summary>
     public Screening? Screening { get; private set; }
 
     /// <summary>The result of a job with a single execution.</summary>
@@ -57,7 +57,11 @@ internal sealed class HeldRequest(ObservedProcess process, string test, RequestJ
     public void Execute(RequestCopies copies)
     {
         process.Calls.Origins.KnowsLoops = false;
-        var application = new SimulatedApplication(process, this, copies);
+        Execute(new SimulatedApplication(process, this, copies));
+    }
+
+    public void Execute(IApplication application)
+    {
         if (job is not ScreenJob screen)
         {
             Result = Caller.Unsimulated(() => application.Confirm(Confirmation!));

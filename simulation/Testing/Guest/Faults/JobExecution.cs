@@ -69,7 +69,7 @@ internal sealed class JobExecution
     private JobReport ReportOf(SearchJob job, TestRunResult result) => (job, _targets) switch
     {
         (TourJob, var stops) => new TourReport([.. stops.Select(static stop => stop.Screening?.Report())]),
-        (ScreenJob, [var held]) => held.Screening?.Report() ?? DirectTrial.ReportOf(held),
+        (ScreenJob, [var held]) => held.Screening?.Report() ?? new ScreenReport { Gaps = held.Gaps.All },
         (ConfirmJob, [var held]) => new ConfirmReport(held.Result ?? held.UnfinishedTrialOf(result))
         {
             // A later request that meets the broken connection fails the test too, and shows no defect.
