@@ -52,9 +52,16 @@ internal sealed class DataFolder : IAsyncDisposable
         {
             await RestoreMark.CheckAsync(disk, folder, clusterId, cancellationToken);
             string path = DiskPath.Join(folder, IdentityName);
-            FolderIdentity identity = await ReadAsync(disk, path, cancellationToken)
-                ?? await CreateAsync(platform, path, clusterId, node, cancellationToken);
+            FolderIdentity identity = await ReadAsync(disk, path, cancellationToken) ?? NewIdentity(platform, clusterId, node);
             Check(identity, clusterId, node);
+
+            // After a failed flush of the folder, the file can be read although a power loss would remove it, and no later flush helps.
+            // Only a folder that has joined its cluster is known to have been opened completely before.
+            if (!identity.Cluster.IsKnown)
+            {
+                await SmallFile.ReplaceAsync(disk, path, identity.Encode(), cancellationToken);
+            }
+
             return new DataFolder(disk, path, held, identity);
         }
         catch
@@ -94,14 +101,11 @@ internal sealed class DataFolder : IAsyncDisposable
         }
     }
 
-    private static async Task<FolderIdentity> CreateAsync(
-        IPlatform platform, string path, string clusterId, int node, CancellationToken cancellationToken)
+    private static FolderIdentity NewIdentity(IPlatform platform, string clusterId, int node)
     {
         // Never 0, which stands for "not known".
         ulong incarnation = 1 + (ulong)platform.Random.Get("folder.incarnation").NextInt64(long.MaxValue);
-        var created = new FolderIdentity(clusterId, node, incarnation, default);
-        await SmallFile.ReplaceAsync(platform.Disk, path, created.Encode(), cancellationToken);
-        return created;
+        return new FolderIdentity(clusterId, node, incarnation, default);
     }
 
     private static void Check(FolderIdentity identity, string clusterId, int node)

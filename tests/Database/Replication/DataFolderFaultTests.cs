@@ -1,6 +1,9 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Folder;
 using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Storage;
 using Xunit;
 
@@ -33,6 +36,40 @@ public sealed class DataFolderFaultTests
         await using DataFolder folder = await OpenAsync(new MemoryDisk());
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => folder.JoinAsync(Cluster, new CancellationToken(canceled: true)));
         Assert.False(folder.Cluster.IsKnown);
+    }
+
+    [Fact]
+    public void An_opened_folder_keeps_its_incarnation_although_an_earlier_start_has_failed_to_flush_it()
+    {
+        var options = new MachineOptions { Disk = DiskFaultOptions.None with { FailedDirectoryFlushPartsPerMillion = 400_000 } };
+        for (ulong seed = 1; seed <= 30; seed++)
+        {
+            RunResult result = Worlds.Run(seed, async (world, _) =>
+            {
+                Machine machine = world.AddMachine("m", options);
+                ulong first = await RestartUntilOpenAsync(machine);
+                machine.PowerLoss();
+                Assert.Equal(first, await RestartUntilOpenAsync(machine));
+            });
+            Assert.True(result.Violation is null, $"seed {seed}: {result.Violation}");
+        }
+    }
+
+    /// <summary>Returns the incarnation of the folder.</summary>
+    private static async Task<ulong> RestartUntilOpenAsync(Machine machine)
+    {
+        ulong incarnation = 0;
+        machine.ExpectsFailure = static exception => exception is DiskException;
+        while (incarnation == 0)
+        {
+            await machine.Boot(async (platform, stop) =>
+            {
+                await using DataFolder folder = await DataFolder.OpenAsync(platform, "data", "c", node: 1, stop);
+                incarnation = folder.Incarnation;
+            }).Exited;
+        }
+
+        return incarnation;
     }
 
     private static Task<DataFolder> OpenAsync(IDisk disk) =>
