@@ -16,7 +16,10 @@ public sealed record HttpOptions
     /// </summary>
     public ImmutableArray<string>? HostNames { get; init; } = ImmutableArray<string>.Empty;
 
-    /// <summary>Maximum concurrent requests; excess requests get a 503. Health checks are always served. Default 256.</summary>
+    /// <summary>
+    /// Maximum concurrent requests; excess requests get a 503. Change streams are counted separately, with the same limit. Health checks
+    /// are always served. Default 256.
+    /// </summary>
     public int RequestsMax { get; init; } = 256;
 
     /// <summary>The timeout for one request; streams have none. Default 60 s.</summary>

@@ -249,14 +249,14 @@ public sealed class HttpService
             return;
         }
 
-        _gate.Enter();
+        _gate.Enter(route.IsEndless);
         try
         {
             await route.Answer(call);
         }
         finally
         {
-            _gate.Leave();
+            _gate.Leave(route.IsEndless);
         }
     }
 

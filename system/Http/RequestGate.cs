@@ -3,11 +3,13 @@ using SimGraph.Runtime.Concurrency;
 namespace SimGraph.Http;
 
 /// <summary>Counts and bounds the requests in progress, and lets shutdown wait for them. Thread-safe.</summary>
+/// <remarks>Endless streams have as many slots of their own. Otherwise idle subscribers could exclude all other requests forever.</remarks>
 internal sealed class RequestGate(int requestsMax)
 {
     private readonly object _gate = new();
     private readonly EndSignal _drained = new();
     private int _count;
+    private int _endless;
     private bool _isClosed;
 
     /// <summary>True once new requests are refused.</summary>
@@ -33,7 +35,7 @@ internal sealed class RequestGate(int requestsMax)
         }
     }
 
-    public void Enter()
+    public void Enter(bool isEndless)
     {
         lock (_gate)
         {
@@ -42,20 +44,23 @@ internal sealed class RequestGate(int requestsMax)
                 throw HttpProblemException.Stopping();
             }
 
-            if (_count == requestsMax)
+            (int taken, string kind) = isEndless ? (_endless, "change streams") : (_count - _endless, "requests");
+            if (taken == requestsMax)
             {
-                throw new HttpProblemException(503, "busy", $"{requestsMax} requests are in progress: try again, or ask another node");
+                throw new HttpProblemException(503, "busy", $"{requestsMax} {kind} are in progress: try again, or ask another node");
             }
 
             _count++;
+            _endless += isEndless ? 1 : 0;
         }
     }
 
-    public void Leave()
+    public void Leave(bool isEndless)
     {
         bool isLast;
         lock (_gate)
         {
+            _endless -= isEndless ? 1 : 0;
             isLast = --_count == 0 && _isClosed;
         }
 

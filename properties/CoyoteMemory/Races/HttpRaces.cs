@@ -15,13 +15,13 @@ public sealed class HttpRaces
     public void RequestGate_drains_the_requests_that_it_admitted() => Race.Explore([typeof(RequestGate)], async () =>
     {
         var gate = new RequestGate(requestsMax: 2);
-        gate.Enter();
+        gate.Enter(isEndless: false);
         void Serve()
         {
             try
             {
-                gate.Enter();
-                gate.Leave();
+                gate.Enter(isEndless: true);
+                gate.Leave(isEndless: true);
             }
             catch (HttpProblemException)
             {
@@ -29,7 +29,7 @@ public sealed class HttpRaces
             }
         }
 
-        Task work = Race.RunTasksAsync(() => Race.RunAsync(Serve, gate.Leave), async () =>
+        Task work = Race.RunTasksAsync(() => Race.RunAsync(Serve, () => gate.Leave(isEndless: false)), async () =>
         {
             Assert.True(await gate.CloseAsync(new CoyoteClock(), TimeSpan.FromHours(1)));
             Assert.Equal(0, gate.Count);

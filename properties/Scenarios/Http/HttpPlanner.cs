@@ -24,8 +24,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         // With a small TCP window, a large command takes longer than an election timeout.
         shape = shape with { LargeElements = shape.Files && shape.Network.WindowBytes == Windows[0] && Draw("files.large", 3) == 1 };
 
-        // Clients follow a read replica's changes only if that leaves room for their other requests. Short logs make the replica install
-        // snapshots while they do.
+        // With enough slots, all clients can follow a read replica's changes. Short logs make the replica install snapshots while they do.
         bool isFollowed = shape.ReadReplica && Draw("read-replica.followed", 3) > 0;
         shape = isFollowed ? shape with { RequestsMax = Requests.Max(), FlushEntries = Flushes.Min() } : shape;
 

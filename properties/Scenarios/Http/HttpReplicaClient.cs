@@ -69,8 +69,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Immutabl
     /// </summary>
     private async Task FollowAsync(IPlatform platform, HttpCaller caller, CancellationToken stop)
     {
-        // A stream occupies one of the service's request slots for as long as it lasts.
-        while (plan.RequestsMax > 2 * plan.Clients)
+        while (true)
         {
             await platform.Clock.DelayAsync(FollowPause, stop);
             var request = new HttpRequest("GET", "/changes") { Token = ReadToken };
