@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
+using System.Data.Common;
 using Microsoft.AspNetCore.Http;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using SimGraph.Regression;
@@ -86,26 +88,34 @@ public sealed class ConcurrencyTests(DatabaseServers servers)
         await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/swallows", Shop.Disposable with { FailOn = ["lost-write"] }));
     }
 
-    [Fact]
-    public async Task A_write_that_the_handler_does_not_await_is_reported_as_not_checked()
+    [Theory]
+    [InlineData(2, true)]
+    [InlineData(1, false)]
+    public async Task Parallel_calls_and_unawaited_writes_are_inconclusive(int tasks, bool awaits)
     {
         ConcurrentQueue<Task> writes = [];
-        await using Shop shop = await Shop.StartAsync(servers.NewDatabase(Provider.SqliteFile), RestockAsync);
-
-        string report = await shop.TryAsync("/custom");
-        await Task.WhenAll(writes).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-
-        Assert.Contains("Not checked: The request starts a task that writes after the response.", report, StringComparison.Ordinal);
-
-        async Task RestockAsync(ShopDb db, DbContextOptions<ShopDb> options)
+        Action<DbContextOptionsBuilder> database = servers.NewDatabase(Provider.SqliteFile);
+        await using Shop shop = await Shop.StartAsync(database, async (ShopDb db) =>
         {
             await ShopRoutes.AddAsync(db, 1);
-            writes.Enqueue(Task.Run(async () =>
-            {
-                await using var own = new ShopDb(options);
-                await ShopRoutes.RecordAsync(own);
-            }));
-        }
+            Task all = Task.WhenAll(Enumerable.Range(0, tasks).Select(_ => Task.Run(() => RecordInOwnContextAsync(database))));
+            writes.Enqueue(all);
+            await (awaits ? all : Task.CompletedTask);
+        });
+
+        var failure = await Assert.ThrowsAsync<InconclusiveException>(() => shop.TryAsync("/custom"));
+        await Task.WhenAll(writes).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+
+        Assert.Matches("their order depends on the machine's speed. One is 'INSERT", failure.Message);
+    }
+
+    [Fact]
+    public async Task A_call_of_an_interceptor_is_not_parallel_to_the_intercepted_one()
+    {
+        await using Shop shop = await Shop.StartAsync(
+            servers.NewDatabase(Provider.SqliteInMemory) + (static options => options.AddInterceptors(new ReadBeforeCommit())));
+
+        Assert.DoesNotContain("Not checked", await shop.TryAsync("/atomic"), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -160,8 +170,26 @@ public sealed class ConcurrencyTests(DatabaseServers servers)
         }
     }
 
+    private static async Task RecordInOwnContextAsync(Action<DbContextOptionsBuilder> database)
+    {
+        var builder = new DbContextOptionsBuilder<ShopDb>();
+        database(builder);
+        await using var db = new ShopDb(builder.Options);
+        await ShopRoutes.RecordAsync(db);
+    }
+
     private Task<Shop> StartAsync(Delegate? custom, Action<IServiceCollection>? services = null) =>
         Shop.StartAsync(servers.NewDatabase(Provider.SqliteInMemory), custom, services);
+
+    private sealed class ReadBeforeCommit : DbTransactionInterceptor
+    {
+        public override async ValueTask<InterceptionResult> TransactionCommittingAsync(
+            DbTransaction transaction, TransactionEventData eventData, InterceptionResult result, CancellationToken cancellationToken)
+        {
+            await eventData.Context!.Set<ShopDb.Sale>().CountAsync(cancellationToken);
+            return result;
+        }
+    }
 
     private sealed class Reconciler : BackgroundService
     {

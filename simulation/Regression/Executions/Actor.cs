@@ -16,12 +16,15 @@ namespace SimGraph.Regression.Executions;
 internal sealed class Actor(int owner, ActorGroup shared) : CallListener
 {
     private const string SerializationFailure = "40001";
-    private const int ExceptionsMax = 256;
+    private const int ExceptionsMax = 256, OtherTasksMilliseconds = 1000;
 
     private readonly List<ActorCall> _open = [];
     private readonly List<Thread> _threads = [];
     private readonly List<Exception> _exceptions = [];
     private readonly HashSet<DbContext?> _contextsInTransaction = [];
+
+    // The calls within which the current code runs. An interceptor may make a call within another, and that order is fixed.
+    private readonly AsyncLocal<ActorCall[]> _enclosing = new();
 
     // Each transaction, with the failure that has aborted it.
     private readonly Dictionary<object, MachineFaultKind?> _transactions = [];
@@ -39,7 +42,7 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         set => shared.Change(() =>
         {
             field = value;
-            shared.NoteUnawaited(_hasEnded ? [] : _open);
+            NoteUnawaitedWrite();
         });
     }
 
@@ -99,6 +102,7 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
             return;
         }
 
+        AwaitOtherTasks();
         call.NoteChangedRows(result as int?);
         if (call.Observed.Fault == AnswerLost)
         {
@@ -176,17 +180,38 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
             call, observed with { Owner = owner, Faults = FaultsOf(call, observed), Stack = _stack, Handler = _stack.LastOrDefault() });
         _open.Add(pending);
         shared.NoteContext(call, this);
-        shared.NoteUnawaited(Response is null ? [] : [pending]);
-        bool isExcluded = _hasEnded || shared.UnawaitedWrites.Contains(observed.Name);
+        NoteOrder(pending);
 
         // A server commits nothing of a transaction that has lost its connection or a deadlock, even if the application carries on.
-        MachineFaultKind? abort = isExcluded ? TransientError : call.TransactionId is null ? null : _transactions[call.TransactionId];
+        MachineFaultKind? abort = _hasEnded ? TransientError : call.TransactionId is null ? null : _transactions[call.TransactionId];
         if (abort is not null)
         {
             pending.Permit.SetResult(abort);
         }
 
         return pending;
+    }
+
+    private void NoteOrder(ActorCall call)
+    {
+        ActorCall[] unfinished = [.. _open.Where(static one => !one.IsExecuted)];
+        bool isParallel = unfinished.Except([call, .. _enclosing.Value ?? []]).Any();
+        _enclosing.Value = unfinished;
+        shared.HasLateCall |= _hasEnded;
+        shared.UnorderedCall ??= isParallel && !_hasEnded ? call : null;
+        NoteUnawaitedWrite();
+    }
+
+    private void NoteUnawaitedWrite() =>
+        shared.UnorderedCall ??= Response is null || _hasEnded ? null : _open.Find(static call => TableNames.WritesTable(call.Observed));
+
+    // A quick call could end before a parallel task has begun its own, or before the handler has responded. So a call stays open until
+    // the other tasks of its request have got as far as they can.
+    private void AwaitOtherTasks()
+    {
+        OnThreadSwitch(begins: false);
+        shared.WaitUntil(() => shared.UnorderedCall is not null || !IsWorking, OtherTasksMilliseconds);
+        OnThreadSwitch(begins: true);
     }
 
     private MachineFaultKind[] FaultsOf(DatabaseCall call, ObservedCall observed)

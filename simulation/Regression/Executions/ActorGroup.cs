@@ -1,6 +1,4 @@
-using System.Collections.Immutable;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Calls;
 
 namespace SimGraph.Regression.Executions;
@@ -8,6 +6,8 @@ namespace SimGraph.Regression.Executions;
 /// <summary>The lock of all actors of a search, and what only several of them can show.</summary>
 internal sealed class ActorGroup
 {
+    private const int PollMilliseconds = 10;
+
     private readonly Dictionary<DbContextId, Actor> _contexts = [];
     private readonly object _lock = new();
 
@@ -17,8 +17,11 @@ internal sealed class ActorGroup
     /// <summary>Whether the search is over. A task of a copy that is still running then counts as a worker.</summary>
     public bool HasEnded { get; set; }
 
-    /// <summary>The names of the writes that have outlasted a response, because the handler does not await them.</summary>
-    public ImmutableHashSet<string> UnawaitedWrites { get; private set; } = [];
+    /// <summary>A call that has overlapped with another of its request, or a write that has overlapped with the response.</summary>
+    public ActorCall? UnorderedCall { get; set; }
+
+    /// <summary>Whether a call was refused because its copy had ended, as happens after a timer.</summary>
+    public bool HasLateCall { get; set; }
 
     /// <summary>Whether two actors have used one context of EF Core.</summary>
     public bool SharesContext { get; private set; }
@@ -29,10 +32,6 @@ internal sealed class ActorGroup
     /// <summary>Call it within <see cref="Change"/>.</summary>
     public void NoteContext(DatabaseCall call, Actor actor) =>
         SharesContext |= call.Context is { ContextId: var id } && !_contexts.TryAdd(id, actor) && _contexts[id] != actor;
-
-    /// <summary>Call it within <see cref="Change"/>.</summary>
-    public void NoteUnawaited(IEnumerable<ActorCall> calls) => UnawaitedWrites =
-        UnawaitedWrites.Union(from call in calls where TableNames.WritesTable(call.Observed) select call.Observed.Name);
 
     public T Read<T>(Func<T> read)
     {
@@ -65,7 +64,8 @@ internal sealed class ActorGroup
                     return false;
                 }
 
-                Monitor.Wait(_lock, (int)left);
+                // No event reports that a thread has blocked.
+                Monitor.Wait(_lock, (int)Math.Min(left, PollMilliseconds));
             }
 
             return true;

@@ -69,6 +69,8 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         {
             Permit(call);
         }
+
+        _actors.ForEach(static actor => actor.End());
     }
 
     public void Dispose()

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
@@ -109,7 +110,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
     }
 
     private string ConditionOf(RequestTrial trial) => TrialText.ConditionOf(trial, call: null, TrialText.PartnerOf(trial, job.Plan))
-        + (trial.Call is [] ? null : $" at '{Hosting.Requests.Findings.RequestStory.Shortened(trial.Call)}'");
+        + (trial.Call is [] ? null : $" at '{RequestStory.Shortened(trial.Call)}'");
 
     private RequestOutcome Repeat(TrialState state, RequestPlan plan, int number)
     {
@@ -135,7 +136,11 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
         using var execution = new TrialExecution(request, _state, group, gaps);
         try
         {
-            return execute(execution);
+            // Only the simulator can order the tasks of one request. Here a trial would reach its call in some runs and not in others.
+            T result = execute(execution);
+            return group.UnorderedCall is not { Observed.Name: var call } ? result : throw new InconclusiveException(
+                $"{job.Plan.Route} makes database calls in parallel, or responds without awaiting a write, so their order depends on the "
+                + $"machine's speed. One is '{RequestStory.Shortened(call)}'. Await each call in turn, or run simgraph test --faults.");
         }
         catch (TimeoutException hang)
         {

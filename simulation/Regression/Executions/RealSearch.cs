@@ -18,13 +18,14 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 {
     public const string CheckInSimulator = "Check that with simgraph test --faults.";
 
-    private const int AttemptsMax = 8;
-
     private static readonly CoverageGap LateCalls =
-        new(GapKind.NotCompared, "The request starts a task that writes after the response.", CheckInSimulator);
+        new(GapKind.NotCompared, "The request starts a task that uses the database later.", CheckInSimulator);
 
     private readonly ActorGroup _group = new();
-    private TrialSearch _search = NewSearch(target);
+
+    // The third pass repeats the request until it is refused, which may use up a rate limit. So earlier suspects are confirmed first.
+    private readonly TrialSearch _search =
+        new(new TrialSearchOptions { SeparatePasses = [Pass.Second], IsWanted = route => route == target.Observed.Route });
 
     private TestRequest[] Requests =>
         partner is null ? [target] : [.. new[] { target, partner }.OrderBy(static one => one.Observed.Number)];
@@ -40,7 +41,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         AppDomain.CurrentDomain.FirstChanceException += OnThrown;
         try
         {
-            SearchWithoutUnawaitedWrites();
+            Search();
         }
         finally
         {
@@ -50,37 +51,6 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
             AddResults();
         }
     });
-
-    // The third pass repeats the request until it is refused, which may use up a rate limit. So earlier suspects are confirmed first.
-    private static TrialSearch NewSearch(TestRequest target) =>
-        new(new TrialSearchOptions { SeparatePasses = [Pass.Second], IsWanted = route => route == target.Observed.Route });
-
-    // Speed decides whether a write that the handler does not await falls within its execution. So once such a write is known, it always
-    // fails, and the search begins again.
-    private void SearchWithoutUnawaitedWrites()
-    {
-        for (int attempt = 0; attempt < AttemptsMax; attempt++, _search = NewSearch(target))
-        {
-            int known = _group.UnawaitedWrites.Count;
-            try
-            {
-                Search();
-            }
-            catch (InconclusiveException) when (_group.UnawaitedWrites.Count > known)
-            {
-                continue;
-            }
-
-            if (_group.UnawaitedWrites.Count == known)
-            {
-                return;
-            }
-        }
-
-        throw Unchecked(LateCalls);
-    }
-
-    private InconclusiveException Unchecked(CoverageGap cause) => new($"{Route} could not be checked. {cause.Reason} {cause.Remedy}");
 
     private void Search()
     {
@@ -102,7 +72,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
             select gap;
         if (obstacles.FirstOrDefault() is { } obstacle)
         {
-            throw Unchecked(obstacle);
+            throw new InconclusiveException($"{Route} could not be checked. {obstacle.Reason} {obstacle.Remedy}");
         }
     }
 
@@ -119,8 +89,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         ScreenReport screened = screening.Report();
         if (job.Plan.State is null && screened is { Obstacle: null, References: [{ First: var copy }, ..] })
         {
-            IEnumerable<ObservedCall> awaited = request.Observed.Calls.Where(call => !_group.UnawaitedWrites.Contains(call.Name));
-            bool lacksWrites = awaited.Any(TableNames.WritesTable) && !copy.Calls.Any(TableNames.WritesTable);
+            bool lacksWrites = request.Observed.Calls.Any(TableNames.WritesTable) && !copy.Calls.Any(TableNames.WritesTable);
             if (copy.Status != request.Observed.Status || lacksWrites)
             {
                 throw new InconclusiveException(
@@ -137,7 +106,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         report.Findings.AddRange(Findings);
         foreach (TrialLog log in _search.Logs)
         {
-            log.Add(_group.UnawaitedWrites.IsEmpty ? [] : [LateCalls]);
+            log.Add(_group.HasLateCall ? [LateCalls] : []);
             report.Coverage.Add(log.Coverage);
         }
     }
