@@ -63,6 +63,29 @@ public sealed class TrialsTests(DatabaseServers servers)
         Assert.Equal((1, 6), (requests, (await shop.ReadAsync()).Stock));
     }
 
+    [Theory]
+    [InlineData(false, "may or may not be one database")]
+    [InlineData(true, "a further database, whose rows are not saved")]
+    public async Task No_copy_writes_to_a_second_database_with_the_same_key(bool onlyAfterFailure, string reason)
+    {
+        using var first = new TestDatabase(servers.NewDatabase(Provider.SqliteFile));
+        string file = first.Connection.DataSource;
+        using var second = new TestDatabase(options => options.UseSqlite($"Data Source={Path.ChangeExtension(file, "DB")}"));
+        await using Shop shop = await Shop.StartAsync(options => options.UseSqlite($"Data Source={file}"), async (ShopDb db) =>
+        {
+            Exception? failure = await Record.ExceptionAsync(() => ShopRoutes.AddAsync(db, 1));
+            await using TestDatabase own = second.Connect();
+            return failure is null && onlyAfterFailure ? 0 : await own.Database.ExecuteSqlRawAsync("insert into item values (1)");
+        });
+        second.Run("create table item (id)");
+        string? report = null;
+
+        Exception? refusal = await Record.ExceptionAsync(async () => report = await shop.TryAsync("/custom"));
+
+        Assert.InRange(second.Run("select id from item").Length, 0, onlyAfterFailure ? 0 : 1);
+        Assert.Contains(reason, report ?? refusal!.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task The_test_continues_with_the_rows_of_one_request_and_keeps_what_it_writes_later()
     {

@@ -32,6 +32,9 @@ internal sealed partial class DatabaseCall(object id, DbContext? context, DbConn
     /// <summary>Equal for all calls to one database.</summary>
     public string Database => field ??= Dialect.KeyOf(connection);
 
+    /// <summary>See <see cref="Dialect.AddressOf"/>.</summary>
+    public string Address { get; } = Dialect.Of(connection).AddressOf(connection);
+
     /// <param name="beginsTransaction">Whether it is the first call of a transaction whose BEGIN was not seen.</param>
     public ObservedCall Describe(bool beginsTransaction = false)
     {

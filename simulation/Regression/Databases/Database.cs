@@ -26,6 +26,9 @@ internal sealed class Database : IDisposable
     private Database(Dialect dialect, DbConnection connection, bool ownsConnection, RowGaps gaps) =>
         (_dialect, _session, _ownsConnection, _gaps) = (dialect, new Session(connection, dialect.CommandSeconds), ownsConnection, gaps);
 
+    /// <summary>See <see cref="Dialect.AddressOf"/>.</summary>
+    public required string Address { get; init; }
+
     /// <summary>It keeps neither the context nor its connection, unless only that connection reaches the database.</summary>
     public static Database Open(DbContext? context, DbConnection ofApplication, RowGaps gaps)
     {
@@ -35,7 +38,7 @@ internal sealed class Database : IDisposable
         {
             using var outsideOfRequest = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
             DbConnection connection = dialect.CreateConnection(ofApplication);
-            database = new Database(dialect, connection, connection != ofApplication, gaps);
+            database = new Database(dialect, connection, connection != ofApplication, gaps) { Address = dialect.AddressOf(ofApplication) };
             if (database._ownsConnection)
             {
                 connection.Open();

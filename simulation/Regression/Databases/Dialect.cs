@@ -56,6 +56,9 @@ internal abstract class Dialect(string name)
         return $"{Protocol.Name} {(DefaultPort is null ? null : port ?? DefaultPort)} {NameOf(connection).ToUpperInvariant()}";
     }
 
+    /// <summary>Differs for different databases, even if their keys are equal. One database may have several addresses.</summary>
+    public string AddressOf(DbConnection open) => $"{NameOf(open)} at {Try(() => open.DataSource)}";
+
     public virtual bool IsInMemory(DbConnection connection) => false;
 
     public virtual string NameOf(DbConnection connection) => Try(() => connection.Database) ?? string.Empty;

@@ -106,7 +106,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
             call.Observed = call.Observed with { ReleaseStep = _calls.Count };
         }
 
-        bool isSaved = state.Databases.Contains(call.Call.Database);
+        bool isSaved = state.Covers(call.Call);
         HasUnknownDatabase |= !isSaved;
         group.Change(() => call.Permit.SetResult(isSaved ? call.Observed.Fault : MachineFaultKind.TransientError));
     }

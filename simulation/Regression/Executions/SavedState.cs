@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Regression.Calls;
 using SimGraph.Regression.Databases;
 
 namespace SimGraph.Regression.Executions;
@@ -11,8 +12,10 @@ internal sealed class SavedState(Func<Action?> saveSessions)
     private readonly List<(string Key, Database Database, Snapshot Rows)> _saved = [];
     private readonly Action? _restoreSessions = saveSessions();
 
-    /// <summary>See <see cref="Calls.DatabaseCall.Database"/>.</summary>
+    /// <summary>See <see cref="DatabaseCall.Database"/>.</summary>
     public string[] Databases => [.. _saved.Select(static one => one.Key)];
+
+    public bool Covers(DatabaseCall call) => _saved.Exists(one => one.Key == call.Database && one.Database.Address == call.Address);
 
     public void Add(string key, Database database) => _saved.Add((key, database, database.Read()));
 

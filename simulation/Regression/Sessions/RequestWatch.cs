@@ -17,7 +17,7 @@ internal sealed class RequestWatch : CallListener, IDisposable
     private readonly Action<DatabaseCall> _save;
     private readonly ConcurrentDictionary<string, bool> _writtenByOthers = [];
     private readonly List<ObservedCall> _calls = [];
-    private readonly HashSet<string> _databases = [];
+    private readonly HashSet<(string Key, string Address)> _databases = [];
     private bool _hasEnded;
 
     public RequestWatch(DatabaseEvents events, Action<DatabaseCall> save)
@@ -42,7 +42,7 @@ internal sealed class RequestWatch : CallListener, IDisposable
             if (!_hasEnded)
             {
                 _calls.Add(call.Describe() with { Owner = CallOwners.Request });
-                Obstacle ??= _databases.Add(call.Database) ? TrySave(call) : null;
+                Obstacle ??= _databases.Add((call.Database, call.Address)) ? TrySave(call) : null;
             }
         }
 

@@ -167,6 +167,13 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         using var outsideTransaction = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
         lock (_lock)
         {
+            // Saving one database twice would double its changes, and saving only one of two would leave the other changed.
+            if (_databases.GetValueOrDefault(call.Database) is { Address: var other } && other != call.Address)
+            {
+                throw new InconclusiveException($"The test uses {other} and {call.Address}, which may or may not be one database. "
+                    + "Use one connection string for both, or give the databases different names.");
+            }
+
             if (!_hasEnded)
             {
                 events.Gate.Exclusively([call.Database], () => state.Add(call.Database, DatabaseOf(call)));

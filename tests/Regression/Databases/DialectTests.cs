@@ -22,6 +22,7 @@ public sealed class DialectTests(DatabaseServers servers)
         Assert.Equal(dialect.KeyOf(closed.Database.GetDbConnection()), dialect.KeyOf(open.Connection));
         Assert.NotEqual(dialect.KeyOf(open.Connection), dialect.KeyOf(other.Connection));
         Assert.Matches(@"^(:memory:|test\d+(\.db)?)$", dialect.NameOf(open.Connection));
+        Assert.Equal(provider >= Provider.PostgreSql, dialect.AddressOf(open.Connection).Contains("127.0.0.1", StringComparison.Ordinal));
         Assert.Equal(provider == Provider.SqliteInMemory, dialect.IsInMemory(open.Connection));
         Assert.Equal(provider < Provider.PostgreSql, dialect.Protocol == CallProtocol.Sqlite);
     }
