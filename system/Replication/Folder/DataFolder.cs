@@ -50,15 +50,18 @@ internal sealed class DataFolder : IAsyncDisposable
         IAsyncDisposable held = await FolderLock.TakeAsync(disk, folder, cancellationToken);
         try
         {
-            await RestoreMark.CheckAsync(disk, folder, clusterId, cancellationToken);
+            RestoreMark? restored = await RestoreMark.CheckAsync(disk, folder, clusterId, cancellationToken);
             string path = DiskPath.Join(folder, IdentityName);
-            FolderIdentity identity = await ReadAsync(disk, path, cancellationToken) ?? NewIdentity(platform, clusterId, node);
+            FolderIdentity? stored = await ReadAsync(disk, path, cancellationToken);
+            FolderIdentity identity = stored ?? NewIdentity(platform, clusterId, node);
             Check(identity, clusterId, node);
 
-            // After a failed flush of the folder, the file can be read although a power loss would remove it, and no later flush helps.
-            // Only a folder that has joined its cluster is known to have been opened completely before.
-            if (!identity.Cluster.IsKnown)
+            // After a failed flush of the folder, a file can be read although a power loss would undo it, and no later flush helps. So a
+            // member writes both files again, until it has got far enough to join its cluster. A read replica has no vote to lose.
+            bool isNewMember = node != 0 && !identity.Cluster.IsKnown;
+            if (stored is null || isNewMember)
             {
+                await (restored?.WriteAsync(disk, folder, cancellationToken) ?? Task.CompletedTask);
                 await SmallFile.ReplaceAsync(disk, path, identity.Encode(), cancellationToken);
             }
 

@@ -1,4 +1,5 @@
 using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Backup.Restoring;
 using SimGraph.Replication.Folder;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
@@ -39,14 +40,29 @@ public sealed class DataFolderFaultTests
     }
 
     [Fact]
-    public void An_opened_folder_keeps_its_incarnation_although_an_earlier_start_has_failed_to_flush_it()
+    public void An_opened_folder_keeps_its_incarnation_although_an_earlier_start_has_failed_to_flush_it() => AssertSurvivesPowerLoss(
+        DiskFaultOptions.None with { FailedDirectoryFlushPartsPerMillion = 400_000 }, static (_, _, _) => Task.CompletedTask);
+
+    [Fact]
+    public void An_opened_folder_stays_complete_although_its_restore_has_failed_to_flush_it() => AssertSurvivesPowerLoss(
+        DiskFaultOptions.None,
+        static async (machine, disk, stop) =>
+        {
+            var mark = new RestoreMark(IsComplete: false, Backup: 1, Position: default, ClusterId: "c");
+            await disk.CreateDirectoryAsync("data", stop);
+            await mark.WriteAsync(disk, "data", stop);
+            machine.Disk.FailNext(DiskFaultKind.FailedDirectoryFlush);
+            await Assert.ThrowsAsync<DiskException>(() => (mark with { IsComplete = true }).WriteAsync(disk, "data", stop));
+        });
+
+    private static void AssertSurvivesPowerLoss(DiskFaultOptions faults, Func<Machine, IDisk, CancellationToken, Task> prepare)
     {
-        var options = new MachineOptions { Disk = DiskFaultOptions.None with { FailedDirectoryFlushPartsPerMillion = 400_000 } };
         for (ulong seed = 1; seed <= 30; seed++)
         {
             RunResult result = Worlds.Run(seed, async (world, _) =>
             {
-                Machine machine = world.AddMachine("m", options);
+                Machine machine = world.AddMachine("m", new MachineOptions { Disk = faults });
+                await machine.Boot((platform, stop) => prepare(machine, platform.Disk, stop)).Exited;
                 ulong first = await RestartUntilOpenAsync(machine);
                 machine.PowerLoss();
                 Assert.Equal(first, await RestartUntilOpenAsync(machine));

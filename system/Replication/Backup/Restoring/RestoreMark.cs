@@ -24,17 +24,17 @@ internal sealed record RestoreMark(bool IsComplete, ulong Backup, LogPosition Po
 
     private static ReadOnlySpan<byte> Magic => "SIMGRRST"u8;
 
-    /// <summary>Throws unless a node of that cluster may run in the folder.</summary>
+    /// <summary>Throws unless a node of that cluster may run in the folder. Returns null if the folder has no mark.</summary>
     /// <exception cref="RecoveryException">
     /// The folder was restored for another cluster, the restore is incomplete, or the mark is damaged.
     /// </exception>
     /// <exception cref="DiskException">The disk failed.</exception>
-    public static async Task CheckAsync(IDisk disk, string folder, string clusterId, CancellationToken cancellationToken)
+    public static async Task<RestoreMark?> CheckAsync(IDisk disk, string folder, string clusterId, CancellationToken cancellationToken)
     {
         string path = DiskPath.Join(folder, Name);
         if (await SmallFile.ReadAsync(disk, path, BytesMax, cancellationToken) is not { } bytes)
         {
-            return;
+            return null;
         }
 
         RestoreMark mark;
@@ -59,6 +59,8 @@ internal sealed record RestoreMark(bool IsComplete, ulong Backup, LogPosition Po
             throw new RecoveryException(
                 $"this node was restored for cluster '{mark.ClusterId}' and must not run as a node of cluster '{clusterId}'");
         }
+
+        return mark;
     }
 
     /// <summary>Writes the mark to a folder, durably.</summary>
