@@ -15,7 +15,7 @@ public sealed class HttpRaces
     public void RequestGate_drains_the_requests_that_it_admitted() => Race.Explore([typeof(RequestGate)], async () =>
     {
         var gate = new RequestGate(requestsMax: 2);
-        gate.Enter(isEndless: false);
+        gate.Enter(isEndless: true);
         void Serve()
         {
             try
@@ -29,7 +29,7 @@ public sealed class HttpRaces
             }
         }
 
-        Task work = Race.RunTasksAsync(() => Race.RunAsync(Serve, () => gate.Leave(isEndless: false)), async () =>
+        Task work = Race.RunTasksAsync(() => Race.RunAsync(Serve, () => gate.Leave(isEndless: true)), async () =>
         {
             Assert.True(await gate.CloseAsync(new CoyoteClock(), TimeSpan.FromHours(1)));
             Assert.Equal(0, gate.Count);
