@@ -3,7 +3,7 @@ using SimGraph.Runtime.Concurrency;
 namespace SimGraph.Http;
 
 /// <summary>Counts and bounds the requests in progress, and lets shutdown wait for them. Thread-safe.</summary>
-/// <remarks>Endless streams have as many slots of their own. Otherwise idle subscribers could exclude all other requests forever.</remarks>
+/// <remarks>Endless streams are counted separately. Otherwise idle subscribers could exclude all other requests forever.</remarks>
 internal sealed class RequestGate(int requestsMax)
 {
     private readonly object _gate = new();
