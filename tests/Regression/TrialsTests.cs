@@ -86,6 +86,37 @@ public sealed class TrialsTests(DatabaseServers servers)
         Assert.Contains(reason, report ?? refusal!.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [MemberData(nameof(VerdictTests.Providers), MemberType = typeof(VerdictTests))]
+    public async Task The_trials_follow_a_database_that_the_test_creates_again(Provider provider)
+    {
+        await using Shop shop = await Shop.StartAsync(servers.NewDatabase(provider));
+
+        var finding = await Assert.ThrowsAsync<FindingException>(() => Trials.RunAsync("POST /*", async () =>
+        {
+            await shop.PostAsync("/restock");
+            await shop.UseAsync(static async db => await db.Database.EnsureDeletedAsync() && await db.Database.EnsureCreatedAsync());
+            await shop.PostAsync("/two-writes");
+        }, Shop.Disposable));
+
+        Assert.Equal(["partial-write"], finding.Rules);
+        Assert.Equal((4, 1), await shop.ReadAsync());
+    }
+
+    [Fact]
+    public async Task A_file_that_the_test_deletes_stays_deleted()
+    {
+        await using Shop shop = await Shop.StartAsync(servers.NewDatabase(Provider.SqliteFile));
+
+        await Trials.RunAsync("POST /restock", async () =>
+        {
+            await shop.PostAsync("/restock");
+            await shop.UseAsync(static db => db.Database.EnsureDeletedAsync());
+        }, Shop.Disposable);
+
+        Assert.False(await shop.UseAsync(static db => db.Database.CanConnectAsync()));
+    }
+
     [Fact]
     public async Task The_test_continues_with_the_rows_of_one_request_and_keeps_what_it_writes_later()
     {

@@ -4,6 +4,7 @@
 // Three checks protect the user's data. The catalog refuses tables that are known not to be restorable. Each restoration reads all rows
 // again before it commits. The first one, which removes what the test itself has written, also tries the way back in its transaction.
 
+using System.Data;
 using System.Data.Common;
 using System.Transactions;
 using Microsoft.EntityFrameworkCore;
@@ -21,6 +22,7 @@ internal sealed class Database : IDisposable
     private readonly HashSet<string> _modelTables = new(StringComparer.OrdinalIgnoreCase);
     private Catalog _catalog = new([], []);
     private string? _version;
+    private string? _file;
     private bool _hasRestored;
 
     private Database(Dialect dialect, DbConnection connection, bool ownsConnection, RowGaps gaps) =>
@@ -39,11 +41,7 @@ internal sealed class Database : IDisposable
             using var outsideOfRequest = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
             DbConnection connection = dialect.CreateConnection(ofApplication);
             database = new Database(dialect, connection, connection != ofApplication, gaps) { Address = dialect.AddressOf(ofApplication) };
-            if (database._ownsConnection)
-            {
-                connection.Open();
-            }
-
+            database.Connect();
             database._modelTables.UnionWith(context?.Model.GetRelationalModel().Tables
                 .SelectMany(static table => new[] { table.Name, table.SchemaQualifiedName }) ?? []);
             dialect.InTransaction(database._session, writes: false, () => database.RefreshCatalog(context));
@@ -93,12 +91,39 @@ internal sealed class Database : IDisposable
     /// <summary>Whether a session of <see cref="Dialect.SessionOf"/> waits for a lock now; null if the server cannot tell.</summary>
     public bool? WaitsForLock(object session) => Use(() => session is int id ? _dialect.WaitsForLock(_session, id) : null);
 
+    /// <summary>Closes its own connection until the next use, so that the test can delete the database and create it again.</summary>
+    public void Disconnect()
+    {
+        lock (_session)
+        {
+            (_ownsConnection ? _session.Connection : null)?.Close();
+        }
+    }
+
     public void Dispose()
     {
         lock (_session)
         {
             (_ownsConnection ? _session.Connection : null)?.Dispose();
         }
+    }
+
+    private void Connect()
+    {
+        if (!_ownsConnection || _session.Connection.State != ConnectionState.Closed)
+        {
+            return;
+        }
+
+        // Opening would create the file again.
+        if (_file is not null && !File.Exists(_file))
+        {
+            throw new DatabaseException($"{_file} has been deleted");
+        }
+
+        using var outsideOfTest = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
+        _session.Connection.Open();
+        _file = _dialect.FileOf(_session.Connection);
     }
 
     private Snapshot Move(Snapshot present, Snapshot target)
@@ -148,6 +173,7 @@ internal sealed class Database : IDisposable
         {
             try
             {
+                Connect();
                 return work();
             }
             catch (Exception error) when (error is not DatabaseException)

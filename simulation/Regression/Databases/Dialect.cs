@@ -61,6 +61,9 @@ internal abstract class Dialect(string name)
 
     public virtual bool IsInMemory(DbConnection connection) => false;
 
+    /// <summary>Null for a database in memory or on a server.</summary>
+    public virtual string? FileOf(DbConnection open) => null;
+
     public virtual string NameOf(DbConnection connection) => Try(() => connection.Database) ?? string.Empty;
 
     public object? SessionOf(DbConnection open) => Property(open, SessionProperty) is int id and not 0 ? id : null;

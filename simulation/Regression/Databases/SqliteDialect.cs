@@ -56,6 +56,8 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
 
     public override bool IsInMemory(DbConnection connection) => Locate(connection).IsInMemory;
 
+    public override string? FileOf(DbConnection open) => IsInMemory(open) ? null : open.DataSource;
+
     public override string NameOf(DbConnection connection) => Locate(connection).Path is [_, ..] path ? Path.GetFileName(path) : Memory;
 
     public override DbConnection CreateConnection(DbConnection original)

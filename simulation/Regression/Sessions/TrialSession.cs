@@ -81,6 +81,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
             _hasEnded = true;
             _undo.Execute();
             _databases.Values.ToList().ForEach(static database => database.Dispose());
+            _databases.Clear();
         }
     }
 
@@ -211,6 +212,10 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
                 _crash = exception is InconclusiveException or DatabaseException ? null : ExceptionDispatchInfo.Capture(exception);
                 _report.Obstacle ??= RequestWatch.ObstacleOf(exception);
                 return exception;
+            }
+            finally
+            {
+                _databases.Values.ToList().ForEach(static database => database.Disconnect());
             }
         }
     }
