@@ -152,7 +152,7 @@ public sealed class TrialsTests(DatabaseServers servers)
         await using Shop shop = await StartAsync();
 
         await Assert.ThrowsAsync<FormatException>(() => FailAfterAsync("/restock"));
-        Assert.Contains("After the trials, it has failed: wrong", await FailAfterAsync("/atomic"), StringComparison.Ordinal);
+        Assert.Matches("Not checked: .* later requests were neither sent nor tried.*: wrong", await FailAfterAsync("/atomic"));
 
         Task<string> FailAfterAsync(string path) => Trials.RunAsync("POST /atomic", async () =>
         {

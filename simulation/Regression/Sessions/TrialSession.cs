@@ -53,7 +53,8 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
             string cause = exception.Message.Split('\n')[0];
             if (cause != _report.Obstacle)
             {
-                _report.Notes.Add($"The rest of the test is not judged. After the trials, it has failed: {cause}");
+                _report.Notes.Add("Not checked: The test has failed after the trials, so any later requests were neither sent nor tried. "
+                    + $"The copies may have caused its failure: {cause}");
             }
         }
         finally
