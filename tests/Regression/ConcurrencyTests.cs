@@ -119,6 +119,25 @@ public sealed class ConcurrencyTests(DatabaseServers servers)
     }
 
     [Fact]
+    public async Task A_cancelled_begin_or_commit_is_not_parallel_to_the_next_call()
+    {
+        var cancelled = new CancellationToken(canceled: true);
+        await using Shop shop = await StartAsync(async (ShopDb db) =>
+        {
+            await Record.ExceptionAsync(() => db.Database.BeginTransactionAsync(cancelled));
+            await using (var transaction = await db.Database.BeginTransactionAsync())
+            {
+                await Record.ExceptionAsync(() => transaction.CommitAsync(cancelled));
+                await db.Sales.CountAsync();
+            }
+
+            return await ShopRoutes.ReadThenWriteAsync(db);
+        });
+
+        Assert.Equal(["lost-update"], (await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/custom"))).Rules);
+    }
+
+    [Fact]
     public async Task A_time_in_whole_seconds_differs_between_the_references()
     {
         List<long> times = [];

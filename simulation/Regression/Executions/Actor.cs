@@ -157,6 +157,7 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         bool isNew = !_exceptions.Remove(exception);
         _exceptions.Add(exception);
         _exceptions.RemoveRange(0, Math.Max(0, _exceptions.Count - ExceptionsMax));
+        Array.ForEach(_enclosing.Value ?? [], static call => call.HasThrown = true);
         if (isNew && exception is DbException { SqlState: var state } && Running is [var call])
         {
             string answer = $"error {state}".TrimEnd();
@@ -173,6 +174,9 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
 
     private ActorCall Add(DatabaseCall call)
     {
+        // No event ends a BEGIN or a COMMIT that is cancelled. It is over if it has thrown, and the request continues outside it.
+        _open.RemoveAll(one =>
+            one is { Call.Id: DbContext, HasThrown: true, IsWaiting: false } && _enclosing.Value?.Contains(one) != true);
         bool isFirstOfTransaction = call.TransactionId is { } transaction && _transactions.TryAdd(transaction, null);
         ObservedCall observed = call.Describe(beginsTransaction: isFirstOfTransaction && !_hasSentBegin);
         _hasSentBegin = call is { Id: DbContext, Transaction: null };

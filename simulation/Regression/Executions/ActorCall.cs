@@ -21,6 +21,9 @@ internal sealed class ActorCall(DatabaseCall call, ObservedCall observed)
 
     public bool IsExecuted { get; set; }
 
+    /// <summary>Whether an exception was thrown within it. The provider or an interceptor may have caught that.</summary>
+    public bool HasThrown { get; set; }
+
     /// <param name="count">Negative or null if it is unknown.</param>
     public void NoteChangedRows(int? count)
     {
