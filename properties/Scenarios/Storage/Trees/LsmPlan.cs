@@ -107,7 +107,7 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
             BloomBitsPerKey = random.Next(4) == 0 ? 0 : 10,
             Compress = random.Next(2) == 0,
             BlockCacheBytes = random.Next(3) switch { 0 => 0, 1 => 8 << 10, _ => 1 << 20 },
-            TablesOpenMax = random.Next(4) == 0 ? 1 + random.Next(3) : 100,
+            TablesOpenMax = random.Next(4) switch { 0 => 1 + random.Next(3), 1 => 1, _ => 100 },
             ManifestBytesMax = 1 << (10 + random.Next(5)),
             RetryDelay = TimeSpan.FromMilliseconds(10 + random.Next(1_000)),
         };
