@@ -1,6 +1,8 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
@@ -39,6 +41,15 @@ public sealed class MessageVerdictTests
         TrialResult trial = isInjected ? At(Trial(first, kind: new RedeliveryTrial()), Deliver) : At(Trial(first), Publish);
 
         Assert.Equal(verdict, Request.VerdictOf(Followed(trial, Deliver, Deliver)));
+    }
+
+    [Fact]
+    public void A_redelivery_is_the_only_fault_of_a_consumer_in_the_first_pass()
+    {
+        Assert.Equal(Pass.First, PassOf(At(Trial($"200 {Whole}", kind: new RedeliveryTrial()), Deliver)));
+        Assert.Equal(Pass.Second, PassOf(At(Trial($"200 {Whole}"), Consume)));
+
+        static Pass PassOf(TrialResult result) => PlannedTrial.Of(result.Trial, result.First).Pass;
     }
 
     [Fact]
