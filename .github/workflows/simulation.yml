@@ -49,7 +49,7 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with: { global-json-file: global.json }
       - uses: mamba-org/setup-micromamba@v2
-        if: contains(fromJSON('["servers", "images", "conda", "oldest-sdk", "workflows"]'), matrix.part)
+        if: contains(fromJSON('["servers", "images", "conda", "oldest-sdk", "wine", "workflows"]'), matrix.part)
         with: { micromamba-version: 2.9.0-0 }
       - run: .ci/run --long ${{ matrix.part }}
       - uses: actions/upload-artifact@v6

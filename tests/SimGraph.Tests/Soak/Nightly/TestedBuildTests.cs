@@ -66,7 +66,7 @@ public sealed class TestedBuildTests : IDisposable
         Assert.NotEqual(before, new TestedBuild([program]).Id);
     }
 
-    [Fact, Slow]
+    [Fact, Slow, LinuxOnly("hosting is built on its runtime, paths and programs")]
     public void A_system_is_another_build_if_its_services_exchange_programs_of_one_name()
     {
         string old = Write("1/Shop.dll", "old"), next = Write("2/Shop.dll", "new"), copy = Write("3/Shop.dll", "new");
