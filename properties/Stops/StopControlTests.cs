@@ -48,6 +48,14 @@ public sealed class StopControlTests
         Assert.Contains(found, violation?.Message ?? string.Empty, StringComparison.Ordinal);
     }
 
+    // Otherwise the following tests could find another defect than their own.
+    [Fact]
+    public void The_component_without_a_defect_passes_random_plans()
+    {
+        var subject = new Subject(Promise.None);
+        Assert.Null(Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message);
+    }
+
     [Fact]
     public void An_inner_stop_that_is_not_awaited_is_found_although_it_has_nothing_to_wait_for()
     {
@@ -140,7 +148,9 @@ public sealed class StopControlTests
                     .Run("work", async token => await platform.Clock.DelayAsync(TimeSpan.FromHours(1), token));
                 _timer = platform.Clock.CreateTimer(static _ => { }, null, TimeSpan.FromHours(1), Timeout.InfiniteTimeSpan);
                 _file = await platform.Disk.OpenAsync("file", FileOpenMode.OpenOrCreate, cancellationToken);
-                await BreakStartAsync(cancellationToken);
+
+                // A stop during the opening has found no file to close.
+                await (IsStopped ? _file.DisposeAsync().AsTask() : BreakStartAsync(cancellationToken));
             }
         }
 
