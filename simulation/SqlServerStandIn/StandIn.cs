@@ -68,8 +68,8 @@ internal sealed class StandIn(StandInReports reports)
         Prepare();
 
         // Azure SQL retries by default.
-        IDbContextOptionsExtension given = RelationalOptionsExtension.Extract(draft.Options);
-        var wanted = (RelationalOptionsExtension)given.ApplyDefaults(draft.Options);
+        var given = RelationalOptionsExtension.Extract(draft.Options);
+        var wanted = (RelationalOptionsExtension)((IDbContextOptionsExtension)given).ApplyDefaults(draft.Options);
         if (wanted.Connection is { } connection)
         {
             draft.Real.UseNpgsql(InPlaceOf(connection), wanted.IsConnectionOwned, postgres => Copy(wanted, postgres));
