@@ -23,9 +23,9 @@ internal static class RepeatRunsCommand
         {
             return RepeatingProcess.Repeat(ScenarioChoice.OfAssembly(assembly).Open(scenario), request);
         }
-        catch (UsageException)
+        catch (UsageException exception)
         {
-            return new() { Problem = "the scenario cannot be created there" };
+            return new() { Problem = $"the scenario cannot be created there ({exception.Message})" };
         }
     }
 }
