@@ -25,7 +25,11 @@ internal static class UserAssembly
         code.Emit(OpCodes.Call, typeof(UserTests).GetConstructors(BindingFlags.NonPublic | BindingFlags.Instance)[0]);
         code.Emit(OpCodes.Ret);
         type.CreateType();
-        foreach (string file in Directory.GetFiles(AppContext.BaseDirectory, "xunit.v3.*.dll").Append(typeof(UserTests).Assembly.Location))
+
+        // Under Wine, the search pattern xunit.v3.*.dll finds nothing.
+        IEnumerable<string> xunit = Directory.GetFiles(AppContext.BaseDirectory)
+            .Where(static file => Path.GetFileName(file).Split('.') is ["xunit", "v3", .., "dll"]);
+        foreach (string file in xunit.Append(typeof(UserTests).Assembly.Location))
         {
             File.Copy(file, Path.Combine(folder, Path.GetFileName(file)));
         }
