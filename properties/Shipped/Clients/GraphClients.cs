@@ -1,9 +1,11 @@
+using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Security;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
+using SimGraph.Storage.Graph;
 
 namespace SimGraph.ShippedClients;
 
@@ -11,7 +13,7 @@ namespace SimGraph.ShippedClients;
 /// HTTPS clients of the graph database. They write and read numeric properties of a few nodes, and print their requests and responses as a
 /// history of registers. They rotate through the servers. After SIGTERM they check that the cluster recovers.
 /// </summary>
-internal sealed class GraphClients(HttpClient http, string[] servers)
+internal sealed class GraphClients(HttpClient http, string[] servers, NodePort nodePort)
 {
     private const int Clients = 4;
     private const int RequestsPerTurn = 10;
@@ -31,12 +33,14 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
     /// <param name="servers">Host names.</param>
     /// <param name="members">The servers that are certain to be members at the end.</param>
     /// <param name="replica">A read replica, which must catch up.</param>
+    /// <param name="nodePort">The port at which members serve the client library.</param>
     /// <param name="usesAllRoutes">Whether a <see cref="RouteLoad"/> runs too.</param>
-    public static async Task<int> RunAsync(string certificates, string[] servers, string[] members, string replica, bool usesAllRoutes)
+    public static async Task<int> RunAsync(
+        string certificates, string[] servers, string[] members, string replica, int nodePort, bool usesAllRoutes)
     {
         using var handler = new SocketsHttpHandler { ConnectTimeout = RequestTimeout, SslOptions = TlsOptions(certificates) };
         using var http = new HttpClient(handler) { Timeout = RequestTimeout };
-        var clients = new GraphClients(http, servers);
+        var clients = new GraphClients(http, servers, new NodePort(certificates, nodePort));
         var end = new TaskCompletionSource();
         using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => context.Cancel = end.TrySetResult());
         for (int i = 0; i < NodeCount; i++)
@@ -124,7 +128,9 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
         {
             string member = members[node % members.Length];
             await EventuallyAsync($"{member} answers no read", () => GetAsync(0, member, node));
-            await EventuallyAsync($"{member} accepts no write", () => SetAsync(0, member, node));
+            await EventuallyAsync(
+                $"{member} accepts no write",
+                async () => await SetAsync(0, member, node) || await SetDespiteFailedAuditAsync(member, node));
             await EventuallyAsync(
                 $"{replica} differs from {member}",
                 async () => await ReadAsync(member, node) is { } value && await ReadAsync(replica, node) == value);
@@ -151,6 +157,37 @@ internal sealed class GraphClients(HttpClient http, string[] servers)
 
         Record(client, "info", "write", node, value);
         return false;
+    }
+
+    // A member whose audit log has failed refuses HTTP writes until an operator restarts it, which the scenario `http` checks.
+    // Until then it must report that failure, and its node port must still accept writes.
+    private async Task<bool> SetDespiteFailedAuditAsync(string member, int node)
+    {
+        if (!await ReportsFailedAuditAsync(member))
+        {
+            return false;
+        }
+
+        int value = Interlocked.Increment(ref _value);
+        var id = new ElementId(ulong.Parse(_nodes[node], CultureInfo.InvariantCulture));
+        Record(0, "invoke", "write", node, value);
+        bool isWritten = await nodePort.TryWriteAsync(member, new GraphCommand([new SetNodeProperty(id, "k", PropertyValue.From(value))]));
+        Record(0, isWritten ? "ok" : "info", "write", node, value);
+        return isWritten;
+    }
+
+    private async Task<bool> ReportsFailedAuditAsync(string member)
+    {
+        try
+        {
+            using HttpResponseMessage health = await http.GetAsync(new Uri($"https://{member}/health/ready"));
+            return health.StatusCode == HttpStatusCode.ServiceUnavailable
+                && (await health.Content.ReadAsStringAsync()).Contains("the audit log has failed", StringComparison.Ordinal);
+        }
+        catch (Exception exception) when (IsNetworkError(exception))
+        {
+            return false;
+        }
     }
 
     private async Task<bool> GetAsync(int client, string server, int node)

@@ -1,8 +1,6 @@
-using Microsoft.Extensions.Logging.Abstractions;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production;
-using SimGraph.Runtime.Production.Tls;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.ShippedClients;
@@ -15,15 +13,7 @@ internal static class LeaseReads
 
     public static async Task<int> ExpectAsync(bool hasLease, string certificates, string[] servers, int port)
     {
-        var files = new TlsOptions
-        {
-            CertificatePath = Path.Join(certificates, "node.pem"),
-            KeyPath = Path.Join(certificates, "node.key"),
-            AuthorityPath = Path.Join(certificates, "ca.pem"),
-        };
-        TlsNetwork network = await TlsNetwork.OpenAsync(
-            new SocketNetwork(), files, TimeProvider.System, NullLoggerFactory.Instance, CancellationToken.None);
-        var platform = new ProductionPlatform("probe", network, new FileSystemDisk("/data"), NullLoggerFactory.Instance);
+        ProductionPlatform platform = await NodePort.OpenPlatformAsync(certificates);
         bool[] answers = await Task.WhenAll(servers.Select(server => TryReadAsync(platform, new NetworkAddress(server, port))));
         return answers.Contains(true) == hasLease ? 0
             : throw new InvalidOperationException(hasLease ? "no member has a lease" : "a member answers a read after its lease expired");
