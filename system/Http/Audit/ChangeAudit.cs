@@ -2,7 +2,8 @@
 // client is therefore in the log. Requests that got no response are logged with an unknown outcome, unless the node crashed first.
 //
 // Fault model: after a disk failure the log accepts no more lines. The change that hit the failure may have been applied, and its client
-// gets an unknown outcome. All further changes are refused.
+// gets an unknown outcome. All further changes are refused. The process does not end, because after each automatic restart on a disk
+// that still fails, it would apply more changes without a line.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Concurrency;
@@ -40,7 +41,7 @@ internal sealed class ChangeAudit(AuditLog log, ILogger logger)
             // Not cancellable, because the change has already been made.
             await log.AppendAsync(change, Uninterrupted.Token);
         }
-        catch (AuditException exception)
+        catch (AuditException exception) when (!_hasFailed)
         {
             _hasFailed = true;
             HttpLog.AuditFailed(logger, exception);

@@ -77,6 +77,26 @@ public sealed class HttpServerTests : IDisposable
     }
 
     [Fact]
+    public async Task A_node_whose_audit_log_has_failed_refuses_changes_serves_reads_and_logs_the_failure_once()
+    {
+        using ServerProcess server = Start("--audit");
+        await server.Leads;
+        using var client = new HttpClient { BaseAddress = new Uri($"http://{_http}") };
+        Directory.CreateDirectory(Path.Combine(_directory, "data", "audit", $"audit-{1:D20}.jsonl"));
+
+        foreach (HttpStatusCode expected in new[] { HttpStatusCode.GatewayTimeout, HttpStatusCode.ServiceUnavailable })
+        {
+            using HttpResponseMessage answer = await client.PostAsync(
+                "/nodes", new StringContent("{}", Encoding.UTF8, "application/json"), Cancellation);
+            Assert.Equal(expected, answer.StatusCode);
+        }
+
+        Assert.Equal("{\"nodes\":1}\n", await client.GetStringAsync("/count", Cancellation));
+        Assert.Equal(0, await server.TerminateAsync(Cancellation));
+        Assert.Single(server.Output.Split('\n'), static line => line.Contains("[8003]", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task With_tls_only_clients_with_a_certificate_are_served()
     {
         using var authority = new TestAuthority();
