@@ -6,7 +6,7 @@ internal enum Pass
     /// <summary>No trials: only the executions without faults.</summary>
     None,
 
-    /// <summary>A copy overlaps at each call, each call fails, and each message arrives twice. These trials find most defects.</summary>
+    /// <summary>A copy overlaps at each call, each call fails, and messages arrive twice. These trials find most defects.</summary>
     First,
 
     /// <summary>All other single disturbances on one host, such as other routes, workers, delays and cancellations.</summary>

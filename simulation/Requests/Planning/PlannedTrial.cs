@@ -8,8 +8,9 @@ namespace SimGraph.Hosting.Requests.Planning;
 
 // Overlaps with one switch and failed calls show most defects, so they form the first pass. It includes the reads: a check and its
 // write can be parted between two queries, and a query may follow a commit. It needs no other request, and so can begin while tests
-// still wait for their first run. Redeliveries belong to it too. A failed call can also make a broker deliver a message again, and
-// the first trial that shows a defect is the one that is reported, but only the story of a redelivery shows the consumer's calls.
+// still wait for their first run.
+//
+// Redeliveries run before failed calls. Both can show the same defect, but only the story of a redelivery has the consumer's calls.
 
 /// <summary>A trial, and the pass to which it belongs.</summary>
 internal sealed record PlannedTrial(RequestTrial Trial, Pass Pass)

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
@@ -44,12 +45,26 @@ public sealed class MessageVerdictTests
     }
 
     [Fact]
-    public void A_redelivery_is_the_only_fault_of_a_consumer_in_the_first_pass()
+    public void A_redelivery_is_tried_before_any_failed_call()
     {
+        Assert.IsType<RedeliveryTrial>(TrialKinds.All.First(static kind => kind is RedeliveryTrial or CallFailureTrial));
         Assert.Equal(Pass.First, PassOf(At(Trial($"200 {Whole}", kind: new RedeliveryTrial()), Deliver)));
         Assert.Equal(Pass.Second, PassOf(At(Trial($"200 {Whole}"), Consume)));
 
         static Pass PassOf(TrialResult result) => PlannedTrial.Of(result.Trial, result.First).Pass;
+    }
+
+    [Fact]
+    public void A_tour_counts_only_if_the_consumer_has_made_the_same_writes()
+    {
+        const string Assignment = "UPDATE stock SET items = 8", Decrement = "UPDATE stock SET items = items - 1";
+        var tour = TourResult.Of(ReportWith(Assignment), cleared: []);
+
+        Assert.True(tour.AppliesTo(ReportWith(Assignment)));
+        Assert.False(tour.AppliesTo(ReportWith(Decrement)));
+
+        static ScreenReport ReportWith(string write) =>
+            new() { References = [Followed(Trial($"200 {Whole}"), Publish, Deliver, Call(write, owner: CallOwners.Background))] };
     }
 
     [Fact]

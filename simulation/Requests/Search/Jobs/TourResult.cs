@@ -33,6 +33,11 @@ internal sealed record TourResult(
             $"{outcome.Status}",
             .. outcome.CallsOf(CallOwners.Request).Select(static call => call.Name),
             .. IdleChange.In(outcome).Select(static change => $"{change.Kind} {change.Name}").Order(StringComparer.Ordinal),
+            .. ConsumerWritesOf(outcome).Select(static call => call.Name).Distinct().Order(StringComparer.Ordinal),
         ];
+
+        // A tour also tries redeliveries, so consumers must take the same path too.
+        static ObservedCall[] ConsumerWritesOf(RequestOutcome outcome) =>
+            outcome.Calls.Any(static call => call.IsDelivery()) ? LaterWork.WritesOf(outcome) : [];
     }
 }
