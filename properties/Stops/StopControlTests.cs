@@ -149,7 +149,7 @@ public sealed class StopControlTests
                 _timer = platform.Clock.CreateTimer(static _ => { }, null, TimeSpan.FromHours(1), Timeout.InfiniteTimeSpan);
                 _file = await platform.Disk.OpenAsync("file", FileOpenMode.OpenOrCreate, cancellationToken);
 
-                // A stop during the opening has found no file to close.
+                // A stop that came while the file was opening could not close it.
                 await (IsStopped ? _file.DisposeAsync().AsTask() : BreakStartAsync(cancellationToken));
             }
         }
