@@ -128,23 +128,25 @@ internal sealed class GraphClients(HttpClient http, string[] servers, NodePort n
         {
             string member = members[node % members.Length];
             await EventuallyAsync($"{member} answers no read", () => GetAsync(0, member, node));
-            await EventuallyAsync(
-                $"{member} accepts no write",
-                async () => await SetAsync(0, member, node) || await SetDespiteFailedAuditAsync(member, node));
+            await EventuallyAsync($"{member} accepts no write", () => SetAsync(0, member, node, mayUseNodePort: true));
             await EventuallyAsync(
                 $"{replica} differs from {member}",
                 async () => await ReadAsync(member, node) is { } value && await ReadAsync(replica, node) == value);
         }
     }
 
-    private async Task<bool> SetAsync(int client, string server, int node)
+    private async Task<bool> SetAsync(int client, string server, int node, bool mayUseNodePort = false)
     {
         int value = Interlocked.Increment(ref _value);
         Record(client, "invoke", "write", node, value);
         try
         {
             using HttpResponseMessage answer = await http.PutAsJsonAsync($"https://{server}/nodes/{_nodes[node]}/properties/k", value);
-            if (answer.IsSuccessStatusCode)
+
+            // A member whose audit log has failed refuses HTTP writes until an operator restarts it, which the scenario `http` checks.
+            // Until then, a client that starts at its node port must still be able to write.
+            bool usesNodePort = mayUseNodePort && await IsAuditRefusalAsync(answer);
+            if (usesNodePort ? await nodePort.TryWriteAsync(server, CommandOf(node, value)) : answer.IsSuccessStatusCode)
             {
                 Record(client, "ok", "write", node, value);
                 return true;
@@ -159,36 +161,12 @@ internal sealed class GraphClients(HttpClient http, string[] servers, NodePort n
         return false;
     }
 
-    // A member whose audit log has failed refuses HTTP writes until an operator restarts it, which the scenario `http` checks.
-    // Until then it must report that failure, and its node port must still accept writes.
-    private async Task<bool> SetDespiteFailedAuditAsync(string member, int node)
-    {
-        if (!await ReportsFailedAuditAsync(member))
-        {
-            return false;
-        }
+    private static async Task<bool> IsAuditRefusalAsync(HttpResponseMessage answer) =>
+        answer.StatusCode == HttpStatusCode.ServiceUnavailable
+        && (await answer.Content.ReadAsStringAsync()).Contains("audit-failed", StringComparison.Ordinal);
 
-        int value = Interlocked.Increment(ref _value);
-        var id = new ElementId(ulong.Parse(_nodes[node], CultureInfo.InvariantCulture));
-        Record(0, "invoke", "write", node, value);
-        bool isWritten = await nodePort.TryWriteAsync(member, new GraphCommand([new SetNodeProperty(id, "k", PropertyValue.From(value))]));
-        Record(0, isWritten ? "ok" : "info", "write", node, value);
-        return isWritten;
-    }
-
-    private async Task<bool> ReportsFailedAuditAsync(string member)
-    {
-        try
-        {
-            using HttpResponseMessage health = await http.GetAsync(new Uri($"https://{member}/health/ready"));
-            return health.StatusCode == HttpStatusCode.ServiceUnavailable
-                && (await health.Content.ReadAsStringAsync()).Contains("the audit log has failed", StringComparison.Ordinal);
-        }
-        catch (Exception exception) when (IsNetworkError(exception))
-        {
-            return false;
-        }
-    }
+    private GraphCommand CommandOf(int node, int value) =>
+        new([new SetNodeProperty(new ElementId(ulong.Parse(_nodes[node], CultureInfo.InvariantCulture)), "k", PropertyValue.From(value))]);
 
     private async Task<bool> GetAsync(int client, string server, int node)
     {

@@ -22,14 +22,13 @@ internal sealed class NodePort(string certificates, int port)
         return new ProductionPlatform("probe", network, new FileSystemDisk("/data"), NullLoggerFactory.Instance);
     }
 
-    /// <summary>Returns whether the write was acknowledged.</summary>
+    /// <summary>Returns whether the write is known to be applied.</summary>
     public async Task<bool> TryWriteAsync(string server, GraphCommand command)
     {
         var client = new GraphClient(await OpenPlatformAsync(certificates), new ClientOptions { Addresses = [new(server, port)] });
         try
         {
-            await client.WriteAsync(command, CancellationToken.None);
-            return true;
+            return (await client.WriteAsync(command, CancellationToken.None)).IsApplied;
         }
         catch (Exception exception) when (exception is OutcomeUnknownException or TimeoutException)
         {

@@ -49,7 +49,8 @@ internal sealed class RouteLoad(HttpClient http)
 
         foreach (int request in Enumerable.Range(0, Requests.Length).Where(request => !_hasSucceeded[request]))
         {
-            await GraphClients.EventuallyAsync($"{Requests[request]} does not succeed", () => TrySendAsync(servers[0], node, request));
+            await GraphClients.EventuallyAsync(
+                $"{Requests[request]} does not succeed", () => TrySendAsync(servers[_round++ % servers.Length], node, request));
         }
     }
 

@@ -62,6 +62,9 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
         [
             Wait(SettleSeconds / 2), .. Ids.Skip(1).Select(Add), Job("backup --folder /backup"), Wait(SettleSeconds / 2),
             Stop(_names[0]), Wait(SettleSeconds / 2), Inject(DeadAddress, _last), Start(_names[0]), Wait(2), Heal(_last),
+
+            // No disk has had a fault yet, so no audit log may have failed.
+            .. _names.Select(name => Ready($"https://{name}")),
         ]),
     ];
 
