@@ -14,16 +14,16 @@ namespace SimGraph.Http.Audit;
 /// <summary>The HTTP service's wrapper around the audit log. Thread-safe.</summary>
 internal sealed class ChangeAudit(AuditLog log, ILogger logger)
 {
-    private volatile bool _hasFailed;
+    private volatile AuditException? _failure;
 
     /// <summary>True once the log's disk has failed; changes are then refused.</summary>
-    public bool HasFailed => _hasFailed;
+    public bool HasFailed => _failure is not null;
 
     /// <summary>Refuses a change if it could not be audited.</summary>
     /// <exception cref="HttpProblemException">The log has failed.</exception>
     public void ThrowIfFailed()
     {
-        if (_hasFailed)
+        if (HasFailed)
         {
             throw new HttpProblemException(
                 503, "audit-failed",
@@ -41,10 +41,13 @@ internal sealed class ChangeAudit(AuditLog log, ILogger logger)
             // Not cancellable, because the change has already been made.
             await log.AppendAsync(change, Uninterrupted.Token);
         }
-        catch (AuditException exception) when (!_hasFailed)
+        catch (AuditException exception)
         {
-            _hasFailed = true;
-            HttpLog.AuditFailed(logger, exception);
+            if (Interlocked.Exchange(ref _failure, exception) is null)
+            {
+                HttpLog.AuditFailed(logger, exception);
+            }
+
             throw;
         }
     }
