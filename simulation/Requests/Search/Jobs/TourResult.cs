@@ -8,7 +8,7 @@ namespace SimGraph.Hosting.Requests.Search.Jobs;
 /// <summary>What a tour has done for a request. The first screening of that request alone decides whether it counts.</summary>
 /// <param name="Cleared">The trials that have passed.</param>
 /// <param name="Derived">See <see cref="ScreenJob.Derived"/>.</param>
-/// <param name="Outline">The statuses, calls and changed columns of the request without a fault.</param>
+/// <param name="Outline">The statuses, calls and changed columns of the request without a fault, and the writes of consumers.</param>
 /// <param name="Gaps">The gaps of its stop.</param>
 internal sealed record TourResult(
     IReadOnlyList<EarlierTrial> Cleared, IReadOnlyList<RequestTrial> Derived, string Outline, IReadOnlyList<CoverageGap> Gaps)
@@ -36,7 +36,7 @@ internal sealed record TourResult(
             .. ConsumerWritesOf(outcome).Select(static call => call.Name).Distinct().Order(StringComparer.Ordinal),
         ];
 
-        // A tour also tries redeliveries, so consumers must take the same path too.
+        // A tour also tries redeliveries, so consumers must make the same writes.
         static ObservedCall[] ConsumerWritesOf(RequestOutcome outcome) =>
             outcome.Calls.Any(static call => call.IsDelivery()) ? LaterWork.WritesOf(outcome) : [];
     }
