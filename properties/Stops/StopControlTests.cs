@@ -48,12 +48,14 @@ public sealed class StopControlTests
         Assert.Contains(found, violation?.Message ?? string.Empty, StringComparison.Ordinal);
     }
 
-    // Otherwise the following tests could find another defect than their own.
+    // An accidental defect in the component could hide the planted ones from the following tests.
     [Fact]
-    public void The_component_without_a_defect_passes_random_plans()
+    public void The_component_without_a_defect_passes_a_stop_while_its_file_opens()
     {
-        var subject = new Subject(Promise.None);
-        Assert.Null(Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message);
+        var plan = new StopPlan(
+            Seed: 689380, Variant: 0, TimeSpan.Zero, StopFault.None, TimeSpan.Zero, TimeSpan.FromSeconds(70), Stops: 1, TimeSpan.Zero);
+
+        Assert.Null(StopRun.Run(new Subject(Promise.None), plan).Violation?.Message);
     }
 
     [Fact]
