@@ -5,11 +5,14 @@ namespace SimGraph.Regression;
 /// <summary>Runs <see cref="Trials"/> for an application without tests: an <c>.http</c> file sends the requests.</summary>
 public static class HttpTrials
 {
+    // The working directory belongs to the process, and an application needs its own until it has stopped.
+    private static readonly SemaphoreSlim Turn = new(1);
+
     /// <summary>Starts the application on a scratch database, plays the file, and tries its requests of one route.</summary>
     /// <remarks>
-    /// The configuration and EF Core get the scratch database in place of the application's own. Calls of <see cref="HttpClient"/> fail,
-    /// mail senders are replaced, and user secrets are not read. Everything else is real: the files that the application writes, and other
-    /// connections whose address is not a connection string of the configuration, such as that of an <c>SmtpClient</c>.
+    /// The application runs in a copy of its content root. The configuration and EF Core get the scratch database in place of its own.
+    /// Calls of <see cref="HttpClient"/> fail, mail senders are replaced, and user secrets are not read. Everything else is real: other
+    /// files, and connections whose address is not a connection string of the configuration, such as that of an <c>SmtpClient</c>.
     /// </remarks>
     /// <param name="route">The route as a finding names it, such as <c>POST /orders</c>.</param>
     /// <param name="application">The assembly name of a web project that the test project references.</param>
@@ -25,13 +28,28 @@ public static class HttpTrials
         ArgumentException.ThrowIfNullOrWhiteSpace(application);
         ArgumentException.ThrowIfNullOrWhiteSpace(httpFile);
         var project = new ReferencedProject(application);
+        await Turn.WaitAsync();
+        try
+        {
+            return await PlayAsync(route, project, httpFile, options, setup);
+        }
+        finally
+        {
+            Turn.Release();
+        }
+    }
+
+    private static async Task<string> PlayAsync(
+        string route, ReferencedProject project, string httpFile, TrialOptions? options, ApplicationOptions? setup)
+    {
         string file = project.Find(httpFile);
         using var isolation = new Isolation(setup ?? new());
         await using var played = new PlayedApplication(project, isolation);
         string report;
         try
         {
-            report = await Trials.RunAsync(route, () => played.PlayAsync(file), (options ?? new()) with { DisposableDatabase = true });
+            TrialOptions disposable = (options ?? new()) with { DisposableDatabase = true, DisposableContentRoot = true };
+            report = await Trials.RunAsync(route, () => played.PlayAsync(file), disposable);
         }
         catch (Exception failure) when (isolation.Refusal is not null)
         {

@@ -3,37 +3,37 @@ using System.Transactions;
 
 namespace SimGraph.Regression.Calls;
 
-// Workers and parallel tests must neither see the rows of a trial nor change them. So their calls wait while the gate is closed. It closes
-// only between their transactions, because a held transaction would keep its locks.
+// Workers and parallel tests must neither see the rows of a trial nor change them, and their rows must not be taken for those of a request.
+// So their calls wait while the gate is closed. It closes only between their transactions, because a held transaction would keep its locks.
 
-/// <summary>Gives the trials exclusive use of some databases. Thread-safe.</summary>
+/// <summary>Gives a request or its trials exclusive use of some databases. Thread-safe.</summary>
 internal sealed class CallGate
 {
     private const int AttemptsMax = 150, AttemptMilliseconds = 200;
 
     // The commands and transactions that are under way. It is also the lock.
-    private readonly Dictionary<object, DatabaseCall> _open = [];
-    private IReadOnlyCollection<string> _closed = [];
-    private List<(DatabaseCall Call, TaskCompletionSource Permit)> _held = [];
+    private readonly Dictionary<object, Passage> _open = [];
+    private readonly List<Closure> _closures = [];
+    private readonly List<Passage> _held = [];
 
     /// <summary>Blocks while the database of the call is closed.</summary>
-    public void Enter(DatabaseCall call)
+    public void Enter(DatabaseCall call, CallListener? caller)
     {
-        var permit = new TaskCompletionSource();
+        var passage = new Passage(call, caller, new TaskCompletionSource());
         lock (_open)
         {
-            if (IsClosedTo(call) && !_open.Values.Any(earlier => SharesContextOrTransaction(call, earlier)))
+            if (IsClosedTo(passage) && !_open.Values.Any(earlier => SharesContextOrTransaction(call, earlier.Call)))
             {
-                _held.Add((call, permit));
+                _held.Add(passage);
             }
             else
             {
-                Admit(call, permit);
+                Admit(passage);
             }
         }
 
         // The thread pool replaces a thread that waits for a task.
-        permit.Task.Wait();
+        passage.Permit.Task.Wait();
         if (call.Transaction is Transaction scope)
         {
             scope.TransactionCompleted += (_, _) => Leave(scope);
@@ -50,85 +50,87 @@ internal sealed class CallGate
         }
     }
 
-    /// <summary>Executes an action while no other call of EF Core uses these databases. Only one thread may call it at a time.</summary>
-    public void Exclusively(IReadOnlyCollection<string> databases, Action action)
+    /// <summary>Returns when no call of EF Core uses these databases. Further calls wait until the result is disposed.</summary>
+    /// <param name="databases">See <see cref="DatabaseCall.Database"/>.</param>
+    /// <param name="owner">The request whose calls still pass, if any.</param>
+    public IDisposable Close(IReadOnlyCollection<string> databases, CallListener? owner = null)
     {
-        try
+        var closure = new Closure(this, databases, owner);
+        lock (_open)
         {
-            Close(databases);
-            action();
+            for (int attempts = 0; attempts < AttemptsMax; attempts++)
+            {
+                _closures.Add(closure);
+                if (Drains(closure))
+                {
+                    return closure;
+                }
+
+                // An open transaction may be waiting for one of the held calls.
+                closure.Dispose();
+            }
         }
-        finally
-        {
-            Open();
-        }
+
+        throw new InconclusiveException(
+            "A test or a worker keeps a transaction or a query open on the database. Give this test a database of its own.");
     }
 
     private static bool SharesContextOrTransaction(DatabaseCall call, DatabaseCall earlier) =>
         earlier.Context == call.Context || call.Transaction?.Equals(earlier.Transaction) == true;
 
-    private bool IsClosedTo(DatabaseCall call) => _closed.Count > 0 && _closed.Contains(call.Database);
+    private bool IsClosedTo(Passage passage) => _closures.Exists(closure => closure.Stops(passage));
 
-    private void Admit(DatabaseCall call, TaskCompletionSource permit)
+    private void Admit(Passage passage)
     {
-        _open[call.Id] = call;
-        if (call.Transaction is Transaction scope)
+        _open[passage.Call.Id] = passage;
+        if (passage.Call.Transaction is Transaction scope)
         {
-            _open[scope] = call;
+            _open[scope] = passage;
         }
 
-        permit.SetResult();
+        passage.Permit.SetResult();
     }
 
-    private void Close(IReadOnlyCollection<string> databases)
-    {
-        lock (_open)
-        {
-            _closed = databases;
-            for (int attempts = 1; !Drains(); attempts++)
-            {
-                if (attempts == AttemptsMax)
-                {
-                    throw new InconclusiveException(
-                        "A test or a worker keeps a transaction or a query open on the database. Give this test a database of its own.");
-                }
-
-                // An open transaction may be waiting for one of the held calls.
-                Open();
-                _closed = databases;
-            }
-        }
-    }
-
-    private bool Drains()
+    private bool Drains(Closure closure)
     {
         long end = Environment.TickCount64 + AttemptMilliseconds;
-        while (IsInUse() && end - Environment.TickCount64 is > 0 and var left)
+        while (IsInUse(closure) && end - Environment.TickCount64 is > 0 and var left)
         {
             Monitor.Wait(_open, (int)left);
         }
 
-        return !IsInUse();
+        return !IsInUse(closure);
     }
 
     // A failed BEGIN has no further event, so a closed connection ends its calls too. Only a TransactionScope outlives its connection.
-    private bool IsInUse()
+    private bool IsInUse(Closure closure)
     {
-        foreach (object id in _open.Where(static one => one is { Key: not Transaction, Value.Connection.State: ConnectionState.Closed })
+        foreach (object id in _open
+            .Where(static one => one is { Key: not Transaction, Value.Call.Connection.State: ConnectionState.Closed })
             .Select(static one => one.Key).ToArray())
         {
             _open.Remove(id);
         }
 
-        return _open.Values.Any(IsClosedTo);
+        return _open.Values.Any(closure.Stops);
     }
 
-    private void Open()
+    private void Open(Closure closure)
     {
         lock (_open)
         {
-            _held.ForEach(held => Admit(held.Call, held.Permit));
-            (_closed, _held) = ([], []);
+            _closures.Remove(closure);
+            _held.FindAll(passage => !IsClosedTo(passage)).ForEach(Admit);
+            _held.RemoveAll(static passage => passage.Permit.Task.IsCompleted);
         }
+    }
+
+    private sealed record Passage(DatabaseCall Call, CallListener? Caller, TaskCompletionSource Permit);
+
+    private sealed class Closure(CallGate gate, IReadOnlyCollection<string> databases, CallListener? owner) : IDisposable
+    {
+        public bool Stops(Passage passage) => (owner is null || passage.Caller != owner) && databases.Contains(passage.Call.Database);
+
+        public void Dispose() => gate.Open(this);
     }
 }

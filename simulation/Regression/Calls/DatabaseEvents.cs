@@ -11,8 +11,14 @@ namespace SimGraph.Regression.Calls;
 /// <summary>Passes each call of EF Core to the request that makes it, and through the gate.</summary>
 internal sealed class DatabaseEvents
 {
-    /// <summary>Receives each call that has passed the gate, with its <see cref="Listener"/>.</summary>
-    public event Action<DatabaseCall, CallListener?>? Admitted;
+    // Whether the driver is executing a command of EF Core.
+    private readonly AsyncLocal<bool> _isSending = new();
+
+    /// <summary>Receives each call that has passed the gate, and has no <see cref="Listener"/>.</summary>
+    public event Action<DatabaseCall>? Admitted;
+
+    /// <summary>Receives each write that has no <see cref="Listener"/>. It must not throw.</summary>
+    public event Action<DriverWrite>? Written;
 
     /// <summary>The request of the current execution context; null for workers and other tests.</summary>
     public AsyncLocal<CallListener?> Listener { get; } = new(static change =>
@@ -27,6 +33,8 @@ internal sealed class DatabaseEvents
     {
         var events = new DatabaseEvents();
         DiagnosticEvents.Subscribe("Microsoft.EntityFrameworkCore", IsWanted, (name, data) => events.OnEvent(ShortNameOf(name), data));
+        SqliteCommits.Subscribe(events.OnDriverWrite);
+        ServerCommands.Subscribe(events.WantsCommand, write => events.OnDriverWrite(write));
         return events;
     }
 
@@ -44,6 +52,11 @@ internal sealed class DatabaseEvents
 
     private void OnEvent(ReadOnlySpan<char> name, object? data)
     {
+        if (name is "CommandExecuting" or "CommandExecuted" or "CommandError" or "CommandCanceled")
+        {
+            _isSending.Value = name is "CommandExecuting";
+        }
+
         switch (name)
         {
             case "CommandExecuting" when data is CommandEventData one:
@@ -59,8 +72,8 @@ internal sealed class DatabaseEvents
                 Listener.Value?.OnExecuted(one.Command, reader);
                 break;
             case "CommandExecuted" when data is CommandExecutedEventData one:
-                Gate.Leave(one.Command);
                 Listener.Value?.OnExecuted(one.Command, one.ExecuteMethod == DbCommandMethod.ExecuteNonQuery ? one.Result : null);
+                End(one.Command, one.ExecuteMethod == DbCommandMethod.ExecuteNonQuery ? one.Result as int? : null);
                 break;
             case "TransactionStarted" when data is DbContextEventData { Context: { } context }:
                 Listener.Value?.OnExecuted(context, result: null);
@@ -77,7 +90,7 @@ internal sealed class DatabaseEvents
 
                 break;
             case "DataReaderDisposing" when data is DataReaderDisposingEventData one:
-                End(one.Command, one.RecordsAffected);
+                End(one.Command, one.RecordsAffected, one.ReadCount);
                 break;
             case "CommandError" or "CommandCanceled" when data is CommandEventData one:
                 End(one.Command, changedRows: null);
@@ -98,14 +111,22 @@ internal sealed class DatabaseEvents
     {
         if (Listener.Value?.OnSending(call) != true)
         {
-            Gate.Enter(call);
-            Admitted?.Invoke(call, Listener.Value);
+            Gate.Enter(call, Listener.Value);
+            (Listener.Value is { } listener ? listener.OnAdmitted : Admitted)?.Invoke(call);
         }
     }
 
-    private void End(object id, int? changedRows)
+    private bool WantsCommand() => !_isSending.Value && (Listener.Value is not null || Written is not null);
+
+    private bool OnDriverWrite(DriverWrite write)
     {
+        (Listener.Value is null ? Written : null)?.Invoke(write);
+        return Listener.Value?.OnDriverWrite(write) != false;
+    }
+
+    private void End(object id, int? changedRows, int readRows = 0)
+    {
+        Listener.Value?.OnEnded(id, changedRows, readRows);
         Gate.Leave(id);
-        Listener.Value?.OnEnded(id, changedRows);
     }
 }

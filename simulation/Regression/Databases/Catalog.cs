@@ -5,8 +5,22 @@ namespace SimGraph.Regression.Databases;
 /// <summary>The tables of a database, and the statements that suspend their triggers and foreign keys within a transaction.</summary>
 internal sealed record Catalog(List<Table> Tables, List<(string Table, string? Suspend, string? Resume)> Suspensions)
 {
-    public static DatabaseException Refusal(string table, string cause) =>
-        new($"the table {table} could not be restored, because {cause}");
+    /// <summary>The SQL that runs when a table or a view is written. That of a routine has no events.</summary>
+    public ILookup<string, (WriteKinds Events, string Sql)> Definitions { get; init; } = DefinitionsOf([]);
+
+    /// <summary>Null if the database has schemas. Otherwise it is the only qualifier that the names of its tables may have.</summary>
+    public string? Qualifier { get; init; }
+
+    /// <summary>The qualifiers with which a statement reaches the rest of the server.</summary>
+    public IReadOnlyList<string> OtherDatabases { get; init; } = [];
+
+    private Dictionary<string, string> Omitted { get; } = new(StringComparer.OrdinalIgnoreCase);
+
+    public static DatabaseException Refusal(string table, string cause) => new(RefusalText(table, cause));
+
+    /// <param name="rows">The name in reports; the number of its <see cref="WriteKinds"/>; the SQL.</param>
+    public static ILookup<string, (WriteKinds Events, string Sql)> DefinitionsOf(IEnumerable<string?[]> rows) => rows.ToLookup(
+        static row => row[0]!, static row => (Enum.Parse<WriteKinds>(row[1]!), row[2] ?? string.Empty), StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Builds it from the results of three queries, in which 1 means true.</summary>
     /// <param name="tables">
@@ -27,16 +41,39 @@ internal sealed record Catalog(List<Table> Tables, List<(string Table, string? S
             (string sql, string root, string name, string? omission, string? refusal) = (row[0]!, row[1]!, row[2]!, row[4], row[5]);
             if (omission is not null || !byTable.Contains(root))
             {
-                gaps.AddTable(name, omission ?? "it has no column that can be written");
+                gaps.AddTable(name, catalog.Omitted[name] = omission ?? "it has no column that can be written");
                 continue;
             }
 
-            TableLayout layout = refusal is null ? new(name, root, IsReferenced: row[3] == "1") : throw Refusal(name, refusal);
+            TableLayout layout = new(name, root, IsReferenced: row[3] == "1");
             layout.Columns.AddRange(byTable[root].Where(static one => one[1] is not null)
                 .Select(static one => new TableColumn(one[1]!, IsKey: one[2] == "1", IsSerial: one[3] == "1", References: one[4])));
-            catalog.Tables.Add(new Table(sql, layout, [.. byTable[root].Select(one => columnOf(one[1]!, one[5]!))]));
+            catalog.Tables.Add(new Table(sql, layout, [.. byTable[root].Select(one => columnOf(one[1]!, one[5]!))]) { Refusal = refusal });
         }
 
         return catalog;
     }
+
+    /// <summary>Returns the tables, views and routines that a name of a statement may mean, by their names in reports.</summary>
+    public string[] Resolve(string[] parts)
+    {
+        bool isLocal = Qualifier is null ? parts.Length <= 2 : parts.Length == 1 || (parts.Length == 2 && parts[0] == Qualifier);
+        string full = string.Join('.', parts), last = parts[^1];
+        return !isLocal ? [] : IsKnown(full) ? [full] : IsKnown(last) ? [last] : parts.Length > 1 ? []
+            : [.. Tables.Select(static one => one.Layout.Name).Where(one => one.EndsWith($".{last}", StringComparison.OrdinalIgnoreCase))];
+
+        bool IsKnown(string name) => Definitions.Contains(name) || Omitted.ContainsKey(name) || TablesOf(name).Any();
+    }
+
+    public IEnumerable<Table> TablesOf(string name) => Tables.Where(table => table.HasName(name));
+
+    /// <summary>Says why a table must not be written, as a clause. The definition of a virtual table names those with its rows.</summary>
+    public string? RefusalOf(string name)
+    {
+        string? cause = TablesOf(name).Select(static table => table.Refusal).FirstOrDefault(static one => one is not null)
+            ?? (Definitions.Contains(name) ? null : Omitted.GetValueOrDefault(name));
+        return cause is null ? null : RefusalText(name, cause);
+    }
+
+    private static string RefusalText(string table, string cause) => $"the table {table} could not be restored, because {cause}";
 }

@@ -1,13 +1,15 @@
 // A snapshot is a copy of all rows in this process. Restoring deletes the surplus rows and then inserts the missing ones, with triggers
 // and foreign keys suspended, so that neither the order of rows nor unique values matter.
 //
-// Three checks protect the user's data. The catalog refuses tables that are known not to be restorable. Each restoration reads all rows
-// again before it commits. The first one, which removes what the test itself has written, also tries the way back in its transaction.
+// Three checks protect the user's data. A table that is known not to be restorable is neither copied nor written. Each restoration reads
+// all rows again before it commits. The first one, which removes what the test itself has written, also tries the way back in its
+// transaction. RowLedger decides whether a restoration may happen at all.
 
 using System.Data;
 using System.Data.Common;
 using System.Transactions;
 using Microsoft.EntityFrameworkCore;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Regression.Databases;
@@ -19,10 +21,9 @@ internal sealed class Database : IDisposable
     private readonly Session _session;
     private readonly bool _ownsConnection;
     private readonly RowGaps _gaps;
-    private readonly HashSet<string> _modelTables = new(StringComparer.OrdinalIgnoreCase);
+    private readonly Dictionary<string, string> _tooLarge = [];
     private Catalog _catalog = new([], []);
     private string? _version;
-    private string? _file;
     private bool _hasRestored;
 
     private Database(Dialect dialect, DbConnection connection, bool ownsConnection, RowGaps gaps) =>
@@ -30,6 +31,13 @@ internal sealed class Database : IDisposable
 
     /// <summary>See <see cref="Dialect.AddressOf"/>.</summary>
     public required string Address { get; init; }
+
+    /// <summary>The path of its file; null if it has none.</summary>
+    public string? FilePath { get; private set; }
+
+    public Dialect Dialect => _dialect;
+
+    private IEnumerable<Table> Copied => _catalog.Tables.Where(static table => table.Refusal is null);
 
     /// <summary>It keeps neither the context nor its connection, unless only that connection reaches the database.</summary>
     public static Database Open(DbContext? context, DbConnection ofApplication, RowGaps gaps)
@@ -42,8 +50,6 @@ internal sealed class Database : IDisposable
             DbConnection connection = dialect.CreateConnection(ofApplication);
             database = new Database(dialect, connection, connection != ofApplication, gaps) { Address = dialect.AddressOf(ofApplication) };
             database.Connect();
-            database._modelTables.UnionWith(context?.Model.GetRelationalModel().Tables
-                .SelectMany(static table => new[] { table.Name, table.SchemaQualifiedName }) ?? []);
             dialect.InTransaction(database._session, writes: false, () => database.RefreshCatalog(context));
             return database;
         }
@@ -54,32 +60,55 @@ internal sealed class Database : IDisposable
         }
     }
 
-    public bool IsInModel(string table) => _modelTables.Contains(table);
-
-    public Snapshot Read()
+    /// <summary>Copies all tables that can be restored. It refuses those that are too large from now on.</summary>
+    public Snapshot Read() => InTransaction(writes: false, () =>
     {
-        Snapshot snapshot = InTransaction(writes: false, () => ReadRows(isBounded: true));
-        return snapshot.Tables.Find(static one => one.Rows.Count > RowBudget.CopiedRowsMax).Table is not { } large ? snapshot
-            : throw Catalog.Refusal(large.Sql, $"it has more than {RowBudget.CopiedRowsMax} rows");
+        List<(Table, List<object?[]>)> copies = [];
+        long bytes = 0;
+        foreach (Table table in Copied.ToArray())
+        {
+            long before = bytes;
+            List<object?[]> rows = [.. _session.Scan(_dialect.Select(table) + _dialect.Limit(RowBudget.CopiedRowsMax + 1))
+                .TakeWhile(row => (bytes += SizeOf(row)) <= RowBudget.AnswerBytesMax).Take(RowBudget.CopiedRowsMax + 1)];
+            table.Refusal = rows.Count > RowBudget.CopiedRowsMax ? $"it has more than {RowBudget.CopiedRowsMax} rows"
+                : bytes > RowBudget.AnswerBytesMax ? $"the rows have more than {RowBudget.AnswerBytesMax >> 20} MiB" : null;
+            if (table.Refusal is null)
+            {
+                copies.Add((table, rows));
+            }
+            else
+            {
+                (_tooLarge[table.Sql], bytes) = (table.Refusal, before);
+            }
+        }
+
+        return new Snapshot(copies);
+    });
+
+    /// <summary>Has no bound, because rows that a trial has added must not prevent their own removal.</summary>
+    public Snapshot ReadAgain() => InTransaction(writes: false, ReadRows);
+
+    public List<RowChange> ChangesSince(Snapshot snapshot) => ReadAgain().ChangesSince(snapshot);
+
+    /// <summary>Returns a checksum of each table that is not copied; null for one that cannot be read.</summary>
+    public Dictionary<string, long?> ReadChecksums() =>
+        _catalog.Tables.FindAll(static table => table.Refusal is not null).ToDictionary(static table => table.Sql, ChecksumOf);
+
+    public WriteReach ReachOf(IEnumerable<SqlStatement> statements)
+    {
+        var reach = new WriteReach(_catalog);
+        statements.ToList().ForEach(reach.Add);
+        return reach;
     }
 
-    public List<RowChange> ChangesSince(Snapshot snapshot) =>
-    [
-        .. from difference in InTransaction(writes: false, () => ReadRows()).DifferencesFrom(snapshot)
-           where difference.Table.Layout.Name is not ""
-           group difference by difference.Table.Layout.Sql into partitions
-           let table = partitions.First().Table
-           from change in table.Layout.Compare(
-               [.. partitions.SelectMany(static one => one.Missing).Select(table.TextsOf)],
-               [.. partitions.SelectMany(static one => one.Surplus).Select(table.TextsOf)],
-               hadOneRow: table.Sql == table.Layout.Sql && partitions.First().WantedCount == 1)
-           select change,
-    ];
-
     /// <summary>Makes the rows equal to an earlier or later snapshot, or else changes nothing. Sequences continue.</summary>
-    public void Restore(Snapshot snapshot) => _hasRestored = InTransaction(writes: true, () =>
+    /// <param name="snapshot">The wanted rows.</param>
+    /// <param name="approve">Receives the present rows within the transaction. It may throw.</param>
+    public void Restore(Snapshot snapshot, Action<Snapshot>? approve = null) => _hasRestored = InTransaction(writes: true, () =>
     {
-        Snapshot present = ReadRows(), restored = Move(present, snapshot);
+        Snapshot present = ReadRows();
+        approve?.Invoke(present);
+        Snapshot restored = Move(present, snapshot);
         if (!_hasRestored)
         {
             Move(Move(restored, present), snapshot);
@@ -108,6 +137,9 @@ internal sealed class Database : IDisposable
         }
     }
 
+    private static long SizeOf(object?[] row) =>
+        row.Sum(static value => (long?)(value as string)?.Length ?? (value as byte[])?.Length ?? sizeof(long));
+
     private void Connect()
     {
         if (!_ownsConnection || _session.Connection.State != ConnectionState.Closed)
@@ -116,14 +148,14 @@ internal sealed class Database : IDisposable
         }
 
         // Opening would create the file again.
-        if (_file is not null && !File.Exists(_file))
+        if (FilePath is not null && !File.Exists(FilePath))
         {
-            throw new DatabaseException($"{_file} has been deleted");
+            throw new DatabaseException($"{FilePath} has been deleted");
         }
 
         using var outsideOfTest = new TransactionScope(TransactionScopeOption.Suppress, TransactionScopeAsyncFlowOption.Enabled);
         _session.Connection.Open();
-        _file = _dialect.FileOf(_session.Connection);
+        FilePath = _dialect.FileOf(_session.Connection);
     }
 
     private Snapshot Move(Snapshot present, Snapshot target)
@@ -144,15 +176,22 @@ internal sealed class Database : IDisposable
             : throw Catalog.Refusal(wrong.Table.Sql, "its rows differed from their copy afterwards, so the attempt was rolled back");
     }
 
-    // Only a new snapshot is bounded. Rows that a trial has added must not prevent their own removal.
-    private Snapshot ReadRows(bool isBounded = false)
+    private Snapshot ReadRows() => new([.. Copied.Zip(Execute(Copied.Select(_dialect.Select)))]);
+
+    private long? ChecksumOf(Table table)
     {
-        string? limit = isBounded ? _dialect.Limit(RowBudget.CopiedRowsMax + 1) : null;
-        return new Snapshot([.. _catalog.Tables.Zip(Execute(_catalog.Tables.Select(table => _dialect.Select(table) + limit), isBounded))]);
+        try
+        {
+            return InTransaction(writes: false, () => _session.Scan(_dialect.Select(table)).Sum(row => (long)table.GetHashCode(row)));
+        }
+        catch (DatabaseException failure) when (!failure.IsLocked)
+        {
+            return null;
+        }
     }
 
-    private List<List<object?[]>> Execute(IEnumerable<string> statements, bool isBounded = false) =>
-        [.. statements.Chunk(_dialect.BatchSize).SelectMany(batch => _session.Execute(string.Join(";\n", batch), isBounded))];
+    private List<List<object?[]>> Execute(IEnumerable<string> statements) =>
+        [.. statements.Chunk(_dialect.BatchSize).SelectMany(batch => _session.Execute(string.Join(";\n", batch)))];
 
     private T InTransaction<T>(bool writes, Func<T> work) => Use(() => _dialect.InTransaction(_session, writes, () =>
     {
@@ -164,6 +203,7 @@ internal sealed class Database : IDisposable
     {
         string version = _dialect.Prologue is { } sql ? string.Join(' ', _session.Query(sql).SelectMany(static row => row)) : string.Empty;
         (_catalog, _version) = (version == _version ? _catalog : _dialect.ReadCatalog(_session, context, _gaps), version);
+        _catalog.Tables.ForEach(table => table.Refusal ??= _tooLarge.GetValueOrDefault(table.Sql));
         return _catalog;
     }
 
@@ -176,7 +216,7 @@ internal sealed class Database : IDisposable
                 Connect();
                 return work();
             }
-            catch (Exception error) when (error is not DatabaseException)
+            catch (Exception error) when (error is not (DatabaseException or InconclusiveException))
             {
                 throw _dialect.Translate(error);
             }

@@ -27,6 +27,12 @@ internal abstract class Dialect(string name)
     /// <summary>Runs first in each transaction. It applies settings, and selects values that change with the schema.</summary>
     public abstract string? Prologue { get; }
 
+    /// <summary>Whether a query waits for no transaction that has only written rows.</summary>
+    public virtual bool ReadsPastWriters => false;
+
+    /// <summary>Whether its number of changed rows includes those of a statement with <c>RETURNING</c>.</summary>
+    public virtual bool CountsReturnedRows => true;
+
     protected virtual IsolationLevel Isolation => IsolationLevel.RepeatableRead;
 
     /// <summary>The property of a connection that has the server's number of its session.</summary>
@@ -124,6 +130,12 @@ internal abstract class Dialect(string name)
     public virtual IEnumerable<string> Undo(List<Snapshot.Difference> differences) =>
         differences.SelectMany(one => one.Surplus.Select(row => Delete(one.Table, row)))
             .Concat(differences.SelectMany(one => one.Missing.Select(row => Insert(one.Table, row))));
+
+    /// <summary>Returns a value that changes whenever another connection commits a write; null if there is none.</summary>
+    public virtual string? VersionOfOthers(DbConnection open) => null;
+
+    /// <summary>Identifies the transaction that has written a selected row; null if the server does not tell.</summary>
+    public virtual object? WriterOf(object?[] row) => null;
 
     public virtual bool? WaitsForLock(Session session, int id) => null;
 

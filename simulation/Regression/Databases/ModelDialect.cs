@@ -2,6 +2,7 @@ using System.Data;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Metadata;
+using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Storage;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Rows;
@@ -25,7 +26,12 @@ internal sealed class ModelDialect() : Dialect("the database")
         _ = context ?? throw new DatabaseException("the tables of this provider are unknown without a DbContext");
         gaps.Add(GapKind.NotCompared, "With this provider, tables outside the model are not compared or restored.", RowGaps.CheckInTest);
         List<ITable> remaining = [.. context.GetService<IDesignTimeModel>().Model.GetRelationalModel().Tables];
-        var catalog = new Catalog([], []);
+        IEnumerable<string?[]> cascades =
+            from key in remaining.SelectMany(static table => table.ForeignKeyConstraints)
+            where key.OnDeleteAction is not (ReferentialAction.NoAction or ReferentialAction.Restrict)
+            let sql = $"merge into {TableLayout.Quote(key.Table.Name)}"
+            select new[] { key.PrincipalTable.SchemaQualifiedName, nameof(WriteKinds.Delete), sql };
+        var catalog = new Catalog([], []) { Definitions = Catalog.DefinitionsOf(cascades) };
         while (remaining is [var first, ..])
         {
             ITable next = remaining.Find(table => !table.ForeignKeyConstraints.Any(key => remaining.Contains(key.PrincipalTable)))

@@ -29,10 +29,29 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
         where table_schema = database() and coalesce(generation_expression, '') = '' order by ordinal_position
         """;
 
+    private const string Definitions = """
+        select event_object_table, case event_manipulation when 'INSERT' then 1 when 'UPDATE' then 2 else 4 end, action_statement
+          from information_schema.triggers where event_object_schema = database();
+        select table_name, 7, concat('merge ', view_definition) from information_schema.views where table_schema = database();
+        select routine_name, 0, routine_definition from information_schema.routines where routine_schema = database();
+        select referenced_table_name, 4, concat(if(delete_rule = 'CASCADE', 'delete from `', 'update `'), constraint_schema, '`.`',
+            table_name, '`') from information_schema.referential_constraints
+          where unique_constraint_schema = database() and delete_rule not in ('NO ACTION', 'RESTRICT');
+        select referenced_table_name, 2, concat('update `', constraint_schema, '`.`', table_name, '`')
+          from information_schema.referential_constraints
+          where unique_constraint_schema = database() and update_rule not in ('NO ACTION', 'RESTRICT')
+        """;
+
+    private const string OtherDatabases = "select schema_name from information_schema.schemata where schema_name <> database()";
+
+    public override bool ReadsPastWriters => true;
+
+    public override bool CountsReturnedRows => false;
+
     public override string Prologue => $"""
         set sql_mode = 'NO_AUTO_VALUE_ON_ZERO,ALLOW_INVALID_DATES', time_zone = '+00:00', foreign_key_checks = 0,
           lock_wait_timeout = {LockSeconds}, innodb_lock_wait_timeout = {LockSeconds};
-        show global status where variable_name regexp '^Com_(create|alter|drop|rename)_(table|db|trigger)$'
+        show global status where variable_name regexp '^Com_(create|alter|drop|rename)_(table|db|trigger|view|procedure|function)$'
         """;
 
     protected override string SessionProperty => "ServerThread";
@@ -41,7 +60,7 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
 
     protected override string RollBackAndBegin => "rollback and chain";
 
-    protected override string UnlockSession => "do release_all_locks()";
+    protected override string UnlockSession => "select release_all_locks()";
 
     public override T InTransaction<T>(Session session, bool writes, Func<T> work)
     {
@@ -61,7 +80,12 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
 
     public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) => NameOf(session.Connection) is ""
         ? throw new DatabaseException("the connection string names no database")
-        : Catalog.Of(session.Query(Tables), session.Query(Columns), [], ColumnOf, gaps);
+        : Catalog.Of(session.Query(Tables), session.Query(Columns), [], ColumnOf, gaps) with
+        {
+            Definitions = Catalog.DefinitionsOf(session.Query(Definitions)),
+            Qualifier = NameOf(session.Connection),
+            OtherDatabases = session.Query(OtherDatabases).ConvertAll(static row => row[0]!),
+        };
 
     // The state of a thread lasts until it wakes up, so the lock itself must confirm it.
     public override bool? WaitsForLock(Session session, int id)
@@ -80,11 +104,12 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
             session.Query("show full processlist").Find(row => row[0] == $"{id}") is { } row ? (row[6], row[7]) : default;
     }
 
-    // Without a key, the collation must not select another row.
+    // Neither the collation may select another row, nor the key one that another client has changed since the transaction read it.
     protected override string Delete(Table table, object?[] row)
     {
         IEnumerable<string> equalities = table.Columns.Select((column, i) => $"hex({column.Read}) <=> hex({Quote(row[i])})");
-        return table.Layout.HasKey ? base.Delete(table, row) : $"delete from {table.Sql} where {string.Join(" and ", equalities)} limit 1";
+        string all = string.Join(" and ", equalities);
+        return table.Layout.HasKey ? $"{base.Delete(table, row)} and {all}" : $"delete from {table.Sql} where {all} limit 1";
     }
 
     protected override bool IsLockError(DbException error) => Property(error, "Number") is LockTimeout or Deadlock;

@@ -57,6 +57,24 @@ internal sealed class PostgreSqlDialect() : Dialect("PostgreSQL")
         where contype = 'f' and conparentid = 0 and not {IsSuperuser} order by 4
         """;
 
+    // A view is a rule. Writing it may write each table that it mentions.
+    private const string Definitions = """
+        select replace(name, '"', ''), events, sql from (
+          select tgrelid::regclass::text, 7, format('select %s()', tgfoid::regproc) from pg_trigger where not tgisinternal
+          union all select ev_class::regclass::text, 7, 'merge ' || pg_get_ruledef(oid) from pg_rewrite where ev_class >= 16384
+          union all select oid::regproc::text, 0, coalesce(nullif(prosrc, ''), pg_get_functiondef(oid))
+            from pg_proc where oid >= 16384 and prokind in ('f', 'p') and provolatile = 'v'
+          union all select confrelid::regclass::text, 4,
+              format(case confdeltype when 'c' then 'delete from %s' else 'update %s' end, conrelid::regclass)
+            from pg_constraint where confdeltype in ('c', 'n', 'd')
+          union all select confrelid::regclass::text, 2, format('update %s', conrelid::regclass)
+            from pg_constraint where confupdtype in ('c', 'n', 'd')
+          union all select inhparent::regclass::text, 6, format('merge into %s', inhrelid::regclass)
+            from pg_inherits join pg_class c on c.oid = inhrelid where not relispartition) d (name, events, sql)
+        """;
+
+    public override bool ReadsPastWriters => true;
+
     public override string Prologue => $"""
         set local lock_timeout = '{LockSeconds}s'; set local statement_timeout = 0; set local extra_float_digits = 3;
         set local datestyle = iso; set local standard_conforming_strings = on; set local jit = off;
@@ -75,9 +93,14 @@ internal sealed class PostgreSqlDialect() : Dialect("PostgreSQL")
     protected override string UnlockSession => "select pg_advisory_unlock_all()::text";
 
     public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) => Catalog.Of(
-        session.Query(Tables), session.Query(Columns), session.Query(Suspensions), static (name, _) => ColumnOf(name), gaps);
+        session.Query(Tables), session.Query(Columns), session.Query(Suspensions), static (name, _) => ColumnOf(name), gaps) with
+    {
+        Definitions = Catalog.DefinitionsOf(session.Query(Definitions)),
+    };
 
-    public override string Select(Table table) => $"select {table.SelectList}, ctid::text from only {table.Sql}";
+    public override string Select(Table table) => $"select {table.SelectList}, xmin::text, ctid::text from only {table.Sql}";
+
+    public override object? WriterOf(object?[] row) => row[^2];
 
     // The holder grants a lock as it releases it. In contrast, pg_stat_activity changes only when the waiter wakes up.
     public override bool? WaitsForLock(Session session, int id) =>

@@ -1,6 +1,5 @@
 using System.Data.Common;
 using System.Globalization;
-using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Regression.Databases;
 
@@ -22,34 +21,49 @@ internal sealed class Session(DbConnection connection, int timeoutSeconds)
         [.. Execute(sql).SelectMany(static rows => rows, static (_, row) => Array.ConvertAll(row, TextOf))];
 
     /// <summary>Returns the rows of each query among the statements.</summary>
-    public List<List<object?[]>> Execute(string sql, bool isBounded = false)
+    public List<List<object?[]>> Execute(string sql)
     {
-        using DbCommand command = connection.CreateCommand();
-        (command.CommandText, command.CommandTimeout) = (sql, timeoutSeconds);
-        command.Transaction ??= Transaction;
+        using DbCommand command = CommandOf(sql);
         using DbDataReader reader = command.ExecuteReader();
         List<List<object?[]>> results = [];
-        long bytes = 0;
         do
         {
-            results.Add([]);
-            while (reader.Read())
-            {
-                object?[] row = new object?[reader.FieldCount];
-                for (int i = 0; i < row.Length; i++)
-                {
-                    row[i] = reader.GetValue(i) is not DBNull and var value ? value : null;
-                    bytes += (row[i] as string)?.Length ?? (row[i] as byte[])?.Length ?? sizeof(long);
-                }
-
-                results[^1].Add(row);
-                if (isBounded && bytes > RowBudget.AnswerBytesMax)
-                {
-                    throw new DatabaseException($"the rows have more than {RowBudget.AnswerBytesMax >> 20} MiB");
-                }
-            }
+            results.Add([.. RowsOf(reader)]);
         }
         while (reader.NextResult());
         return results;
+    }
+
+    /// <summary>Returns the rows of one query without keeping them.</summary>
+    public IEnumerable<object?[]> Scan(string sql)
+    {
+        using DbCommand command = CommandOf(sql);
+        using DbDataReader reader = command.ExecuteReader();
+        foreach (object?[] row in RowsOf(reader))
+        {
+            yield return row;
+        }
+    }
+
+    private static IEnumerable<object?[]> RowsOf(DbDataReader reader)
+    {
+        while (reader.Read())
+        {
+            object?[] row = new object?[reader.FieldCount];
+            for (int i = 0; i < row.Length; i++)
+            {
+                row[i] = reader.GetValue(i) is not DBNull and var value ? value : null;
+            }
+
+            yield return row;
+        }
+    }
+
+    private DbCommand CommandOf(string sql)
+    {
+        DbCommand command = connection.CreateCommand();
+        (command.CommandText, command.CommandTimeout) = (sql, timeoutSeconds);
+        command.Transaction ??= Transaction;
+        return command;
     }
 }

@@ -47,6 +47,15 @@ internal sealed class SqlServerDialect() : Dialect("SQL Server")
         from sys.triggers g join t on t.object_id = g.parent_id where g.is_disabled = 0
         """;
 
+    private const string Definitions = $"""
+        {With} select t.title, 7, object_definition(g.object_id) from sys.triggers g join t on t.object_id = g.parent_id
+        union all select name, iif(type = 'V', 7, 0), concat(iif(type = 'V', 'merge ', ''), object_definition(object_id))
+          from sys.objects where type in ('V', 'P') and is_ms_shipped = 0
+        union all select p.title, iif(f.update_referential_action = 0, 4, 6), concat('merge into ', c.id) from sys.foreign_keys f
+          join t p on p.object_id = f.referenced_object_id join t c on c.object_id = f.parent_object_id
+          where f.delete_referential_action + f.update_referential_action > 0
+        """;
+
     // Without xact_abort, a batch continues after an error.
     public override string Prologue => $"""
         set xact_abort on; set lock_timeout {LockSeconds * 1000}; select checksum_agg(object_id) from sys.objects;
@@ -61,7 +70,10 @@ internal sealed class SqlServerDialect() : Dialect("SQL Server")
     public override string NameOf(DbConnection connection) => Setting(connection, "Initial Catalog", "Database") ?? "master";
 
     public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) =>
-        Catalog.Of(session.Query(Tables), session.Query(Columns), session.Query(Suspensions), ColumnOf, gaps);
+        Catalog.Of(session.Query(Tables), session.Query(Columns), session.Query(Suspensions), ColumnOf, gaps) with
+        {
+            Definitions = Catalog.DefinitionsOf(session.Query(Definitions)),
+        };
 
     public override string Limit(int rows) => $" order by (select null) offset 0 rows fetch next {rows} rows only";
 

@@ -43,6 +43,16 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
         union all select id, null, 'pragma writable_schema = reset', 0 from t where type = 'shadow' order by 4
         """;
 
+    private const string Definitions = $"""
+        {With} select tbl_name, 7, sql from sqlite_master where type = 'trigger'
+        union all select k."table", 4, printf(iif(on_delete = 'CASCADE', 'delete from %s', 'update %s'), t.id)
+          from t, pragma_foreign_key_list(t.name, 'main') k where t.type = 'table' and on_delete not in ('NO ACTION', 'RESTRICT')
+        union all select k."table", 2, printf('update %s', t.id)
+          from t, pragma_foreign_key_list(t.name, 'main') k where t.type = 'table' and on_update not in ('NO ACTION', 'RESTRICT')
+        union all select v.name, 7, printf('merge into %s', s.id)
+          from t v join t s on v.type = 'virtual' and s.type = 'shadow' and instr(s.name, v.name || '_') = 1
+        """;
+
     public override int CommandSeconds => LockSeconds;
 
     public override string Prologue => "select sql from sqlite_master order by name";
@@ -101,11 +111,24 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
     public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps)
     {
         var catalog = Catalog.Of(session.Query(Tables), session.Query(Columns), session.Query(Suspensions), ColumnOf, gaps);
+        foreach (Table table in catalog.Tables)
+        {
+            try
+            {
+                session.Execute($"explain {Insert(table, new object?[table.Columns.Count])}");
+            }
+            catch (DbException failure) when (!IsLockError(failure))
+            {
+                // It needs a function or a collation that only the connections of the application have.
+                table.Refusal ??= failure.Message.TrimEnd('.');
+            }
+        }
 
-        // Fails if a table needs a function or a collation that only the connections of the application have.
-        catalog.Tables.ForEach(table => session.Execute($"explain {Insert(table, new object?[table.Columns.Count])}"));
-        return catalog;
+        return catalog with { Definitions = Catalog.DefinitionsOf(session.Query(Definitions)), Qualifier = "main" };
     }
+
+    public override string? VersionOfOthers(DbConnection open) =>
+        Try(() => new Session(open, LockSeconds).Query("pragma data_version")[0][0]);
 
     protected override string Delete(Table table, object?[] row) =>
         table.Columns[^1] is { Sql: RowId } id ? $"delete from {table.Sql} where {id.EqualTo(row[^1])}" : base.Delete(table, row);

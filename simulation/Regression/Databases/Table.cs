@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Rows;
 using static System.Collections.StructuralComparisons;
 
@@ -9,7 +10,12 @@ namespace SimGraph.Regression.Databases;
 /// <param name="columns">Those of the layout, and then any that are only restored.</param>
 internal sealed class Table(string sql, TableLayout layout, List<Column> columns) : IEqualityComparer<object?[]>
 {
+    private readonly string _name = layout.Name is "" ? new SqlToken(0, sql).Parts()[^1] : layout.Name;
+
     public string Sql => sql;
+
+    /// <summary>Why its rows are not copied, so that no trial may write it; null if they are.</summary>
+    public string? Refusal { get; set; }
 
     public TableLayout Layout => layout;
 
@@ -18,6 +24,8 @@ internal sealed class Table(string sql, TableLayout layout, List<Column> columns
     public string ColumnList { get; } = string.Join(',', columns.Select(static column => column.Sql));
 
     public string SelectList { get; } = string.Join(',', columns.Select(static column => column.Read));
+
+    public bool HasName(string name) => _name.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     public string ValuesOf(object?[] row) => string.Join(',', columns.Select((column, i) => column.LiteralOf(row[i])));
 

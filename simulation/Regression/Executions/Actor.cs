@@ -3,6 +3,7 @@ using System.Diagnostics;
 using Microsoft.EntityFrameworkCore;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Calls;
+using SimGraph.Regression.Ownership;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
@@ -13,7 +14,8 @@ namespace SimGraph.Regression.Executions;
 /// <summary>One copy of a request. Each of its calls waits for a permit of the <see cref="CallScheduler"/>. Thread-safe.</summary>
 /// <param name="owner">See <see cref="ObservedCall.Owner"/>.</param>
 /// <param name="shared">What all actors of a search share. It is also their lock.</param>
-internal sealed class Actor(int owner, ActorGroup shared) : CallListener
+/// <param name="state">Accounts for its writes.</param>
+internal sealed class Actor(int owner, ActorGroup shared, SavedState state) : CallListener
 {
     private const string SerializationFailure = "40001";
     private const int ExceptionsMax = 256, OtherTasksMilliseconds = 1000;
@@ -92,7 +94,21 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
             throw Fail(pending, failure);
         }
 
+        if (state.Begin(call) is { } refusal)
+        {
+            shared.Refusal ??= refusal;
+            state.End(call.Id, changedRows: 0, readRows: 0);
+            throw Fail(pending, TransientError);
+        }
+
         return true;
+    }
+
+    public override bool OnDriverWrite(DriverWrite write)
+    {
+        string? refusal = shared.HasEnded ? null : state.RefusalOf(write);
+        shared.Refusal ??= refusal;
+        return refusal is null;
     }
 
     public override void OnExecuted(object id, object? result)
@@ -108,6 +124,7 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         {
             // The rest of a batch is executed when its reader closes.
             (result as DbDataReader)?.Dispose();
+            state.End(id, result as int?, readRows: 0);
             throw Fail(call, AnswerLost);
         }
 
@@ -124,8 +141,9 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         });
     }
 
-    public override void OnEnded(object id, int? changedRows)
+    public override void OnEnded(object id, int? changedRows, int readRows)
     {
+        state.End(id, changedRows, readRows);
         shared.Change(() => _contextsInTransaction.Remove(id as DbContext));
         if (Find(id) is { } call)
         {
@@ -158,10 +176,10 @@ internal sealed class Actor(int owner, ActorGroup shared) : CallListener
         _exceptions.Add(exception);
         _exceptions.RemoveRange(0, Math.Max(0, _exceptions.Count - ExceptionsMax));
         Array.ForEach(_enclosing.Value ?? [], static call => call.HasThrown = true);
-        if (isNew && exception is DbException { SqlState: var state } && Running is [var call])
+        if (isNew && exception is DbException { SqlState: var code } && Running is [var call])
         {
-            string answer = $"error {state}".TrimEnd();
-            call.Observed = call.Observed with { Answer = answer, IsError = true, IsSerializationFailure = state == SerializationFailure };
+            string answer = $"error {code}".TrimEnd();
+            call.Observed = call.Observed with { Answer = answer, IsError = true, IsSerializationFailure = code == SerializationFailure };
             _open.Remove(call);
         }
     });

@@ -20,6 +20,9 @@ internal sealed class ActorGroup
     /// <summary>A call that has overlapped with another of its request, or a write that has overlapped with the response.</summary>
     public ActorCall? UnorderedCall { get; set; }
 
+    /// <summary>Why a write of a copy could not have been undone. It ends the search.</summary>
+    public string? Refusal { get; set; }
+
     /// <summary>Whether a call was refused because its copy had ended, as happens after a timer.</summary>
     public bool HasLateCall { get; set; }
 

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Regression.Ownership;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Regression.Executions;
@@ -30,7 +31,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
 
     public Actor Add(int owner)
     {
-        _actors.Add(new Actor(owner, group));
+        _actors.Add(new Actor(owner, group, state));
         return _actors[^1];
     }
 
@@ -117,7 +118,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         for (int ticks = 0; !ComeToRest(); ticks++)
         {
             (Actor[] busy, bool isOneHeld) = group.Read(() => (_actors.Where(IsBusy).ToArray(), _actors.Exists(IsHeld)));
-            bool?[] locks = [.. busy.SelectMany(static actor => actor.Running).Select(state.WaitsForLock)];
+            bool?[] locks = [.. busy.SelectMany(static actor => actor.Running).Select(WaitsForLock)];
             bool isWorking = locks.Contains(false) || busy.Any(static actor => actor.IsWorking) || ThreadPool.PendingWorkItemCount > 0;
             idleTicks += isWorking ? 0 : 1;
 
@@ -156,6 +157,9 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
 
         return group.Read(() => !_actors.Exists(IsBusy));
     }
+
+    /// <summary>Returns null if its server cannot tell.</summary>
+    private bool? WaitsForLock(ActorCall call) => call.Session is { } session ? state.DatabaseOf(call.Call)?.WaitsForLock(session) : null;
 
     private static bool IsHeld(Actor actor) => actor.Next is not null;
 

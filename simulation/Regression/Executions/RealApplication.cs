@@ -7,6 +7,7 @@ using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Regression.Ownership;
 
 namespace SimGraph.Regression.Executions;
 
@@ -14,7 +15,8 @@ namespace SimGraph.Regression.Executions;
 // begins with a control: without a fault, the request must still do what its references did.
 
 /// <summary>An application on the real runtime, for one job of the search.</summary>
-internal sealed class RealApplication(TestRequest request, RequestJob job, ActorGroup group, RowGaps gaps) : IApplication
+internal sealed class RealApplication(TestRequest request, RequestJob job, ActorGroup group, RowGaps gaps, SideEffects effects)
+    : IApplication
 {
     // A value with fewer digits than 12:00:59 is no time in seconds.
     private const int DigitsOfTime = 6;
@@ -40,7 +42,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
         }
 
         bool isReached = Enumerable.Range(0, state.Count).All(number => Statuses.IsSuccess(Repeat(state, job.Plan, number).Status));
-        _state = _state.SaveAgain();
+        _state = _state.Advance();
         return isReached;
     }
 
@@ -138,6 +140,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
         {
             // Only the simulator can order the tasks of one request. Here a trial would reach its call in some runs and not in others.
             T result = execute(execution);
+            effects.CheckCopy(_state);
             return group.UnorderedCall is not { Observed.Name: var call } ? result : throw new InconclusiveException(
                 $"{job.Plan.Route} makes database calls in parallel, or responds without awaiting a write, so their order depends on the "
                 + $"machine's speed. One is '{RequestStory.Shortened(call)}'. Await each call in turn, or run simgraph test --faults.");

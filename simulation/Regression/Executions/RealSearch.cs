@@ -9,6 +9,7 @@ using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Regression.Calls;
+using SimGraph.Regression.Ownership;
 using SimGraph.Regression.Verdicts;
 
 namespace SimGraph.Regression.Executions;
@@ -35,13 +36,17 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
     private IEnumerable<RequestFinding> Findings => _search.Explain().Select(static cause => cause.Finding!);
 
     /// <summary>Blocks. Its results go into the report, even if it throws.</summary>
-    public void Execute() => events.Gate.Exclusively([.. Requests.SelectMany(static one => one.Before.Databases)], () =>
+    public void Execute(RequestJournal journal, SideEffects effects)
     {
-        SavedState[] current = [.. Requests.Select(static one => one.Before.SaveAgain())];
+        using IDisposable closed = events.Gate.Close([.. Requests.SelectMany(static one => one.Before.Databases)]);
+        SavedState[] current = SavedState.SaveAgain([.. Requests.Select(static one => one.Before)]);
+        TestRequest[] rewound =
+            [.. Requests.Zip(current, (one, now) => one with { Before = now.Rewind(one.Before, journal.Since(one.Position)) })];
         AppDomain.CurrentDomain.FirstChanceException += OnThrown;
         try
         {
-            Search();
+            Search(rewound, effects);
+            Array.ForEach(current, effects.CheckThoroughly);
         }
         finally
         {
@@ -50,16 +55,16 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
             _group.HasEnded = true;
             AddResults();
         }
-    });
+    }
 
-    private void Search()
+    private void Search(TestRequest[] requests, SideEffects effects)
     {
         var observed = new ObserveReport { Requests = [.. Requests.Select(static one => one.Observed)] };
         _search.Add([new ObservedTest(TestRequest.TestName, observed)], areLast: true);
         while (_search.Next(Findings.Any(report.Fails) ? Pass.Second : Pass.Last) is { } run)
         {
-            TestRequest request = Requests.Single(one => one.Observed.Number == run.Job.Plan.Target);
-            var application = new RealApplication(request, run.Job, _group, gaps);
+            TestRequest request = requests.Single(one => one.Observed.Number == run.Job.Plan.Target);
+            var application = new RealApplication(request, run.Job, _group, gaps, effects);
             run.Complete(run.Job is ConfirmJob job ? Confirm(job, application) : Screen((ScreenJob)run.Job, application, request));
         }
 
@@ -82,6 +87,12 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         return new JobResult(confirmed) { Finding = job.Judge(confirmed, testFailure: null) };
     }
 
+    private static string AdviceFor(IEnumerable<ObservedCall> calls) =>
+        calls.SelectMany(static call => call.Statements).Any(static sql => new SqlReader(sql.Text).Mentions("xmin"))
+            ? "It uses the row version xmin, which PostgreSQL changes when a row is restored, so a version that the client sends is "
+                + $"outdated in each copy. {CheckInSimulator}"
+            : "It depends on state that is not restored, such as a cache, a rate limit, or a row version that the server assigns.";
+
     private JobResult Screen(ScreenJob job, RealApplication application, TestRequest request)
     {
         var screening = new Screening(job, application);
@@ -94,7 +105,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
             {
                 throw new InconclusiveException(
                     $"With the same rows, a copy of {Route} gets status {copy.Status}{(lacksWrites ? " and writes nothing" : null)}, "
-                    + "unlike the test's request. Switch off state outside the rows, such as a cache or a rate limit.");
+                    + $"unlike the test's request. {AdviceFor(request.Observed.Calls)}");
             }
         }
 
@@ -120,6 +131,10 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         catch (DatabaseException failure)
         {
             report.Obstacle = $"The database still has the rows of a trial, because they could not be restored: {failure.Message}";
+        }
+        catch (InconclusiveException otherWriter)
+        {
+            report.Obstacle = otherWriter.Message;
         }
     }
 

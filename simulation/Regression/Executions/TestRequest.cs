@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Regression.Hosts;
+using SimGraph.Regression.Ownership;
 
 namespace SimGraph.Regression.Executions;
 
@@ -11,6 +12,12 @@ internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, 
 {
     /// <summary>The search tells tests apart by their names, and there is only one.</summary>
     public const string TestName = "the test";
+
+    /// <summary>Its position in the <see cref="RequestJournal"/>.</summary>
+    public int Position { get; init; }
+
+    /// <summary>Whether it has changed a row that the rules compare.</summary>
+    public bool HasChanges { get; init; }
 
     /// <summary>Begins to send a copy or a partner. The actor gets its calls and its response.</summary>
     public void Start(RequestMessage message, Actor actor)

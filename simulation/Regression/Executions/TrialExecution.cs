@@ -5,6 +5,7 @@ using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Regression.Calls;
+using SimGraph.Regression.Ownership;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 
@@ -98,6 +99,11 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
     private RequestOutcome Finish(Actor own, Actor? other = null, bool readsRows = true)
     {
         _scheduler.Finish();
+        if (group.Refusal is { } refusal)
+        {
+            throw new InconclusiveException(refusal);
+        }
+
         IReadOnlyList<ObservedCall> calls = _scheduler.Calls;
         var outcome = new RequestOutcome(own.Response!.Value.Status)
         {
@@ -108,7 +114,7 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
             Errors = [.. ErrorsOf(own), .. ErrorsOf(other)],
             Step = _reportedCalls,
             Calls = [.. calls.Skip(_reportedCalls)],
-            Rows = readsRows ? state.ReadChanges(calls, gaps) : [],
+            Rows = readsRows ? state.ReadChanges() : [],
             ClockTicks = DateTime.UtcNow.Ticks,
         };
         _reportedCalls = calls.Count;

@@ -40,6 +40,7 @@ internal sealed class IsolatedHost(ReferencedProject project, Isolation isolatio
         // Without the content root, the factory may look for a solution file in order to find the project.
         string rootVariable = $"ASPNETCORE_TEST_CONTENTROOT_{project.Assembly.GetName().Name!.ToUpperInvariant().Replace('.', '_')}";
         string? root = Environment.GetEnvironmentVariable(rootVariable), startups = Environment.GetEnvironmentVariable(StartupsVariable);
+        isolation.Files.Enter(root ?? project.Folder);
         Environment.SetEnvironmentVariable(rootVariable, root ?? project.Folder);
         Environment.SetEnvironmentVariable(StartupsVariable, $"{typeof(Startup).Assembly.GetName().Name};{startups}");
         try
@@ -73,11 +74,18 @@ internal sealed class IsolatedHost(ReferencedProject project, Isolation isolatio
         .AddInMemoryCollection(_profile.Keys.ToDictionary(static name => name.Replace("__", ":", StringComparison.Ordinal), VariableOf))
         .Add(new SettingsWatch(setup)));
 
+    // An application that ignores its arguments, or names its own roots, does not get those of the factory.
+    private void RedirectFiles(WebHostBuilderContext context, IServiceCollection services) => services
+        .Where(static one => !one.IsKeyedService).Select(static one => one.ImplementationInstance).Append(context.HostingEnvironment)
+        .OfType<IHostEnvironment>().ToList().ForEach(isolation.Files.Redirect);
+
     private string? VariableOf(string name) => Environment.GetEnvironmentVariable(name) ?? _profile.GetValueOrDefault(name);
 
     private void Configure(IWebHostBuilder builder) => builder
         .UseEnvironment(VariableOf(EnvironmentVariable) ?? Environments.Development)
+        .UseContentRoot(isolation.Files.ContentRoot)
         .ConfigureAppConfiguration(_settings.MoveToEnd)
+        .ConfigureServices(RedirectFiles)
         .ConfigureServices(services =>
         {
             services.AddSingleton(isolation).Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(isolation));
@@ -88,8 +96,9 @@ internal sealed class IsolatedHost(ReferencedProject project, Isolation isolatio
 
     internal sealed class Startup : IHostingStartup
     {
-        public void Configure(IWebHostBuilder builder) =>
-            builder.ConfigureAppConfiguration(static sources => Starting.Value?.AddSettings(sources));
+        public void Configure(IWebHostBuilder builder) => builder
+            .ConfigureAppConfiguration(static sources => Starting.Value?.AddSettings(sources))
+            .ConfigureServices(static (context, services) => Starting.Value?.RedirectFiles(context, services));
     }
 
     private sealed class Factory<TProgram>(IsolatedHost host) : WebApplicationFactory<TProgram>, IFactory

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Primitives;
 
 namespace SimGraph.Regression.Files;
 
-/// <summary>The last source of the configuration. It has the settings of the test, and hides the real connection strings.</summary>
+/// <summary>The last source of the configuration. It has the settings of the test, and hides real connection strings and paths.</summary>
 internal sealed class IsolatedSettings(Isolation isolation) : IConfigurationSource
 {
     private static readonly string[] Schemes =
@@ -53,7 +53,7 @@ internal sealed class IsolatedSettings(Isolation isolation) : IConfigurationSour
                     + $"Give ApplicationOptions.Settings[\"{key}\"] a value that a test may use, or null.");
             }
 
-            value = substitute ?? given;
+            value = substitute ?? isolation.Files.SubstituteFor(given);
             return exists;
         }
 

@@ -7,7 +7,9 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Calls;
+using SimGraph.Regression.Databases;
 
 namespace SimGraph.Regression.Files;
 
@@ -15,7 +17,7 @@ namespace SimGraph.Regression.Files;
 // prevent that. IsolatedSettings replaces the connection strings of the configuration, for every library. A new DbContext with another
 // connection string, such as one in the code, is redirected. And a DbContext that gets yet another one later cannot open it.
 // The execution context tells the application's code from that of parallel tests, also before it has any services.
-/// <summary>Keeps one application away from its real databases and from HTTP servers.</summary>
+/// <summary>Keeps one application away from its real databases and files, and from HTTP servers.</summary>
 internal sealed class Isolation : IStartupFilter, IDisposable
 {
     private const string HttpCall = "System.Net.Http.Request", InMemory = "Microsoft.EntityFrameworkCore.InMemory";
@@ -36,6 +38,8 @@ internal sealed class Isolation : IStartupFilter, IDisposable
     public ApplicationOptions Options { get; }
 
     public ScratchDatabases Databases { get; }
+
+    public ScratchFiles Files { get; } = new();
 
     /// <summary>The first reason why the application cannot run safely, if any.</summary>
     public string? Refusal { get; private set; }
@@ -59,6 +63,7 @@ internal sealed class Isolation : IStartupFilter, IDisposable
     public void Dispose()
     {
         _hasEnded = true;
+        Files.Dispose();
         Databases.Dispose();
     }
 
@@ -84,6 +89,7 @@ internal sealed class Isolation : IStartupFilter, IDisposable
         else if (IsUse(name) && data is DbContextEventData { Context: { } used })
         {
             Ambient.Value?.RequireScratch(used);
+            Ambient.Value?.RequireOwnTables((data as CommandEventData)?.Command);
         }
     }
 
@@ -115,6 +121,24 @@ internal sealed class Isolation : IStartupFilter, IDisposable
 
         RequireScratch(context);
         Databases.Create(context.Database.GetDbConnection());
+    }
+
+    // On MySQL and SQLite, a statement can leave the database of its connection.
+    private void RequireOwnTables(DbCommand? command)
+    {
+        bool qualifiesDatabases = command?.Connection is { } connection && Dialect.Of(connection) is MySqlDialect;
+        foreach (SqlStatement statement in SqlStatement.AllIn(command?.CommandText ?? string.Empty))
+        {
+            bool mayChange = statement.Facts is { Changes: true } or { Verb: "CREATE" or "ALTER" or "DROP" or "RENAME" };
+            IEnumerable<string> qualifiers =
+                from token in qualifiesDatabases && mayChange ? SqlToken.Split(SqlToken.WithStandardQuotes(statement.Text)) : []
+                where token.IsName && token.Parts().Length > 1
+                select token.Parts()[0];
+            if (WriteReach.SelectsOtherDatabase(statement) || qualifiers.Any(name => Databases.IsOther(command!.Connection!, name)))
+            {
+                throw Refuse($"'{statement.Facts.Outline}' names another database than the scratch database, and so is not sent.");
+            }
+        }
     }
 
     private void RequireScratch(DbContext context)

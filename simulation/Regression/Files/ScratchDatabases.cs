@@ -1,4 +1,5 @@
 using System.Data.Common;
+using System.Text;
 
 namespace SimGraph.Regression.Files;
 
@@ -12,6 +13,7 @@ internal sealed class ScratchDatabases(string? server, Func<string, Exception> r
     private readonly string _prefix = $"simgraph_{Guid.NewGuid():N}";
     private readonly Dictionary<string, string> _names = [];
     private readonly Dictionary<string, Type> _created = [];
+    private readonly Dictionary<string, bool> _isOther = [];
     private DirectoryInfo? _folder;
 
     /// <summary>Whether a connection string leads to a substitute, or to a database in memory.</summary>
@@ -51,6 +53,17 @@ internal sealed class ScratchDatabases(string? server, Func<string, Exception> r
             string find = IsPostgres(client) ? "SELECT 1 FROM pg_database WHERE datname =" : "SHOW DATABASES LIKE";
             _ = Execute(client, $"{find} '{name}'") ?? Execute(client, $"CREATE DATABASE {name}");
             _created[name] = client;
+        }
+    }
+
+    /// <summary>Whether the MySQL server of a connection has a database of this name that is no substitute.</summary>
+    public bool IsOther(DbConnection connection, string name)
+    {
+        lock (_names)
+        {
+            string hex = Convert.ToHexString(Encoding.UTF8.GetBytes(name));
+            return _isOther.TryGetValue(name, out bool known) ? known : _isOther[name] = !_names.ContainsValue(name)
+                && Execute(connection.GetType(), $"SELECT 1 FROM schemata WHERE HEX(schema_name) = '{hex}'") is not null;
         }
     }
 

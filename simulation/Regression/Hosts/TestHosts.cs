@@ -28,13 +28,19 @@ internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
     /// <summary>Receives the requests of the current execution context, and the rest of their pipeline.</summary>
     public AsyncLocal<Func<HttpContext, RequestDelegate, Task>?> Handler { get; } = new();
 
+    /// <summary>The host that the current execution context has built, or whose request it handles. Its workers inherit that.</summary>
+    public AsyncLocal<IHostApplicationLifetime?> Current { get; } = new();
+
     private ExecutionContext EmptyContext => field ??= CaptureEmptyContext();
 
     public static TestHosts Subscribe(DatabaseEvents events)
     {
         var hosts = new TestHosts(events);
-        DiagnosticEvents.Subscribe("Microsoft.Extensions.Hosting", static _ => true,
-            (_, data) => (data as IHostBuilder)?.ConfigureServices(hosts.AddTo));
+        DiagnosticEvents.Subscribe("Microsoft.Extensions.Hosting", static _ => true, (_, data) =>
+        {
+            (data as IHostBuilder)?.ConfigureServices(hosts.AddTo);
+            hosts.Current.Value = (data as IHost)?.Services.GetService<IHostApplicationLifetime>() ?? hosts.Current.Value;
+        });
         return hosts;
     }
 
@@ -76,7 +82,7 @@ internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
         services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this));
         PageWatch.AddTo(services);
         services.AddSingleton<IHttpContextFactory>(provider => new ContextFactory(
-            this, provider.GetService<IServer>(), (IHttpContextFactory)ActivatorUtilities.CreateInstance(provider, factory)));
+            this, provider, (IHttpContextFactory)ActivatorUtilities.CreateInstance(provider, factory)));
     }
 
     private void DropContextOfSender()
@@ -87,15 +93,19 @@ internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
     }
 
     // This is the first code of a host that sees a request.
-    private sealed class ContextFactory(TestHosts hosts, IServer? server, IHttpContextFactory inner) : IHttpContextFactory
+    private sealed class ContextFactory(TestHosts hosts, IServiceProvider services, IHttpContextFactory inner) : IHttpContextFactory
     {
+        private readonly IServer? _server = services.GetService<IServer>();
+        private readonly IHostApplicationLifetime? _host = services.GetService<IHostApplicationLifetime>();
+
         public HttpContext Create(IFeatureCollection featureCollection)
         {
-            if (server is TestServer test && Unsafe.BitCast<bool, byte>(test.PreserveExecutionContext) == OwnTrue)
+            if (_server is TestServer test && Unsafe.BitCast<bool, byte>(test.PreserveExecutionContext) == OwnTrue)
             {
                 hosts.DropContextOfSender();
             }
 
+            hosts.Current.Value = _host;
             featureCollection.Set(ExecutionContext.Capture());
             return inner.Create(featureCollection);
         }

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Regression.Executions;
 
 namespace SimGraph.Regression.Sessions;
@@ -15,13 +16,18 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
 
     private readonly ConcurrentQueue<ObservedRequest> _all = [];
     private readonly HashSet<string> _searched = [];
+    private readonly Dictionary<Route, bool> _isCompared = [];
     private TestRequest? _target, _partner;
     private int _pairs;
 
     public bool HasChosen => _searched.Count + _pairs > 0;
 
-    /// <summary>Why it has chosen nothing; otherwise null.</summary>
-    public string? Obstacle => HasChosen ? null : ObstacleOf(_target is null ? route : partnerRoute!);
+    /// <summary>Whether a later search may have to undo the next request.</summary>
+    public bool AwaitsPartner => _target is not null;
+
+    /// <summary>Why a route has got no search; otherwise null.</summary>
+    public string? Obstacle => _isCompared.Where(static one => !one.Value).Select(static one => NothingCompared(one.Key)).FirstOrDefault()
+        ?? (HasChosen ? null : ObstacleOf(_target is null ? route : partnerRoute!));
 
     public string[] Omissions => _pairs > PairsMax ? [$"Not checked: Only the test's first {PairsMax} pairs of requests overlap."] : [];
 
@@ -45,6 +51,12 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
 
         request = request with { Observed = observed };
         bool isTarget = IsTarget(observed.Route);
+        if (isTarget)
+        {
+            isTarget = request.HasChanges || RealTimeTrials.ComparesOnlyResponses(observed.Route, observed.Calls);
+            _isCompared[observed.Route] = isTarget || _isCompared.GetValueOrDefault(observed.Route);
+        }
+
         if (partnerRoute is null)
         {
             // Requests with the same calls would have the same trials.
@@ -61,6 +73,10 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
     }
 
     private static bool MayMatchGet(string pattern) => pattern is ['G' or 'g' or '/' or '*', ..];
+
+    private static string NothingCompared(Route route) =>
+        $"No change was compared, because {route} has changed no row. Let the test send a request that does. If the route keeps its data "
+        + $"elsewhere, the package cannot see it. {RealSearch.CheckInSimulator}";
 
     private string ObstacleOf(string pattern)
     {

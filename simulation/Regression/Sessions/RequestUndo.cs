@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Calls;
-using SimGraph.Regression.Executions;
+using SimGraph.Regression.Ownership;
 
 namespace SimGraph.Regression.Sessions;
 
@@ -13,30 +13,30 @@ internal sealed class RequestUndo(CallGate gate)
     private SavedState? _beforeFirst, _afterLast;
     private bool _isPossible = true;
 
-    /// <param name="request">A request of the route that has just ended.</param>
-    /// <param name="before">The state in which it began.</param>
-    public void Add(RequestWatch request, SavedState before) => Try(before, () =>
+    /// <param name="before">The state in which a request of the route began.</param>
+    /// <param name="after">The state in which it ended; null if some of its effects are unknown.</param>
+    public void Add(SavedState before, SavedState? after) => Try(() =>
     {
-        SavedState after = before.SaveAgain();
-        _isPossible = !before.Databases.Any(request.HasOtherWriter) && _afterLast?.HasRowsOf(before) != false;
-        (_beforeFirst, _afterLast) = (_beforeFirst ?? before, after);
+        _isPossible = after is not null && (before.Databases is [] || _afterLast?.HasRowsOf(before) != false);
+        (_beforeFirst, _afterLast) = before.Databases is [] ? (_beforeFirst, _afterLast) : (_beforeFirst ?? before, after);
     });
 
-    public void Execute() => Try(_afterLast, () =>
+    public void Execute() => Try(() =>
     {
-        if (_afterLast!.SaveAgain().HasRowsOf(_afterLast))
+        using IDisposable closed = gate.Close(_afterLast?.Databases ?? []);
+        if (_afterLast is not null && SavedState.SaveAgain([_afterLast]) is [var now] && now.HasRowsOf(_afterLast))
         {
-            _beforeFirst!.Restore();
+            now.Rewind(_beforeFirst!, _afterLast.DifferencesFrom(_beforeFirst!)).Restore();
         }
     });
 
-    private void Try(SavedState? state, Action action)
+    private void Try(Action action)
     {
         try
         {
-            if (_isPossible && state is { Databases: [_, ..] databases })
+            if (_isPossible)
             {
-                gate.Exclusively(databases, action);
+                action();
             }
         }
         catch (Exception exception) when (exception is DatabaseException or InconclusiveException)

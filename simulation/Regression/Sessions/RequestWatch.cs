@@ -4,6 +4,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Calls;
+using SimGraph.Regression.Ownership;
 
 namespace SimGraph.Regression.Sessions;
 
@@ -13,17 +14,20 @@ internal sealed class RequestWatch : CallListener, IDisposable
     private const string InUnseenTransaction = "The first call of the request is in a transaction that it has not begun through EF Core. "
         + "Let the test clean up without a transaction, and let the application begin its own with Database.BeginTransaction.";
 
-    private readonly DatabaseEvents _events;
-    private readonly Action<DatabaseCall> _save;
-    private readonly ConcurrentDictionary<string, bool> _writtenByOthers = [];
+    private readonly SavedState _state;
+    private readonly Func<DatabaseCall, CallListener, IDisposable?> _save;
+    private readonly ConcurrentQueue<IDisposable> _closures = [];
+    private readonly ConcurrentDictionary<DriverWrite, bool> _driverWrites = [];
     private readonly List<ObservedCall> _calls = [];
     private readonly HashSet<(string Key, string Address)> _databases = [];
     private bool _hasEnded;
+    private volatile bool _isSettled;
 
-    public RequestWatch(DatabaseEvents events, Action<DatabaseCall> save)
+    /// <param name="state">Accounts for the writes of the request.</param>
+    /// <param name="save">Adds the database of a call to that state, and returns what holds the calls of others.</param>
+    public RequestWatch(SavedState state, Func<DatabaseCall, CallListener, IDisposable?> save)
     {
-        (_events, _save) = (events, save);
-        events.Admitted += NoteOtherWriter;
+        (_state, _save) = (state, save);
         CoverageGap gap = RequestGaps.TransactionOfTest;
         Obstacle = System.Transactions.Transaction.Current is null ? null : $"{gap.Reason} {gap.Remedy}";
     }
@@ -49,6 +53,16 @@ internal sealed class RequestWatch : CallListener, IDisposable
         return false;
     }
 
+    public override void OnAdmitted(DatabaseCall call)
+    {
+        string? refusal = _isSettled ? null : _state.Begin(call);
+        Obstacle ??= refusal;
+    }
+
+    public override void OnEnded(object id, int? changedRows, int readRows) => _state.End(id, changedRows, readRows);
+
+    public override bool OnDriverWrite(DriverWrite write) => _driverWrites[write] = true;
+
     public List<ObservedCall> End()
     {
         lock (_calls)
@@ -58,16 +72,34 @@ internal sealed class RequestWatch : CallListener, IDisposable
         }
     }
 
-    /// <summary>Whether a worker or another request has written to a database through EF Core since this request has arrived.</summary>
-    public bool HasOtherWriter(string database) => _writtenByOthers.ContainsKey(database);
-
-    public void Dispose() => _events.Admitted -= NoteOtherWriter;
-
-    private void NoteOtherWriter(DatabaseCall call, CallListener? caller)
+    /// <summary>Returns the state in which the request has ended; null if there is an <see cref="Obstacle"/>.</summary>
+    /// <param name="effects">Null unless the request belongs to the route.</param>
+    public SavedState? Settle(SideEffects? effects)
     {
-        if (caller != this && !HasOtherWriter(call.Database) && call.Describe().Writes)
+        _isSettled = true;
+        try
         {
-            _writtenByOthers[call.Database] = true;
+            if (_state.Databases is not [])
+            {
+                Obstacle ??= _driverWrites.Keys.Select(_state.RefusalOf).Order(StringComparer.Ordinal).LastOrDefault();
+                (Obstacle is null ? effects : null)?.CheckOriginal(_state);
+            }
+
+            return Obstacle is null ? _state.Advance() : null;
+        }
+        catch (Exception exception) when (exception is InconclusiveException or DatabaseException)
+        {
+            Obstacle = ObstacleOf(exception);
+            return null;
+        }
+    }
+
+    /// <summary>Lets the calls of workers and other tests continue.</summary>
+    public void Dispose()
+    {
+        while (_closures.TryDequeue(out IDisposable? closure))
+        {
+            closure.Dispose();
         }
     }
 
@@ -80,7 +112,11 @@ internal sealed class RequestWatch : CallListener, IDisposable
 
         try
         {
-            _save(call);
+            if (_save(call, this) is { } closure)
+            {
+                _closures.Enqueue(closure);
+            }
+
             return null;
         }
         catch (Exception exception) when (exception is InconclusiveException or DatabaseException)

@@ -13,6 +13,7 @@ using SimGraph.Regression.Calls;
 using SimGraph.Regression.Databases;
 using SimGraph.Regression.Executions;
 using SimGraph.Regression.Hosts;
+using SimGraph.Regression.Ownership;
 using SimGraph.Regression.Verdicts;
 using SimGraph.TestRunner.Web;
 
@@ -20,9 +21,9 @@ namespace SimGraph.Regression.Sessions;
 
 // An ordinary test cannot be repeated: it may insert a unique name, or dispose its host. So it runs once, and the trials happen inside it:
 //
-//   1. A middleware forwards a request to the application. At its first database call, the rows are saved.
+//   1. A middleware forwards a request to the application. At its first database call, the rows are saved, and others begin to wait.
 //   2. The request runs to its end undisturbed, but the test does not get the response yet.
-//   3. If it belongs to the route and has succeeded, the search returns to the saved rows, and executes its trials on copies.
+//   3. If it belongs to the route and has succeeded, the search undoes its changes, and executes its trials on copies.
 //   4. The rows of step 2 are restored, and the test gets its response.
 
 /// <summary>One call of <see cref="Trials.RunAsync"/>.</summary>
@@ -36,6 +37,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
     private readonly TrialReport _report = new(options);
     private readonly RequestChoice _choice = new(route, options.OverlapsWith);
     private readonly RequestUndo _undo = new(events.Gate);
+    private readonly RequestJournal _journal = new();
     private ExceptionDispatchInfo? _crash;
     private Task _latestRequest = Task.CompletedTask;
     private bool _hasEnded;
@@ -126,8 +128,16 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         WebMessage message = arrival.Message!.Value;
         string? worker = WorkerIn((IServiceProvider)forwarder.Host.Services);
         var before = new SavedState(forwarder.Host.SaveSessions);
-        using var watch = new RequestWatch(events, call => Save(call, before, forwarder.Route));
-        WebAnswer response = await forwarder.SendAsync(watch, () => arrival.Send(message, static () => { }, arrival.ClientLeft));
+        using var effects = new SideEffects((IServiceProvider)forwarder.Host.Services, options, hosts, events);
+        using var watch = new RequestWatch(before, (call, owner) => Save(call, owner, before, forwarder.Route));
+        Task<WebAnswer> sending = forwarder.SendAsync(watch, () => arrival.Send(message, static () => { }, arrival.ClientLeft));
+        while (await Task.WhenAny(sending, Task.Delay(TurnTimeout)) != sending)
+        {
+            // The request may be waiting for a worker.
+            watch.Dispose();
+        }
+
+        WebAnswer response = await sending;
         List<ObservedCall> calls = watch.End();
         if (forwarder.Route is not { } reached)
         {
@@ -145,18 +155,18 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         // The search blocks, and must inherit neither the context of this request nor a transaction.
         var searched = new TaskCompletionSource<Exception?>(TaskCreationOptions.RunContinuationsAsynchronously);
         var request = new TestRequest(observed, before, forwarder);
-        new Thread(() => searched.SetResult(Search(request, watch, worker))) { Name = "trials" }.UnsafeStart();
+        new Thread(() => searched.SetResult(Search(request, watch, effects, worker))) { Name = "trials" }.UnsafeStart();
 
         // If a copy hangs, the next request of the test would probably hang too. So the test ends here.
         return await searched.Task is { InnerException: TimeoutException } hang ? throw hang : response;
     }
 
-    private void Save(DatabaseCall call, SavedState state, Route? reached)
+    private IDisposable? Save(DatabaseCall call, CallListener owner, SavedState state, Route? reached)
     {
         // A middleware may use the database before the route is known.
-        if (reached is { } known && !_choice.IsTarget(known))
+        if (reached is { } known && !_choice.IsTarget(known) && !_choice.AwaitsPartner)
         {
-            return;
+            return null;
         }
 
         if (!options.DisposableDatabase && !call.Dialect.IsInMemory(call.Connection))
@@ -176,33 +186,58 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
                     + "Use one connection string for both, or give the databases different names.");
             }
 
-            if (!_hasEnded)
-            {
-                events.Gate.Exclusively([call.Database], () => state.Add(call.Database, DatabaseOf(call)));
-            }
+            return _hasEnded ? null : SaveExclusively(call, owner, state);
+        }
+    }
+
+    private IDisposable SaveExclusively(DatabaseCall call, CallListener owner, SavedState state)
+    {
+        IDisposable closure = events.Gate.Close([call.Database], owner);
+        try
+        {
+            state.Add(call.Database, DatabaseOf(call));
+            return closure;
+        }
+        catch
+        {
+            closure.Dispose();
+            throw;
         }
     }
 
     private Database DatabaseOf(DatabaseCall call) =>
         _databases.GetValueOrDefault(call.Database) ?? (_databases[call.Database] = Database.Open(call.Context, call.Connection, _gaps));
 
+    private TestRequest Settle(TestRequest request, RequestWatch watch, SideEffects effects)
+    {
+        bool isTarget = _choice.IsTarget(request.Observed.Route);
+        SavedState? after = watch.Settle(isTarget ? effects : null);
+        if (isTarget)
+        {
+            _report.Obstacle ??= watch.Obstacle;
+            _undo.Add(request.Before, after);
+        }
+
+        bool hasChanges = isTarget && after is not null && request.Before.ReadChanges() is not [];
+
+        // Only a search with a partner goes back beyond its own request.
+        int position = _journal.Add(after?.DifferencesFrom(request.Before) ?? [], keepsEarlier: _choice.AwaitsPartner);
+        return request with { Position = position, HasChanges = hasChanges };
+    }
+
     /// <summary>Returns the exception that has ended the search, if any.</summary>
-    private Exception? Search(TestRequest request, RequestWatch watch, string? worker)
+    private Exception? Search(TestRequest request, RequestWatch watch, SideEffects effects, string? worker)
     {
         lock (_lock)
         {
             try
             {
-                if (!_hasEnded && _choice.IsTarget(request.Observed.Route))
-                {
-                    _report.Obstacle ??= watch.Obstacle;
-                    _undo.Add(watch, request.Before);
-                }
-
-                if (!_hasEnded && !_report.IsDecided && _choice.Add(request) is var (target, partner))
+                using IDisposable closed = events.Gate.Close(request.Before.Databases);
+                if (!_hasEnded && Settle(request, watch, effects) is var settled && !_report.IsDecided
+                    && _choice.Add(settled) is var (target, partner))
                 {
                     _report.Worker ??= worker;
-                    new RealSearch(target, partner, events, _gaps, _report).Execute();
+                    new RealSearch(target, partner, events, _gaps, _report).Execute(_journal, effects);
                 }
 
                 return null;

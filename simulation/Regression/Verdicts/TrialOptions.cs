@@ -6,10 +6,16 @@ namespace SimGraph.Regression;
 public sealed record TrialOptions
 {
     /// <summary>
-    /// Declares that the databases of the request exist only for tests. The trials change and restore their rows, so without this, only a
-    /// database in memory is accepted.
+    /// Declares that all databases of the application, including those of its workers, exist only for tests. The trials change their rows,
+    /// so without this, only databases in memory are accepted.
     /// </summary>
     public bool DisposableDatabase { get; init; }
+
+    /// <summary>
+    /// Declares that the content root and the web root of the host exist only for tests. Without this, a request that changes a file there
+    /// is not repeated, because its copies might overwrite other files.
+    /// </summary>
+    public bool DisposableContentRoot { get; init; }
 
     /// <summary>
     /// The route of a second request that the test sends, earlier or later. It may be the same route, as for another user. A request always

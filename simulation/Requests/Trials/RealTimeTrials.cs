@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Trials;
 
@@ -13,4 +14,8 @@ internal static class RealTimeTrials
         bool isKnownKind = trial.IsProbe || trial.Kind is OverlapTrial or CallFailureTrial or RepetitionTrial;
         return hasOnlyRequests && actsBetweenCalls && requestsReachState && isKnownKind;
     }
+
+    /// <summary>Whether a request is meant to change nothing. Any other one gets no trials unless it changes a row.</summary>
+    public static bool ComparesOnlyResponses(Route route, IEnumerable<ObservedCall> calls) =>
+        route.HttpMethod is "GET" or "HEAD" && !calls.SelectMany(static call => call.Statements).Any(static sql => sql.Facts.Changes);
 }

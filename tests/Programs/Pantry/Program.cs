@@ -78,4 +78,8 @@ void CreateDatabase()
 
     db.Database.EnsureDeleted();
     db.Database.EnsureCreated();
+    if (settings["Statement"] is { } statement)
+    {
+        db.Database.ExecuteSqlRaw(statement);
+    }
 }

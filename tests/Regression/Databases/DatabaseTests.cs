@@ -1,5 +1,6 @@
 using System.Transactions;
 using Microsoft.Data.Sqlite;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Databases;
 using Xunit;
@@ -27,8 +28,8 @@ public sealed class DatabaseTests(DatabaseServers servers)
         database.Restore(before);
 
         Assert.Equal(
-            [("item", "1", RowChangeKind.Updated, true, true), ("sale", "1", RowChangeKind.Inserted, false, false)],
-            changes.Select(row => (row.Table, row.Key, row.Kind, row.IsReferenced, database.IsInModel(row.Table))));
+            [("item", "1", RowChangeKind.Updated, true), ("sale", "1", RowChangeKind.Inserted, false)],
+            changes.Select(row => (row.Table, row.Key, row.Kind, row.IsReferenced)));
         Assert.Equal([new ColumnChange("n", "1", "0")], changes[0].Columns);
         ColumnChange[] inserted =
         [
@@ -102,9 +103,11 @@ public sealed class DatabaseTests(DatabaseServers servers)
         Snapshot before = database.Read();
         app.Run("insert into item values (0), (0)");
 
-        Assert.EndsWith("more than 20000 rows", Assert.Throws<DatabaseException>(database.Read).Message, StringComparison.Ordinal);
         database.Restore(before);
-        Assert.Equal(["20000"], app.Run("select count(*) from item"));
+
+        Assert.Equal(["20000"], app.Run("select count(*) from item; insert into item values (0)"));
+        Assert.Empty(database.Read().Tables);
+        Assert.EndsWith("more than 20000 rows", database.ReachOf(SqlStatement.AllIn("delete from item")).Refusal, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -116,13 +119,20 @@ public sealed class DatabaseTests(DatabaseServers servers)
     [InlineData(Provider.MariaDb, "alter table item engine MyISAM", "no transactions")]
     [InlineData(Provider.MariaDb, "alter table item add system versioning", "history")]
     [InlineData(Provider.MariaDb, "create trigger t before insert on item for each row set new.n = 0", "triggers")]
-    public void What_could_not_be_restored_is_refused_at_once(Provider provider, string schema, string message)
+    public void What_could_not_be_restored_must_not_be_written(Provider provider, string schema, string message)
     {
         using var app = new TestDatabase(servers.NewDatabase(provider));
         (app.Connection as SqliteConnection)?.CreateCollation("own", string.CompareOrdinal);
         app.Run(Items + schema);
+        string? refusal = null;
 
-        Assert.Contains(message, Assert.Throws<DatabaseException>(app.Observe).Message, StringComparison.Ordinal);
+        Exception? failure = Record.Exception(() =>
+        {
+            using Database database = app.Observe();
+            refusal = database.ReachOf(SqlStatement.AllIn("update item set n = 0")).Refusal;
+        });
+
+        Assert.Contains(message, refusal ?? (failure as DatabaseException)?.Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -1,11 +1,13 @@
 using System.Net;
 using System.Net.Sockets;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using SimGraph.Regression;
+using SimGraph.Regression.Files;
 using SimGraph.Tests.Regression.Databases;
 using Xunit;
 
@@ -70,6 +72,27 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
         Assert.Contains("HTTP calls to 127.0.0.1, which fail", failure.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task The_application_has_a_copy_of_its_content_root()
+    {
+        string project = new ReferencedProject("Pantry").Folder;
+        string[] paths = [];
+        ApplicationOptions setup = new()
+        {
+            Settings = { ["Escaped"] = Uri.EscapeDataString($"Data Source={_realFile}"), ["Notes"] = Path.Join(project, "jars.http") },
+            ConfigureServices = services => services.AddOptions<HostOptions>()
+                .Configure<IConfiguration, IHostEnvironment, IWebHostEnvironment>((_, settings, host, web) =>
+                {
+                    paths = [settings["Notes"]!, Path.Join(host.ContentRootPath, "jars.http"), Path.Join(web.ContentRootPath, "jars.http")];
+                    Assert.All(paths, static path => Assert.True(File.Exists(path)));
+                }),
+        };
+
+        await RunAsync(Sound, setup);
+
+        Assert.False(File.Exists(Assert.Single(paths.Select(Path.GetFullPath).Distinct())));
+    }
+
     [Theory]
     [InlineData("Larder", "jars.http", "There is no application Larder.dll")]
     [InlineData("Pantry", "tins.http", "There is no file tins.http")]
@@ -100,6 +123,22 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
         Assert.Equal([7], real.Database.SqlQueryRaw<int>("SELECT number FROM kept"));
         Assert.Contains("simgraph_", _scratch, StringComparison.Ordinal);
         Assert.DoesNotContain("simgraph_", string.Join(' ', real.Database.SqlQueryRaw<string>(listDatabases)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    [Slow]
+    public async Task A_statement_does_not_reach_another_database_of_the_scratch_server()
+    {
+        using var real = new TestDatabase(servers.NewDatabase(Provider.MariaDb));
+        string? server = real.Database.GetConnectionString();
+        real.Run("create table kept as select 7");
+        ApplicationOptions setup = SetupOf("MariaDb", server, server);
+        setup.Settings["Statement"] = $"delete from {real.Connection.Database}.kept";
+
+        var refusal = await Assert.ThrowsAsync<InconclusiveException>(() => RunAsync(Sound, setup));
+
+        Assert.Contains("names another database", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(["7"], real.Run("select * from kept"));
     }
 
     private ApplicationOptions SetupOf(string way, string? configured = null, string? server = null) => new()

@@ -20,10 +20,13 @@ internal sealed class Shop(WebApplication app) : IAsyncDisposable
     /// <param name="database">Selects an empty database.</param>
     /// <param name="custom">The handler of <c>POST /custom</c>.</param>
     /// <param name="services">Adds further services.</param>
+    /// <param name="contentRoot">Null for the output folder.</param>
     public static async Task<Shop> StartAsync(
-        Action<DbContextOptionsBuilder> database, Delegate? custom = null, Action<IServiceCollection>? services = null)
+        Action<DbContextOptionsBuilder> database, Delegate? custom = null, Action<IServiceCollection>? services = null,
+        string? contentRoot = null)
     {
-        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
+        WebApplicationBuilder builder =
+            WebApplication.CreateEmptyBuilder(new() { ContentRootPath = contentRoot ?? AppContext.BaseDirectory });
         builder.WebHost.UseTestServer();
         builder.Services.AddRoutingCore().AddDbContext<ShopDb>(database);
         services?.Invoke(builder.Services);
