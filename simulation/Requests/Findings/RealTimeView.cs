@@ -17,7 +17,7 @@ namespace SimGraph.Hosting.Requests.Findings;
 internal sealed class RealTimeView(RequestFinding finding, RequestVerdict reported)
 {
     /// <summary>Why it cannot, as a clause; null if it can.</summary>
-    public string? Obstacle => ObstacleOfRequest() ?? ObstacleOfTrial() ?? ObstacleOfCalls() ?? ObstacleOfVerdict();
+    public string? Obstacle => ObstacleOfRequest() ?? ObstacleOfTrial() ?? ObstacleOfCalls() ?? ObstacleOfVerdict() ?? ObstacleOfRows();
 
     /// <summary>The rule whose warnings must fail the test too; null if the package reports an error.</summary>
     public string? FailOn
@@ -34,16 +34,18 @@ internal sealed class RealTimeView(RequestFinding finding, RequestVerdict report
     public RequestMessage? Partner =>
         finding.Plan.Partners.ElementAtOrDefault(finding.Trial.Partner ?? -1) is { Role: not PartnerRole.FreshCopy } other ? other : null;
 
-    /// <summary>That of the database which is the most likely to be kept.</summary>
-    public DatabaseLifetime Lifetime => Calls.Where(IsVisible).Min(static call => call.Lifetime);
+    /// <summary>That of the database which is the most likely to be kept. The copies of a request reach those of workers too.</summary>
+    public DatabaseLifetime Lifetime =>
+        AllCalls.Where(static call => IsVisible(call) || (call.Protocol.IsSql && call.Writes)).Min(static call => call.Lifetime);
 
     /// <summary>The calls of the requests, with and without the fault.</summary>
-    public IEnumerable<ObservedCall> Calls =>
+    public IEnumerable<ObservedCall> Calls => AllCalls.Where(static call => call.Owner != CallOwners.Background);
+
+    private IEnumerable<ObservedCall> AllCalls =>
         from execution in finding.Plan.References.Append(finding.Result)
         where execution.Trial.Partner is null || execution.Trial.Partner == finding.Trial.Partner
         from outcome in execution.Outcomes()
         from call in outcome.Calls
-        where call.Owner != CallOwners.Background
         select call;
 
     private RequestVerdict? Seen => field ??=
@@ -150,6 +152,13 @@ internal sealed class RealTimeView(RequestFinding finding, RequestVerdict report
         { Verdict.FailsTest: true } => "only the assertions of the test show it, and the package does not repeat them after a trial",
         _ => "it shows only in background work or in calls outside EF Core, such as messages, which the package does not compare",
     };
+
+    private string? ObstacleOfRows()
+    {
+        bool hasChanges = finding.Plan.References.Any(static one => one.Trial.Partner is null && Reduce(one).First.Rows is not []);
+        return hasChanges || RealTimeTrials.ComparesOnlyResponses(finding.Plan.Route, Calls) ? null
+            : "its request changes no row, and the package would have nothing to compare";
+    }
 
     // A warning about another table, such as a log, would remain after the repair, or end without it.
     private bool IsReported(RequestVerdict seen) => seen.IsError

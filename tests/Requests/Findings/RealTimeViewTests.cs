@@ -97,12 +97,25 @@ public sealed class RealTimeViewTests
     }
 
     [Fact]
+    public void Only_a_GET_has_a_test_without_a_changed_row()
+    {
+        var search = new JudgedRequest("200") { Twice = "200", Calls = [Read] };
+        TrialResult failed = At(Trial("500", "200"), Read);
+        failed = failed with { First = failed.First with { Errors = [new([], "Load", "null") { IsUnrelated = true }] } };
+
+        AssertObstacle("changes no row", search, failed);
+        Assert.Null(ViewOf(search with { Route = "GET /search" }, failed).Obstacle);
+    }
+
+    [Fact]
     public void One_database_that_may_be_kept_decides_for_all()
     {
         JudgedRequest mixed = Sale with { Calls = [Read with { Lifetime = DatabaseLifetime.Unknown }, Write] };
+        ObservedCall ofWorker = OfEfCore("DELETE FROM codes") with { Owner = CallOwners.Background, Lifetime = DatabaseLifetime.Unknown };
 
         Assert.Equal(DatabaseLifetime.Temporary, ViewOf(Sale, LostUpdate).Lifetime);
         Assert.Equal(DatabaseLifetime.Unknown, ViewOf(mixed, LostUpdate).Lifetime);
+        Assert.Equal(DatabaseLifetime.Unknown, ViewOf(Sale with { Calls = [Read, Write, ofWorker] }, LostUpdate).Lifetime);
     }
 
     private static ObservedCall OfEfCore(string sql) => Call(sql) with { IsOfEfCore = true, Lifetime = DatabaseLifetime.Temporary };

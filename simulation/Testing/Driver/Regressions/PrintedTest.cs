@@ -5,7 +5,11 @@ internal sealed record PrintedTest
 {
     public const string Package = "SimGraph.Regression";
 
-    /// <summary>A method with its attributes, in one line; null if there is an <see cref="Obstacle"/>.</summary>
+    /// <summary>Ends each test, since it stays with the code when the instructions are forgotten.</summary>
+    public const string Warning = "/* Repeats the request with its real effects. What the package cannot see is not undone: mail, other "
+        + "servers, files outside the content root, late work, and some connections outside EF Core. Killing it leaves a trial's rows. */";
+
+    /// <summary>A method with its attributes and its warning, in one line; null if there is an <see cref="Obstacle"/>.</summary>
     public string? Code { get; init; }
 
     /// <summary>Sentences that say where the method belongs, and what else it needs.</summary>

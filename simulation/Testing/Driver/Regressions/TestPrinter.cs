@@ -145,7 +145,8 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
         return new PrintedTest
         {
             Code = $"[Xunit.Fact] public System.Threading.Tasks.Task {TakeName(trial.Finding, [])}() => "
-                + $"{PrintedTest.Package}.HttpTrials.RunAsync({arguments}{OptionsOf(view, isDisposable: false)}{SetupOf(suite)});",
+                + $"{PrintedTest.Package}.HttpTrials.RunAsync({arguments}{OptionsOf(view, isDisposable: false)}{SetupOf(suite)}); "
+                + PrintedTest.Warning,
             Instructions = instructions,
             GeneratedFile = isGenerated ? file : null,
         };

@@ -49,7 +49,7 @@ internal sealed class TestWrapper(CompiledTests compiled, string[] tests, string
             model.HasParameters ? "Keep only the arguments with which the request succeeds." : null,
             code.Contains(Secrets.Mask, StringComparison.Ordinal) ? $"Replace {Secrets.Mask} with the values of {model.Name}." : null,
         ];
-        return new PrintedTest { Code = code, Instructions = [.. instructions.OfType<string>()] };
+        return new PrintedTest { Code = $"{code} {PrintedTest.Warning}", Instructions = [.. instructions.OfType<string>()] };
     }
 
     private static string? ObstacleOf(MethodDefinition method) => method switch

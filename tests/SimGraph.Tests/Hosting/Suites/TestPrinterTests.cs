@@ -28,7 +28,7 @@ public sealed class TestPrinterTests
         Assert.Equal(
             "[Xunit.Fact] public System.Threading.Tasks.Task Post_accounts_avoids_partial_write() => SimGraph.Regression.Trials.RunAsync("
             + $"\"POST /accounts\", () => {{ {Plain}(); return System.Threading.Tasks.Task.CompletedTask; }}, "
-            + "new() { FailOn = [\"partial-write\"] });",
+            + "new() { FailOn = [\"partial-write\"] }); " + PrintedTest.Warning,
             Print(_printer, Found(), Own(Plain)).Code!.Replace("global::", string.Empty, StringComparison.Ordinal));
         Assert.Contains("partial_write_2()", Print(_printer, Found(), Own(Plain)).Code, StringComparison.Ordinal);
     }
@@ -85,7 +85,7 @@ public sealed class TestPrinterTests
         Assert.Contains("// Copy a/put.2.http into", source, StringComparison.Ordinal);
         Assert.EndsWith(
             """HttpTrials.RunAsync("PUT /{token\u003Aregex(\\d\")}", "Shop", "put.2.http", new() { FailOn = ["partial-write"] }, """
-            + """setup: new() { HttpEnvironment = "dev", Settings = { ["Jwt:Key"] = null } });""",
+            + """setup: new() { HttpEnvironment = "dev", Settings = { ["Jwt:Key"] = null } }); """ + PrintedTest.Warning,
             source, StringComparison.Ordinal);
     }
 
