@@ -144,7 +144,8 @@ internal sealed class ConnectAttempt : ScheduledEvent
         }
 
         SimulatedListener? listener = _server.ListenerAt(_remote.Port);
-        if (listener is null || _fault == NetworkFault.ConnectRefused || listener.Port?.Accepts(Route) == false)
+        if (listener is null || !listener.IsReachedBy(_remote.Host) || _fault == NetworkFault.ConnectRefused
+            || listener.Port?.Accepts(Route) == false)
         {
             _answer = Answer.Refusal;
         }

@@ -40,9 +40,20 @@ internal sealed class SimulatedListener : IListener
     /// <summary>False while the backlog is full; connects then get no response.</summary>
     public bool HasRoom => _backlog.Count + _inHandshake < _network.Options.BacklogConnections;
 
-    /// <summary>Whether the address names this machine, or is a wildcard for all its addresses.</summary>
+    /// <summary>True if the listener was bound to all addresses of its machine, including the loopback address.</summary>
+    public bool IsWildcard { get; init; }
+
+    public static bool IsWildcardHost(string host) => host is "*" or "0.0.0.0" or "::";
+
+    /// <summary>Whether the host is a name by which a machine reaches only itself.</summary>
+    public static bool IsLoopback(Machine machine, string host) => host is "127.0.0.1" or "::1" or "localhost" && host != machine.Name;
+
+    /// <summary>Whether the address names this machine or its loopback address, or is a wildcard for all its addresses.</summary>
     public static bool CanBind(Machine machine, NetworkAddress address) =>
-        address.Host is "*" or "0.0.0.0" or "::" || address.Host == machine.Name;
+        IsWildcardHost(address.Host) || IsLoopback(machine, address.Host) || address.Host == machine.Name;
+
+    /// <summary>A listener on the loopback address refuses connections to the machine's name, and the other way around.</summary>
+    public bool IsReachedBy(string host) => IsWildcard || IsLoopback(Host.Machine, host) == IsLoopback(Host.Machine, LocalAddress.Host);
 
     public ValueTask<IConnection> AcceptAsync(CancellationToken cancellationToken)
     {

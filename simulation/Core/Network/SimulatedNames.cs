@@ -73,7 +73,9 @@ public sealed class SimulatedNames
             return [name];
         }
 
-        throw new NetworkException(NetworkError.Unreachable, $"name '{name}' does not resolve");
+        return name == "localhost"
+            ? ["127.0.0.1"]
+            : throw new NetworkException(NetworkError.Unreachable, $"name '{name}' does not resolve");
     }
 
     private string[] HostsOf(Entry entry)

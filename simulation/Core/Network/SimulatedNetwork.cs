@@ -188,7 +188,9 @@ public sealed class SimulatedNetwork : MachineDevice
             throw new NetworkException(NetworkError.AddressInUse, $"listen on {address}: the address is in use");
         }
 
-        var listener = new SimulatedListener(this, host, process, new NetworkAddress(host.Machine.Name, port));
+        bool isWildcard = SimulatedListener.IsWildcardHost(address.Host);
+        var local = new NetworkAddress(isWildcard ? host.Machine.Name : address.Host, port);
+        var listener = new SimulatedListener(this, host, process, local) { IsWildcard = isWildcard };
         host.Open(listener);
         World.Trace.Emit(TraceKind.Listen, host.Machine, port, 1);
         return listener;
@@ -198,7 +200,7 @@ public sealed class SimulatedNetwork : MachineDevice
     internal ConnectAttempt? BeginConnect(Incarnation process, NetworkAddress address, NetworkAddress asked, int? localPort = null)
     {
         NetworkHost client = HostOf(process.Machine);
-        NetworkHost? server = FindHost(address.Host);
+        NetworkHost? server = FindHost(address.Host) ?? (SimulatedListener.IsLoopback(client.Machine, address.Host) ? client : null);
         return server is null
             ? null
             : new ConnectAttempt(

@@ -2,6 +2,8 @@
 // never skipped for files or folders. Durability follows POSIX practice (Pillai et al., "All File Systems Are Not Created Equal", OSDI
 // 2014): bytes are durable after fsync of the file, names after fsync of the folder. Nothing is retried, because a failed fsync has already
 // dropped the dirty pages (Rebello et al., "Can Applications Recover from fsync Failures?", ATC 2020).
+//
+// A token is checked only when a call begins, as in the simulator. It does not cancel a call that still waits for a thread of the pool.
 
 using Microsoft.Win32.SafeHandles;
 using SimGraph.Runtime.Disk;
@@ -39,14 +41,16 @@ public sealed class FileSystemDisk : IDisk
     public async ValueTask<IFile> OpenAsync(string path, FileOpenMode mode, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        return await Task.Run(() => Open(path, mode), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        return await Task.Run(() => Open(path, mode), CancellationToken.None);
     }
 
     /// <inheritdoc/>
     public async ValueTask<bool> ExistsAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        return await Task.Run(() => Exists(path), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        return await Task.Run(() => Exists(path), CancellationToken.None);
     }
 
     /// <inheritdoc/>
@@ -54,42 +58,48 @@ public sealed class FileSystemDisk : IDisk
     {
         DiskPath.Check(source);
         DiskPath.Check(target);
-        await Task.Run(() => Rename(source, target), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        await Task.Run(() => Rename(source, target), CancellationToken.None);
     }
 
     /// <inheritdoc/>
     public async ValueTask DeleteAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        await Task.Run(() => Delete(path), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        await Task.Run(() => Delete(path), CancellationToken.None);
     }
 
     /// <inheritdoc/>
     public async ValueTask<IReadOnlyList<string>> ListAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
-        return await Task.Run(() => List(directory), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        return await Task.Run(() => List(directory), CancellationToken.None);
     }
 
     /// <inheritdoc/>
     public async ValueTask CreateDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
-        await Task.Run(() => CreateDirectory(directory), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        await Task.Run(() => CreateDirectory(directory), CancellationToken.None);
     }
 
     /// <inheritdoc/>
     public async ValueTask FlushDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
-        await Task.Run(() => FlushDirectory(directory), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        await Task.Run(() => FlushDirectory(directory), CancellationToken.None);
     }
 
     /// <inheritdoc/>
     public async ValueTask<IAsyncDisposable> LockAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
-        return await Task.Run(() => Lock(path), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        return await Task.Run(() => Lock(path), CancellationToken.None);
     }
 
     private string FullPath(string path) => Path.Join(_root, path.Replace('/', Path.DirectorySeparatorChar));

@@ -7,9 +7,12 @@ namespace SimGraph.Runtime.Production;
 /// <remarks>
 /// On Unix, .NET implements asynchronous file I/O by blocking another pool thread. A caller that is already on a pool thread blocks that
 /// thread instead. The same number of threads wait, and it saves two thread switches, which cost more than a read from the page cache.
+/// A call that has begun completes, as in the simulator: it checks its token only at the start, and keeps the handle open until its end.
 /// </remarks>
 internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
 {
+    private volatile bool _isDisposed;
+
     public string Path { get; } = path;
 
     public long Length
@@ -31,8 +34,7 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
     public async ValueTask<int> ReadAsync(long offset, Memory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
-        ThrowIfDisposed();
-        cancellationToken.ThrowIfCancellationRequested();
+        using Call call = Begin(cancellationToken);
         int total = 0;
         try
         {
@@ -41,7 +43,7 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
             {
                 int count = MayBlock
                     ? RandomAccess.Read(handle, buffer.Span[total..], offset + total)
-                    : await RandomAccess.ReadAsync(handle, buffer[total..], offset + total, cancellationToken);
+                    : await RandomAccess.ReadAsync(handle, buffer[total..], offset + total, CancellationToken.None);
                 if (count == 0)
                 {
                     break;
@@ -61,17 +63,16 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
     public async ValueTask WriteAsync(long offset, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
-        ThrowIfDisposed();
+        using Call call = Begin(cancellationToken);
         try
         {
             if (MayBlock)
             {
-                cancellationToken.ThrowIfCancellationRequested();
                 RandomAccess.Write(handle, buffer.Span, offset);
             }
             else
             {
-                await RandomAccess.WriteAsync(handle, buffer, offset, cancellationToken);
+                await RandomAccess.WriteAsync(handle, buffer, offset, CancellationToken.None);
             }
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
@@ -82,11 +83,10 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
 
     public async ValueTask FlushAsync(CancellationToken cancellationToken)
     {
-        ThrowIfDisposed();
+        using Call call = Begin(cancellationToken);
         try
         {
-            // The token takes effect only before fsync starts: fsync cannot be cancelled, and returning early would misreport its outcome.
-            await Task.Run(() => FileSystemFlush.OfFile(handle), cancellationToken);
+            await Task.Run(() => FileSystemFlush.OfFile(handle), CancellationToken.None);
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
         {
@@ -97,25 +97,24 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
     public async ValueTask WriteDurablyAsync(long offset, ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(offset);
-        ThrowIfDisposed();
-        cancellationToken.ThrowIfCancellationRequested();
+        using Call call = Begin(cancellationToken);
         if (MayBlock)
         {
             WriteDurably(offset, buffer.Span);
         }
         else
         {
-            await Task.Run(() => WriteDurably(offset, buffer.Span), cancellationToken);
+            await Task.Run(() => WriteDurably(offset, buffer.Span), CancellationToken.None);
         }
     }
 
     public async ValueTask SetLengthAsync(long length, CancellationToken cancellationToken)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(length);
-        ThrowIfDisposed();
+        using Call call = Begin(cancellationToken);
         try
         {
-            await Task.Run(() => RandomAccess.SetLength(handle, length), cancellationToken);
+            await Task.Run(() => RandomAccess.SetLength(handle, length), CancellationToken.None);
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
         {
@@ -126,6 +125,7 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
     public ValueTask DisposeAsync()
     {
         // The handle is reference-counted, so calls in flight finish before it closes.
+        _isDisposed = true;
         handle.Dispose();
         return ValueTask.CompletedTask;
     }
@@ -145,5 +145,19 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         }
     }
 
-    private void ThrowIfDisposed() => ObjectDisposedException.ThrowIf(handle.IsClosed, this);
+    private void ThrowIfDisposed() => ObjectDisposedException.ThrowIf(_isDisposed, this);
+
+    private Call Begin(CancellationToken cancellationToken)
+    {
+        ThrowIfDisposed();
+        cancellationToken.ThrowIfCancellationRequested();
+        bool isAdded = false;
+        handle.DangerousAddRef(ref isAdded);
+        return new Call(handle);
+    }
+
+    private readonly struct Call(SafeFileHandle handle) : IDisposable
+    {
+        public void Dispose() => handle.DangerousRelease();
+    }
 }

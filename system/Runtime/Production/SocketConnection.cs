@@ -1,6 +1,9 @@
 // One TCP connection. A cancelled receive consumes nothing: the runtime completes an operation and cancels it by the same atomic state
 // change, so one that was cancelled never reached recv (NetworkConformance checks it). A cancelled send may have sent a prefix, so it
 // aborts the connection.
+//
+// Linux reports a reset only once, to the first read or write, and later reads return 0. A cut message would then look complete, so the
+// connection remembers the reset.
 
 using System.Net;
 using System.Net.Sockets;
@@ -17,6 +20,10 @@ internal sealed class SocketConnection : IConnection
     private readonly Socket _socket;
     private int _closed;
     private int _writesCompleted;
+    private SocketException? _reset;
+
+    // Incremented before and after each send, so it is odd while one is in progress.
+    private int _sendMarks;
 
     /// <param name="socket">A connected socket, which this object takes ownership of.</param>
     /// <param name="remote">
@@ -44,10 +51,12 @@ internal sealed class SocketConnection : IConnection
         cancellationToken.ThrowIfCancellationRequested();
         try
         {
-            return await _socket.ReceiveAsync(buffer, SocketFlags.None, cancellationToken);
+            int count = await _socket.ReceiveAsync(buffer, SocketFlags.None, cancellationToken);
+            return count == 0 && await FindResetAsync() is { } reset ? throw Failed("read from", reset) : count;
         }
         catch (Exception failure) when (failure is SocketException or ObjectDisposedException)
         {
+            Remember(failure);
             throw Failed("read from", failure);
         }
     }
@@ -64,8 +73,21 @@ internal sealed class SocketConnection : IConnection
             cancellationToken.ThrowIfCancellationRequested();
             while (!buffer.IsEmpty)
             {
-                int sent = await _socket.SendAsync(buffer[..Math.Min(buffer.Length, SendBytesMax)], SocketFlags.None, cancellationToken);
-                buffer = buffer[sent..];
+                Interlocked.Increment(ref _sendMarks);
+                try
+                {
+                    ReadOnlyMemory<byte> part = buffer[..Math.Min(buffer.Length, SendBytesMax)];
+                    buffer = buffer[await _socket.SendAsync(part, SocketFlags.None, cancellationToken)..];
+                }
+                catch (SocketException failure)
+                {
+                    Remember(failure);
+                    throw;
+                }
+                finally
+                {
+                    Interlocked.Increment(ref _sendMarks);
+                }
             }
         }
         catch (OperationCanceledException)
@@ -130,6 +152,30 @@ internal sealed class SocketConnection : IConnection
         var ip = (IPEndPoint)endPoint!;
         IPAddress address = ip.Address.IsIPv4MappedToIPv6 ? ip.Address.MapToIPv4() : ip.Address;
         return new NetworkAddress(address.ToString(), ip.Port);
+    }
+
+    // A broken pipe alone is no reset of the incoming stream: the peer has ended that stream, and has then refused later bytes.
+    private void Remember(Exception failure)
+    {
+        if (failure is SocketException { SocketErrorCode: not SocketError.Shutdown } reset)
+        {
+            Volatile.Write(ref _reset, reset);
+        }
+    }
+
+    /// <summary>
+    /// A concurrent send may have received the reset, and not have recorded it yet. A socket that was reset is writable, and a send to a
+    /// writable socket is about to end or to fill it, so this never waits for the peer.
+    /// </summary>
+    private async ValueTask<SocketException?> FindResetAsync()
+    {
+        int marks = Volatile.Read(ref _sendMarks);
+        while (int.IsOddInteger(marks) && Volatile.Read(ref _sendMarks) == marks && _socket.Poll(0, SelectMode.SelectWrite))
+        {
+            await Task.Yield();
+        }
+
+        return Volatile.Read(ref _reset);
     }
 
     private NetworkException Failed(string action, Exception cause) => Volatile.Read(ref _closed) != 0

@@ -10,7 +10,8 @@ namespace SimGraph.Tests.Conformance;
 
 public abstract class DiskConformance
 {
-    private static readonly string[] BadPaths = ["", "/rooted", "a/", "a//b", ".", "..", "a/../b", "./a", "a\\b", "a\0b"];
+    private static readonly string[] BadPaths =
+        ["", "/rooted", "a/", "a//b", ".", "..", "a/../b", "./a", "a\\b", "a\0b", new string('n', 256), new string('\u4e2d', 86)];
 
     /// <summary>Runs the body to completion on a platform with an empty disk, and rethrows its exception.</summary>
     protected abstract void Run(Func<IPlatform, Task> body);

@@ -29,6 +29,23 @@ public abstract class DiskFileConformance
     });
 
     [Fact]
+    public void Calls_that_have_begun_complete_despite_cancellation_and_disposal() => OnFile(async (disk, file) =>
+    {
+        using var cancellation = new CancellationTokenSource();
+        ValueTask[] calls =
+        [
+            file.SetLengthAsync(4, cancellation.Token), file.FlushAsync(cancellation.Token),
+            disk.RenameAsync("file", "renamed", cancellation.Token),
+        ];
+        ValueTask disposing = file.DisposeAsync();
+        await cancellation.CancelAsync();
+        await Task.WhenAll(calls.Append(disposing).Select(static call => call.AsTask()));
+        await FailsAsync<ObjectDisposedException>(() => file.FlushAsync(CancellationToken.None));
+        await using IFile renamed = await disk.OpenAsync("renamed", FileOpenMode.Existing);
+        Assert.Equal(4, renamed.Length);
+    });
+
+    [Fact]
     public void A_read_is_short_at_the_end_of_the_file_and_empty_past_it() => OnFile(async (_, file) =>
     {
         await file.WriteAsync(0, 1, 2, 3, 4);

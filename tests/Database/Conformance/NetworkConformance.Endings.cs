@@ -30,6 +30,37 @@ public abstract partial class NetworkConformance
     });
 
     [Fact]
+    public Task A_reset_that_a_write_has_reported_never_reads_as_a_clean_end() => RunConnectedAsync(async ends =>
+    {
+        await ends.Near.WriteAsync(new byte[5], CancellationToken.None);
+        ends.Near.Abort();
+        await WriteUntilFailureAsync(ends.Server, ends.Far);
+        Assert.Equal(NetworkError.Reset, (await ReadUntilFailureAsync(ends.Far)).Error);
+        Assert.Equal(NetworkError.Reset, (await ReadUntilFailureAsync(ends.Far)).Error);
+    });
+
+    [Fact]
+    public Task A_reset_fails_both_a_pending_read_and_a_pending_write() => RunConnectedAsync(async ends =>
+    {
+        Task writing = ends.Far.WriteAsync(new byte[MoreThanAnyBuffer], CancellationToken.None).AsTask();
+        Task<int> reading = ends.Far.ReadAsync(new byte[8], CancellationToken.None).AsTask();
+        ends.Near.Abort();
+        await Assert.ThrowsAsync<NetworkException>(() => reading);
+        await Assert.ThrowsAsync<NetworkException>(() => writing);
+    });
+
+    [Fact]
+    public Task A_machine_reaches_its_own_listener_on_the_loopback_address() => RunAsync(async (server, _) =>
+    {
+        await using IListener listener = await server.Network.ListenAsync(new NetworkAddress("127.0.0.1", 0), CancellationToken.None);
+        ValueTask<IConnection> accepting = listener.AcceptAsync(CancellationToken.None);
+        await using IConnection near = await server.Network.ConnectAsync(listener.LocalAddress, CancellationToken.None);
+        await using IConnection far = await accepting;
+        await near.WriteAsync(Pattern(3, seed: 1), CancellationToken.None);
+        Assert.Equal(Pattern(3, seed: 1), await ReadExactlyAsync(far, 3));
+    });
+
+    [Fact]
     public Task An_abort_ends_the_peers_pending_write() => RunConnectedAsync(async ends =>
     {
         Task writing = ends.Far.WriteAsync(new byte[MoreThanAnyBuffer], CancellationToken.None).AsTask();
