@@ -3,6 +3,9 @@
 // index, and after a restart the node reapplies the entries that the tables do not hold yet. A payload that is not a command gets the same
 // error on every replica.
 //
+// A committed entry cannot be refused any more, so it always applies, in bounded memory: no option of the tree limits it, the graph store
+// holds only some of its elements at a time, and a large batch goes to the disk in parts.
+//
 // Concurrency model: one owner applies, freezes and installs, one operation at a time. Concurrently, other tasks run queries, read frozen
 // states and stage received ones. Fault model: an exception from the tree in ApplyAsync or InstallAsync leaves the in-memory state unknown,
 // so the process must end.
@@ -25,10 +28,14 @@ public sealed class ReplicatedStateMachine
 {
     private const long MembershipSeed = 4;
 
+    // The largest value is a node with all its labels and properties.
+    private const int ValueBytesMin = 2 * GraphLimits.PropertiesBytesMax;
+
     private readonly StateMachineOptions _options;
     private readonly IProbes _probes;
     private readonly LsmTree _tree;
-    private readonly WriteBatch _batch = new();
+    private readonly SpillingBatch _entryBatch;
+    private readonly WriteBatch _batch;
     private readonly ArrayBufferWriter<byte> _scratch = new();
     private readonly ArrayBufferWriter<byte> _answer = new();
     private readonly byte[] _staleRequest;
@@ -43,6 +50,8 @@ public sealed class ReplicatedStateMachine
         _options = options;
         _probes = probes;
         _tree = tree;
+        _entryBatch = tree.CreateSpillingBatch();
+        _batch = _entryBatch.Changes;
         _graph = new GraphStore(tree, probes);
         _sessions = new SessionTable(options.SessionsMax);
         _staleRequest = Encoded(ClientResult.StaleRequest);
@@ -104,7 +113,11 @@ public sealed class ReplicatedStateMachine
         ArgumentNullException.ThrowIfNull(platform);
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
-        LsmTree tree = await LsmTree.OpenAsync(platform, owner, options.Tree, cancellationToken);
+        LsmOptions treeOptions = options.Tree with
+        {
+            KeyBytesMax = WriteBatch.KeyBytesMax, ValueBytesMax = Math.Max(options.Tree.ValueBytesMax, ValueBytesMin),
+        };
+        LsmTree tree = await LsmTree.OpenAsync(platform, owner, treeOptions, cancellationToken);
         try
         {
             var machine = new ReplicatedStateMachine(options, platform.Probes, tree);
@@ -125,25 +138,33 @@ public sealed class ReplicatedStateMachine
         ArgumentNullException.ThrowIfNull(entry);
         Invariant.Check(entry.Index == AppliedIndex + 1, "log entries are applied in order, each once");
         Invariant.Check(entry.Term >= AppliedTerm, "terms never decrease along the log");
-        _batch.Clear();
+        _entryBatch.Begin(entry.Index);
         LastChange = null;
-        ReadOnlyMemory<byte> result = entry.Kind == LogEntryKind.Command ? await PrepareAsync(entry, cancellationToken) : default;
-        if (entry.Kind == LogEntryKind.Membership)
+        try
         {
-            _batch.Put(StateKeys.Membership.Span, entry.Payload.Span);
-            SetMembership(entry.Payload.Span);
-        }
+            ReadOnlyMemory<byte> result = entry.Kind == LogEntryKind.Command ? await PrepareAsync(entry, cancellationToken) : default;
+            if (entry.Kind == LogEntryKind.Membership)
+            {
+                _batch.Put(StateKeys.Membership.Span, entry.Payload.Span);
+                SetMembership(entry.Payload.Span);
+            }
 
-        if (entry.Term != AppliedTerm || _batch.Count == 0)
+            if (entry.Term != AppliedTerm || _batch.Count == 0)
+            {
+                PutTerm(entry.Term);
+            }
+
+            await _entryBatch.ApplyAsync(cancellationToken);
+            _graph.Applied();
+            AppliedTerm = entry.Term;
+            AppliedBytes += entry.Payload.Length;
+            return result;
+        }
+        catch
         {
-            PutTerm(entry.Term);
+            await _entryBatch.AbandonAsync();
+            throw;
         }
-
-        await _tree.ApplyAsync(_batch, entry.Index, cancellationToken);
-        _graph.Applied();
-        AppliedTerm = entry.Term;
-        AppliedBytes += entry.Payload.Length;
-        return result;
     }
 
     /// <summary>
@@ -299,16 +320,17 @@ public sealed class ReplicatedStateMachine
         if (command.Request <= session.LastRequest)
         {
             _probes.Reachable("session.duplicate-request");
-            _sessions.Touch(session, index, _batch);
-            return command.Request == session.LastRequest ? session.LastResult : _staleRequest;
+            byte[] lastResult = await SessionTable.ReadResultAsync(_tree, session, cancellationToken);
+            _sessions.Touch(session, index, lastResult, _batch);
+            return command.Request == session.LastRequest ? lastResult : _staleRequest;
         }
 
-        byte[] result = await PrepareGraphAsync(command.GraphCommand, index, cancellationToken);
+        byte[] result = await PrepareGraphAsync(command.GraphCommand, cancellationToken);
         _sessions.Record(session, index, command.Request, result, _batch);
         return result;
     }
 
-    private async ValueTask<byte[]> PrepareGraphAsync(ReadOnlyMemory<byte> encoded, ulong index, CancellationToken cancellationToken)
+    private async ValueTask<byte[]> PrepareGraphAsync(ReadOnlyMemory<byte> encoded, CancellationToken cancellationToken)
     {
         GraphCommand command;
         try
@@ -321,7 +343,7 @@ public sealed class ReplicatedStateMachine
             return _malformed;
         }
 
-        GraphOutcome outcome = await _graph.PrepareAsync(command, index, _batch, cancellationToken);
+        GraphOutcome outcome = await _graph.PrepareAsync(command, _entryBatch, cancellationToken);
         LastChange = outcome.IsApplied ? new GraphChange(command, outcome) : null;
         return Encoded(ClientResult.Answered(outcome));
     }

@@ -1,7 +1,8 @@
 // Client sessions make a retried write take effect once (Ongaro, "Consensus: Bridging Theory and Practice", section 6.3). The table is part
 // of the replicated state: evictions and the answers to duplicates depend only on the log, never on time. It is held in memory in LRU
 // order, and each change goes into the batch of the log entry that caused it, so that it reaches the tree atomically with that entry's
-// effects.
+// effects. The last result of each session is only in the tree: all of them together can take hundreds of megabytes, and only a duplicate
+// request needs one.
 
 using System.Buffers.Binary;
 using System.IO.Hashing;
@@ -41,13 +42,14 @@ internal sealed class SessionTable(int sessionsMax)
     public static async Task<SessionTable> LoadAsync(
         LsmTree tree, int sessionsMax, ulong appliedIndex, CancellationToken cancellationToken)
     {
+        var table = new SessionTable(sessionsMax);
         var found = new List<ClientSession>();
         await using (LsmCursor cursor = tree.OpenCursor(LsmRange.Prefix(StateKeys.Sessions), at: null))
         {
             await cursor.MoveToFirstAsync(cancellationToken);
             while (cursor.IsValid)
             {
-                found.Add(Decode(cursor.Key.Span, cursor.Value.Span));
+                found.Add(table.Decode(cursor.Key.Span, cursor.Value.Span));
                 await cursor.MoveNextAsync(cancellationToken);
             }
         }
@@ -59,7 +61,6 @@ internal sealed class SessionTable(int sessionsMax)
         }
 
         found.Sort(static (left, right) => left.LastUsed.CompareTo(right.LastUsed));
-        var table = new SessionTable(sessionsMax);
         foreach (ClientSession session in found)
         {
             if (session.Id == 0 || session.Id > session.LastUsed || session.LastUsed > appliedIndex
@@ -73,6 +74,16 @@ internal sealed class SessionTable(int sessionsMax)
         }
 
         return table;
+    }
+
+    /// <summary>Reads the encoded result of a session's last request; empty before the first.</summary>
+    public static async Task<byte[]> ReadResultAsync(LsmTree tree, ClientSession session, CancellationToken cancellationToken)
+    {
+        byte[] key = new byte[StateKeys.SessionBytes];
+        StateKeys.WriteSession(key, session.Id);
+        LsmValue stored = await tree.GetAsync(key, at: null, cancellationToken);
+        Invariant.Check(stored.Found, "every open session is in the tree");
+        return stored.Value[HeadBytes..].ToArray();
     }
 
     /// <summary>The session, or null when it was never opened or is evicted.</summary>
@@ -98,18 +109,19 @@ internal sealed class SessionTable(int sessionsMax)
 
         var session = new ClientSession(id);
         Add(session);
-        Keep(session, batch);
+        UpdateDigest(session, result: []);
+        Keep(session, result: [], batch);
         return evict;
     }
 
     /// <summary>Marks the session as used by the log entry with this index.</summary>
-    public void Touch(ClientSession session, ulong index, WriteBatch batch)
+    public void Touch(ClientSession session, ulong index, ReadOnlySpan<byte> lastResult, WriteBatch batch)
     {
         Unlink(session);
         session.LastUsed = index;
         Append(session);
-        UpdateDigest(session);
-        Keep(session, batch);
+        UpdateDigest(session, lastResult);
+        Keep(session, lastResult, batch);
     }
 
     /// <summary>Records a request and its result, for the log entry with this index.</summary>
@@ -120,11 +132,10 @@ internal sealed class SessionTable(int sessionsMax)
             session.LastRequest = request;
         }
 
-        session.LastResult = result;
-        Touch(session, index, batch);
+        Touch(session, index, result.Span, batch);
     }
 
-    private static ClientSession Decode(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
+    private ClientSession Decode(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
         ulong id = StateKeys.ReadSession(key);
         if (value.Length < HeadBytes)
@@ -143,19 +154,19 @@ internal sealed class SessionTable(int sessionsMax)
             throw new FormatException($"session {id} has a result that does not match its last request");
         }
 
-        session.LastResult = result.ToArray();
         if (!result.IsEmpty)
         {
             // Decoded only to validate it: a duplicate must never be answered with garbage.
-            ClientResult.Decode(session.LastResult.Span);
+            ClientResult.Decode(result);
         }
 
+        UpdateDigest(session, result);
         return session;
     }
 
-    private void Keep(ClientSession session, WriteBatch batch)
+    private void Keep(ClientSession session, ReadOnlySpan<byte> result, WriteBatch batch)
     {
-        int length = HeadBytes + session.LastResult.Length;
+        int length = HeadBytes + result.Length;
         if (_value.Length < length)
         {
             _value = new byte[length];
@@ -163,7 +174,7 @@ internal sealed class SessionTable(int sessionsMax)
 
         BinaryPrimitives.WriteUInt64LittleEndian(_value, session.LastUsed);
         BinaryPrimitives.WriteUInt64LittleEndian(_value.AsSpan(sizeof(ulong)), session.LastRequest);
-        session.LastResult.Span.CopyTo(_value.AsSpan(HeadBytes));
+        result.CopyTo(_value.AsSpan(HeadBytes));
         Span<byte> key = stackalloc byte[StateKeys.SessionBytes];
         StateKeys.WriteSession(key, session.Id);
         batch.Put(key, _value.AsSpan(0, length));
@@ -177,7 +188,6 @@ internal sealed class SessionTable(int sessionsMax)
         }
 
         Append(session);
-        UpdateDigest(session);
     }
 
     private void Evict(WriteBatch batch)
@@ -233,14 +243,14 @@ internal sealed class SessionTable(int sessionsMax)
         }
     }
 
-    private void UpdateDigest(ClientSession session)
+    private void UpdateDigest(ClientSession session, ReadOnlySpan<byte> result)
     {
         Span<byte> numbers = stackalloc byte[sizeof(ulong) + HeadBytes];
         BinaryPrimitives.WriteUInt64LittleEndian(numbers, session.Id);
         BinaryPrimitives.WriteUInt64LittleEndian(numbers[8..], session.LastUsed);
         BinaryPrimitives.WriteUInt64LittleEndian(numbers[16..], session.LastRequest);
         _hash.Append(numbers);
-        _hash.Append(session.LastResult.Span);
+        _hash.Append(result);
         UInt128 digest = _hash.GetCurrentHashAsUInt128();
         _hash.Reset();
         Digest = unchecked(Digest - session.Digest + digest);

@@ -56,7 +56,7 @@ public sealed class LsmReplacement
         CheckNext(key.Span, value.Length);
         try
         {
-            await _output.AddAsync(key, Sequence, value, cancellationToken);
+            await _output.AddAsync(key, Sequence, EntryKind.Put, value, cancellationToken);
         }
         catch (DiskException exception)
         {

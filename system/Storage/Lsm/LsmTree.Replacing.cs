@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm;
 
@@ -31,7 +32,7 @@ public sealed partial class LsmTree
         {
             Invariant.Check(replacement.Sequence > _core.LastSequence, "sequences ascend");
             replacement.IsTaken = true;
-            await CommitAsync(replacement, cancellationToken);
+            await CommitAsync(token => _manifest.ReplaceContentAsync(replacement.Tables, replacement.Sequence, token), cancellationToken);
             _core.Platform.Probes.Reachable("lsm.replaced");
         }
         finally
@@ -40,8 +41,28 @@ public sealed partial class LsmTree
         }
     }
 
+    /// <summary>Creates a batch that goes to the disk in parts if it exceeds <see cref="LsmOptions.BatchBytesMax"/>.</summary>
+    internal SpillingBatch CreateSpillingBatch() => CreateSpillingBatch(Math.Min(_core.Options.BatchBytesMax, SpillingBatch.PartBytesMax));
+
+    internal SpillingBatch CreateSpillingBatch(long partBytes) => new(this, _core, _openTables, partBytes);
+
+    /// <summary>Applies a batch whose changes are in durable tables. All earlier batches must have been flushed.</summary>
+    internal async Task AddTablesAsync(IReadOnlyList<LsmTable> tables, ulong sequence, CancellationToken cancellationToken)
+    {
+        Invariant.Check(Interlocked.Exchange(ref _writing, 1) == 0, "a tree has one writer at a time");
+        try
+        {
+            Invariant.Check(sequence > _core.LastSequence, "sequences ascend");
+            await CommitAsync(token => _manifest.AddBatchAsync(tables, sequence, token), cancellationToken);
+        }
+        finally
+        {
+            Volatile.Write(ref _writing, 0);
+        }
+    }
+
     // The caller's task writes the manifest. A stop waits for that write before it closes the file, and ends the retries on a full disk.
-    private async Task CommitAsync(LsmReplacement replacement, CancellationToken cancellationToken)
+    private async Task CommitAsync(Func<CancellationToken, Task> writeManifest, CancellationToken cancellationToken)
     {
         if (!_operations.TryEnter())
         {
@@ -51,7 +72,7 @@ public sealed partial class LsmTree
         try
         {
             using var either = new LinkedCancellation(cancellationToken, _scope.Stopping);
-            await _manifest.ReplaceContentAsync(replacement.Tables, replacement.Sequence, either.Token);
+            await writeManifest(either.Token);
         }
         catch (OperationCanceledException)
         {

@@ -159,13 +159,20 @@ public sealed partial class LsmTree
         await _compaction.CompactAsync(range, cancellationToken);
     }
 
+    /// <summary>Waits like a write until level 0 has room for further tables.</summary>
+    internal ValueTask WaitForRoomInLevelZeroAsync(CancellationToken cancellationToken) =>
+        _core.WhyLevelZeroIsFull() is { } reason ? StallAsync(bytes: null, reason, cancellationToken) : ValueTask.CompletedTask;
+
+    // A batch without a size goes to level 0, and needs no room in a memtable.
+    private string? TryMakeRoom(long? bytes) => bytes is { } inMemory ? _core.TryMakeRoom(inMemory) : _core.WhyLevelZeroIsFull();
+
     private ValueTask MakeRoomCoreAsync(long bytes, CancellationToken cancellationToken)
     {
         _core.ThrowIfNotWritable();
         return _core.TryMakeRoom(bytes) is { } reason ? StallAsync(bytes, reason, cancellationToken) : ValueTask.CompletedTask;
     }
 
-    private async ValueTask StallAsync(long bytes, string firstReason, CancellationToken cancellationToken)
+    private async ValueTask StallAsync(long? bytes, string firstReason, CancellationToken cancellationToken)
     {
         LsmEvents.LogStalled(_core.Logger, _core.Options.Folder, firstReason);
         _core.Platform.Probes.Reachable("lsm.stalled");
@@ -178,7 +185,7 @@ public sealed partial class LsmTree
             {
                 long seen = _core.Changes.Count;
                 _core.ThrowIfNotWritable();
-                if (_core.TryMakeRoom(bytes) is null)
+                if (TryMakeRoom(bytes) is null)
                 {
                     return;
                 }
@@ -190,7 +197,7 @@ public sealed partial class LsmTree
                 catch (OperationCanceledException) when (deadline.Expired)
                 {
                     // Check once more, because the reason may now be more specific.
-                    if (_core.TryMakeRoom(bytes) is { } lastReason)
+                    if (TryMakeRoom(bytes) is { } lastReason)
                     {
                         throw new LsmStalledException(_core.Options.Folder, _core.Options.StallLimit, lastReason);
                     }

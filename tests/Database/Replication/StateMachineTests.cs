@@ -45,6 +45,32 @@ public sealed class StateMachineTests : IDisposable
     }
 
     [Fact]
+    public void No_limit_of_the_tree_refuses_a_committed_entry_or_changes_its_result()
+    {
+        using var limited = new StateMachineUnderTest(
+            sessionsMax: 3, new LsmOptions { Folder = "state", BatchBytesMax = 1024, KeyBytesMax = 16, ValueBytesMax = 16 });
+        IEnumerable<int> nodes = Enumerable.Range(0, 20);
+        LabelSet LabelsOf(int node) => LabelSet.Of([.. Enumerable.Range(0, 8).Select(label => $"{node}-{label}".PadRight(200, 'x'))]);
+        byte[][] payloads =
+        [
+            GraphScript.Bytes(ClientCommand.OpenSession.Encode),
+            WriteBytes(1, 1, new([.. nodes.Select(node => new CreateNode(LabelsOf(node), PropertyMap.Empty))])),
+            WriteBytes(1, 2, new([.. nodes.Skip(1).Select(node => new DeleteNode(ElementId.Of(2, node)))])),
+            WriteBytes(1, 2, CreateNode()),
+        ];
+        foreach ((int at, byte[] payload) in payloads.Index())
+        {
+            var entry = new LogEntry((ulong)at + 1, 1, LogEntryKind.Command, payload);
+            Assert.Equal(_machine.Apply(entry).ToArray(), limited.Apply(entry).ToArray());
+            limited.Restart();
+            Assert.Equal(_machine.Content(), limited.Content());
+        }
+
+        Assert.Equal(1, limited.Machine.Graph.NodeCount);
+        Assert.True(limited.Platform.WasReached("lsm.batch-spilled"));
+    }
+
+    [Fact]
     public void A_refused_command_is_remembered_as_refused()
     {
         ulong session = Open().Session;

@@ -18,9 +18,9 @@ internal sealed class StateMachineUnderTest : IDisposable
     private readonly List<ElementId> _edges = [];
     private TaskScope _scope;
 
-    public StateMachineUnderTest(int sessionsMax)
+    public StateMachineUnderTest(int sessionsMax, LsmOptions? tree = null)
     {
-        _options = new StateMachineOptions { SessionsMax = sessionsMax, Tree = new LsmOptions { Folder = "state" } };
+        _options = new StateMachineOptions { SessionsMax = sessionsMax, Tree = tree ?? new LsmOptions { Folder = "state" } };
         Platform = new StoragePlatform(_disk);
         (_scope, Machine) = Open();
     }

@@ -39,6 +39,7 @@ internal static class ClusterOptionRanges
 
     public static OptionRanges<LsmOptions> Tree { get; } = new OptionRanges<LsmOptions>("Tree")
         .Number("MemtableBytes", 2 * 1024, 64 * 1024, static (options, bytes) => options with { MemtableBytes = bytes })
+        .Number("BatchBytesMax", 1024, 4 * 1024, static (options, bytes) => options with { BatchBytesMax = bytes })
         .Number("ImmutableMemtablesMax", 1, 4, static (options, count) => options with { ImmutableMemtablesMax = count })
         .Number("LevelZeroTables", 1, 4, static (options, count) =>
             options with { LevelZeroCompactionTables = count, LevelZeroStallTables = count + 1 })

@@ -11,7 +11,7 @@ namespace SimGraph.Properties.Storage.Graph;
 /// <param name="Certain">How many of them were acknowledged.</param>
 internal sealed record GraphExpectation(GraphValue Start, ulong Index, ImmutableList<GraphCommand> Commands, int Certain)
 {
-    public static GraphExpectation Nothing { get; } = new(GraphValue.Empty, 0, [], 0);
+    public static GraphExpectation Nothing(CommandLimits limits) => new(GraphValue.Empty with { Limits = limits }, 0, [], 0);
 
     /// <summary>The graph that a store at this log index must hold.</summary>
     /// <exception cref="StorageViolationException">A correct store cannot be at this index.</exception>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json.Serialization;
+using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
@@ -23,6 +24,12 @@ internal sealed record GraphPlan(LsmOptions Tree, int SegmentBytes, IReadOnlyLis
         GraphStepKind.CheckSnapshot,
         GraphStepKind.Verify, GraphStepKind.Transfer,
     ];
+
+    /// <summary>
+    /// Limits that small graphs reach. With them, commands are applied as by a replica, in batches that spill. Without them, they are
+    /// applied through the public methods.
+    /// </summary>
+    public CommandLimits? Limits { get; init; }
 
     [JsonIgnore]
     public WriteAheadLogOptions Log => new() { Directory = "log", SegmentBytesMax = SegmentBytes };
@@ -72,8 +79,13 @@ internal sealed record GraphPlan(LsmOptions Tree, int SegmentBytes, IReadOnlyLis
             steps[i] = new GraphStep(kind, commands);
         }
 
-        return new GraphPlan(tree, segmentBytes, steps);
+        return new GraphPlan(tree, segmentBytes, steps) { Limits = random.Next(2) == 0 ? null : DrawLimits(random) };
     }
+
+    /// <summary>Limits affect results, so every process on a disk uses those with which its graph began.</summary>
+    public GraphPlan Continuing(GraphExpectation expectation) => expectation.Start.Limits == CommandLimits.Default
+        ? this with { Limits = null }
+        : this with { Limits = expectation.Start.Limits, Tree = Tree with { BatchBytesMax = 1 << 10 } };
 
     [JsonIgnore]
     public override int Amount => Steps.Sum(static step => Math.Max(1, step.Choices.Count));
@@ -85,5 +97,13 @@ internal sealed record GraphPlan(LsmOptions Tree, int SegmentBytes, IReadOnlyLis
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"memtables of {Tree.MemtableBytes}, blocks of {Tree.BlockBytes}, cache of {Tree.BlockCacheBytes}, compression {Tree.Compress}, "
-            + $"segments of {SegmentBytes}: {string.Join("; ", Steps)}");
+            + $"segments of {SegmentBytes}{(Limits is null ? "" : $", {Limits}")}: {string.Join("; ", Steps)}");
+
+    private static CommandLimits DrawLimits(Random random) => new()
+    {
+        SideEffectsMax = 1 << random.Next(1, 7),
+        RewrittenBytesMax = 1 << random.Next(6, 15),
+        LoadedBytesMax = 1 << random.Next(10),
+        CountedLabelsMax = 1 << random.Next(3),
+    };
 }

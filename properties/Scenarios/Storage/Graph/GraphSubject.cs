@@ -9,7 +9,10 @@ internal sealed class GraphSubject : IStorageSubject
         "the graph store on a tree and a log: a crash at every disk operation, every operation failing, long runs";
 
     public IReadOnlyList<string> RequiredProbes { get; } =
-        ["graph.cascade-delete", "storage-graph.replayed", "storage-graph.transferred", "storage-graph.truncated"];
+    [
+        "graph.cascade-delete", "graph.element-loaded-again", "lsm.batch-spilled", "storage-graph.replayed", "storage-graph.transferred",
+        "storage-graph.truncated",
+    ];
 
     public WorkloadPlan Draw(Random random, StorageSize size) => GraphPlan.Draw(random, size);
 }

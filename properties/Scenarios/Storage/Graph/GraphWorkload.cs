@@ -1,6 +1,6 @@
 // Crash tests of the graph store. After every crash, the store holds exactly the graph after a prefix of the logged commands, including
 // every acknowledged one. Adjacency, indexes, counters and the digest always match the elements. A refused command and a failed read have
-// no effect. A snapshot never changes.
+// no effect. A snapshot never changes. Every command applies, however low the limits of memory are, and stays within them.
 
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Properties.Tracing;
@@ -25,7 +25,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
     // On average, one check in DamageInterval ends by damaging the store.
     private const uint DamageInterval = 4;
     private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(20);
-    private GraphExpectation _expectation = GraphExpectation.Nothing;
+    private GraphExpectation _expectation = GraphExpectation.Nothing(plan.Limits ?? CommandLimits.Default);
     private WorkloadTrace? _trace;
     private GraphState _model = null!;
     private LsmSnapshot? _snapshot;
@@ -47,7 +47,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         LoggedGraph graph;
         try
         {
-            graph = await LoggedGraph.OpenAsync(platform, scope, plan, stop, prompt);
+            graph = await LoggedGraph.OpenAsync(platform, scope, plan.Continuing(_expectation), stop, prompt);
         }
         catch (Exception exception) when (LoggedGraph.IsExplained(exception, stop))
         {
@@ -92,7 +92,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         UInt128 digest;
         await using (var scope = new TaskScope(platform.Tasks, "check"))
         {
-            LoggedGraph graph = await LoggedGraph.OpenAsync(platform, scope, plan, stop);
+            LoggedGraph graph = await LoggedGraph.OpenAsync(platform, scope, plan.Continuing(expected), stop);
             model = expected.ModelAt(graph.Applied);
             await GraphComparison.CompareAsync(model, graph.Store, stop);
             for (int i = 0; i < CommandsAfterCheck; i++)
@@ -109,7 +109,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         }
 
         await using var second = new TaskScope(platform.Tasks, "check-again");
-        LoggedGraph again = await LoggedGraph.OpenAsync(platform, second, plan, stop);
+        LoggedGraph again = await LoggedGraph.OpenAsync(platform, second, plan.Continuing(expected), stop);
         if (again.Applied != applied)
         {
             throw new StorageViolationException(

@@ -18,16 +18,22 @@ internal sealed class LoggedGraph
 {
     private const ulong Term = 1;
     private const int ReadsMax = 4;
+
+    // The workload has five names for indexes, of which one is long. Each can be defined and dropped, for nodes and for edges.
+    private const int DefinitionBytesMax = 12 * GraphLimits.NameBytesMax;
+
     private readonly WriteAheadLog _log;
     private readonly WriteBatch _batch = new();
     private readonly IPlatform _platform;
+    private readonly GraphPlan _plan;
 
-    private LoggedGraph(IPlatform platform, WriteAheadLog log, LsmTree tree)
+    private LoggedGraph(IPlatform platform, GraphPlan plan, WriteAheadLog log, LsmTree tree)
     {
+        _plan = plan;
         _platform = platform;
         _log = log;
         Tree = tree;
-        Store = new GraphStore(tree, platform.Probes);
+        Store = new GraphStore(tree, platform.Probes, plan.Limits ?? CommandLimits.Default);
     }
 
     /// <summary>The key under which the tree stores the last applied log index.</summary>
@@ -61,7 +67,7 @@ internal sealed class LoggedGraph
         try
         {
             tree = await CallAsync("opening the tree", () => LsmTree.OpenAsync(platform, scope, plan.Tree, stop));
-            LoggedGraph graph = new(platform, log, tree);
+            LoggedGraph graph = new(platform, plan, log, tree);
             return await CallAsync("applying the log", async () =>
             {
                 await graph.RecoverAsync(stop);
@@ -95,39 +101,13 @@ internal sealed class LoggedGraph
             CancellationToken.None);
     }
 
-    /// <summary>Applies the next command, which must be durable. A failed read has no effect and is retried.</summary>
+    /// <summary>Applies the next command, which must be durable.</summary>
     public async Task<GraphOutcome> ApplyAsync(GraphCommand command, CancellationToken stop)
     {
         ulong index = Applied + 1;
-        GraphOutcome outcome;
-        for (int i = 1; ; i++)
-        {
-            try
-            {
-                _batch.Clear();
-                outcome = await Store.PrepareAsync(command, index, _batch, stop);
-                break;
-            }
-            catch (DiskException) when (i < ReadsMax)
-            {
-                if (_batch.Count > 0)
-                {
-                    throw new StorageViolationException(
-                        "graph.half-prepared", $"the read of command {index} failed, and left {_batch.Count} changes in the batch");
-                }
-            }
-        }
-
-        if (!outcome.IsApplied && _batch.Count > 0)
-        {
-            throw new StorageViolationException(
-                "graph.half-refused", $"command {index} was refused ({outcome}), and left {_batch.Count} changes in the batch");
-        }
-
-        byte[] position = new byte[sizeof(ulong)];
-        BinaryPrimitives.WriteUInt64LittleEndian(position, index);
-        _batch.Put(AppliedKey, position);
-        await Tree.ApplyAsync(_batch, index, stop);
+        GraphOutcome outcome = await (_plan.Limits is { } limits
+            ? ApplyInPartsAsync(command, index, limits, stop)
+            : ApplyWholeAsync(command, index, stop));
         Store.Applied();
         Applied = index;
         return outcome;
@@ -156,6 +136,82 @@ internal sealed class LoggedGraph
 
         await log.StopAsync();
     });
+
+    private static void PutPosition(WriteBatch batch, ulong index)
+    {
+        byte[] position = new byte[sizeof(ulong)];
+        BinaryPrimitives.WriteUInt64LittleEndian(position, index);
+        batch.Put(AppliedKey, position);
+    }
+
+    /// <summary>A failed read has no effect and is retried.</summary>
+    private async Task<GraphOutcome> ApplyWholeAsync(GraphCommand command, ulong index, CancellationToken stop)
+    {
+        GraphOutcome outcome;
+        for (int i = 1; ; i++)
+        {
+            try
+            {
+                _batch.Clear();
+                outcome = await Store.PrepareAsync(command, index, _batch, stop);
+                break;
+            }
+            catch (DiskException) when (i < ReadsMax)
+            {
+                if (_batch.Count > 0)
+                {
+                    throw new StorageViolationException(
+                        "graph.half-prepared", $"the read of command {index} failed, and left {_batch.Count} changes in the batch");
+                }
+            }
+        }
+
+        if (!outcome.IsApplied && _batch.Count > 0)
+        {
+            throw new StorageViolationException(
+                "graph.half-refused", $"command {index} was refused ({outcome}), and left {_batch.Count} changes in the batch");
+        }
+
+        PutPosition(_batch, index);
+        await Tree.ApplyAsync(_batch, index, stop);
+        return outcome;
+    }
+
+    private async Task<GraphOutcome> ApplyInPartsAsync(GraphCommand command, ulong index, CommandLimits limits, CancellationToken stop)
+    {
+        SpillingBatch batch = Tree.CreateSpillingBatch();
+        batch.Begin(index);
+        try
+        {
+            GraphOutcome outcome = await Store.PrepareAsync(command, batch, stop);
+            CheckMemory(command, batch, limits);
+            PutPosition(batch.Changes, index);
+            await batch.ApplyAsync(stop);
+            return outcome;
+        }
+        finally
+        {
+            await batch.AbandonAsync();
+        }
+    }
+
+    private void CheckMemory(GraphCommand command, SpillingBatch batch, CommandLimits limits)
+    {
+        int[] loaded = [.. Store.LoadedSizes];
+        if (loaded.Length > 1 && loaded.Sum() > limits.LoadedBytesMax)
+        {
+            throw new StorageViolationException(
+                "graph.unbounded-memory", $"{command} holds {loaded.Sum()} bytes of elements, and the limit is {limits.LoadedBytesMax}");
+        }
+
+        // The counters and the indexes' definitions follow the last spill. A step of an index build is bounded by its own limit.
+        long allowed = _plan.Tree.BatchBytesMax + DefinitionBytesMax;
+        if (batch.Changes.Bytes > allowed && command.Operations is not [BuildIndex])
+        {
+            throw new StorageViolationException(
+                "graph.unbounded-memory", $"{command} holds a batch of {batch.Changes.Bytes} bytes, and the limit is {allowed}");
+        }
+    }
 
     private async Task RecoverAsync(CancellationToken stop)
     {

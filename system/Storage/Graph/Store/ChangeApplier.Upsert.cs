@@ -3,35 +3,69 @@ namespace SimGraph.Storage.Graph;
 /// <summary>Applies upserts, which see the effects of earlier operations of their command.</summary>
 internal sealed partial class ChangeApplier
 {
-    // Null until the first upsert of a command.
-    private PendingNodeIndex? _nodesByKey;
+    // Null if the command has no upsert.
+    private UpsertCandidates? _candidates;
 
-    private GraphError Upsert(UpsertNode upsert, ElementId newId, out OperationResult result)
+    private async ValueTask<(GraphError Error, OperationResult Result)> UpsertAsync(
+        UpsertNode upsert, ElementId newId, CancellationToken cancellation)
     {
-        result = OperationResult.OfElement(newId);
         if (!changes.Indexes.HasComplete(new IndexDefinition(ElementKind.Node, upsert.Key)))
         {
-            return GraphError.NoSuchIndex;
+            return (GraphError.NoSuchIndex, default);
         }
 
-        _nodesByKey ??= new PendingNodeIndex(changes, names);
-        IReadOnlyCollection<PendingNode> candidates = _nodesByKey.Find(upsert.Key, upsert.Value);
-        if (!TryAddSideEffects(candidates.Count))
+        switch (await FindMatchesAsync(upsert, cancellation))
         {
-            return GraphError.TooLarge;
-        }
-
-        switch (candidates.Where(node => upsert.Label is null || node.Current(names).Labels.Contains(upsert.Label)).ToArray())
-        {
+            case null:
+                return (GraphError.TooLarge, default);
             case []:
                 CreateNode create = upsert.ToCreateNode();
-                return create.Properties.IsWithinLimits ? Create(create, newId) : GraphError.TooLarge;
+                return (create.Properties.IsWithinLimits ? Create(create, newId) : GraphError.TooLarge, OperationResult.OfElement(newId));
             case [PendingNode match]:
-                result = OperationResult.OfUpdated(match.Id);
-                return SetAll(match, upsert.Properties);
+                await changes.LoadAsync(match, cancellation);
+                return (SetAll(match, upsert.Properties), OperationResult.OfUpdated(match.Id));
             default:
-                return GraphError.NotUnique;
+                return (GraphError.NotUnique, default);
         }
+    }
+
+    /// <summary>The nodes with the key value and the label; null if too many nodes have the key value.</summary>
+    private async ValueTask<List<PendingNode>?> FindMatchesAsync(UpsertNode upsert, CancellationToken cancellation)
+    {
+        UpsertCandidates.Entry candidates = _candidates!.Of(upsert);
+        if (!candidates.HasStoredNodes)
+        {
+            // An operation changes at most one node, so with this many candidates, those that are unchanged exceed the limit.
+            int enough = limits.SideEffectsMax + _results.Length;
+            await _loader.AddMatchesAsync(upsert, candidates.Nodes, enough, cancellation);
+            candidates.HasStoredNodes = true;
+        }
+
+        List<PendingNode> matches = [];
+        foreach (ElementId id in candidates.Nodes.ToArray())
+        {
+            var node = (PendingNode?)await changes.FindAsync(KeySpace.Node, id, cancellation);
+            if (node is not { Exists: true } || !await HasKeyValueAsync(node, upsert, cancellation))
+            {
+                candidates.Nodes.Remove(id);
+            }
+            else if (!TryAddSideEffects(1))
+            {
+                return null;
+            }
+            else if (upsert.Label is null || node.Current(names).Labels.Contains(upsert.Label))
+            {
+                matches.Add(node);
+            }
+        }
+
+        return matches;
+    }
+
+    private async ValueTask<bool> HasKeyValueAsync(PendingNode node, UpsertNode upsert, CancellationToken cancellation)
+    {
+        await changes.LoadAsync(node, cancellation);
+        return node.Properties(names).TryGet(upsert.Key, out PropertyValue value) && PropertyOrder.CompareValues(value, upsert.Value) == 0;
     }
 
     private GraphError SetAll(PendingNode node, PropertyMap properties)
@@ -45,9 +79,10 @@ internal sealed partial class ChangeApplier
         return error;
     }
 
+    /// <summary>Makes the node of the operation that has just been applied, which is still loaded, visible to later upserts.</summary>
     private void TrackKeys(GraphOperation operation, OperationResult result)
     {
-        if (_nodesByKey is null)
+        if (_candidates is null || operation is CreateEdge)
         {
             return;
         }
@@ -55,7 +90,7 @@ internal sealed partial class ChangeApplier
         ElementReference? changed = operation is CreateNode or UpsertNode ? result.Element : operation.NodeReference;
         if (changed is { } reference && FindNode(reference) is { } node)
         {
-            _nodesByKey.Update(node);
+            _candidates.Add(node.Id, node.Properties(names));
         }
     }
 }

@@ -1,43 +1,87 @@
-// Applies the operations of a command to the elements loaded for it. Does no I/O, and a refused command leaves no effects.
+// Applies the operations of a command to PendingChanges, which reads each element when an operation needs it. Nothing is written here, so a
+// refused command and a failed read leave no effects.
+//
+// The outcomes, including every refusal, are part of the format of the log: all members and all later versions must compute the same.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
+using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
 
 /// <summary>Applies a command to <see cref="PendingChanges"/>.</summary>
 [LongLived(RetentionReason.Data)]
-internal sealed partial class ChangeApplier(PendingChanges changes, NameTable names, IProbes probes)
+internal sealed partial class ChangeApplier(LsmTree tree, PendingChanges changes, NameTable names, CommandLimits limits, IProbes probes)
 {
+    private readonly ChangeLoader _loader = new(tree, changes);
     private GraphCounters _before;
     private OperationResult[] _results = [];
     private long _sideEffects;
     private long _rewrittenBytes;
 
-    public GraphOutcome Apply(GraphCommand command, ulong logIndex, int loaded, GraphCounters before)
+    public async ValueTask<GraphOutcome> ApplyAsync(
+        GraphCommand command, ulong logIndex, GraphCounters before, CancellationToken cancellation)
     {
         _before = before;
-        _nodesByKey = null;
+        _candidates = UpsertCandidates.For(command.AsSpan());
+        _hasAllNodes = false;
+        _hasAllEdges = false;
         _sideEffects = 0;
         _rewrittenBytes = 0;
-        ReadOnlySpan<GraphOperation> operations = command.AsSpan();
-        OperationResult[] results = new OperationResult[operations.Length];
+        OperationResult[] results = new OperationResult[command.Operations.Length];
         _results = results;
-        for (int i = 0; i < operations.Length; i++)
+        for (int i = 0; i < results.Length; i++)
         {
-            Invariant.Check(i < loaded, "a command with too many side effects is refused where loading stopped");
-            GraphError error = Apply(operations[i], ElementId.Of(logIndex, i), out results[i]);
+            GraphOperation operation = command.Operations[i];
+            (GraphError error, results[i]) = await ApplyAsync(operation, ElementId.Of(logIndex, i), cancellation);
             if (error != GraphError.None)
             {
                 return GraphOutcome.Failed(error, i);
             }
 
-            TrackKeys(operations[i], results[i]);
+            TrackKeys(operation, results[i]);
         }
 
         return GraphOutcome.Applied(results);
     }
 
+    private async ValueTask<(GraphError Error, OperationResult Result)> ApplyAsync(
+        GraphOperation operation, ElementId newId, CancellationToken cancellation)
+    {
+        // Only a new edge names two elements, and it needs the content of neither.
+        if (operation.NodeReference is { } node)
+        {
+            await LoadAsync(KeySpace.Node, node, cancellation);
+        }
+
+        if (operation.SecondNodeReference is { } secondNode)
+        {
+            await LoadAsync(KeySpace.Node, secondNode, cancellation);
+        }
+
+        if (operation.EdgeReference is { } edge)
+        {
+            await LoadAsync(KeySpace.Edge, edge, cancellation);
+        }
+
+        return operation switch
+        {
+            UpsertNode upsert => await UpsertAsync(upsert, newId, cancellation),
+            DeleteNode delete => (await DeleteAsync(FindNode(delete.Node), cancellation), OperationResult.None),
+            DefineIndex define => (await DefineAsync(new IndexDefinition(define.Target, define.Key), cancellation), OperationResult.None),
+            _ => (Apply(operation, newId, out OperationResult result), result),
+        };
+    }
+
+    private async ValueTask LoadAsync(KeySpace space, ElementReference reference, CancellationToken cancellation)
+    {
+        if (await changes.FindAsync(space, reference.Resolve(_results), cancellation) is { Exists: true } element)
+        {
+            await changes.LoadAsync(element, cancellation);
+        }
+    }
+
+    /// <summary>Applies an operation that affects only the elements that it names.</summary>
     private GraphError Apply(GraphOperation operation, ElementId newId, out OperationResult result)
     {
         result = OperationResult.None;
@@ -61,8 +105,6 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
                 return Replace(FindNode(remove.Node), remove.Key, value: null);
             case RemoveEdgeProperty remove:
                 return Replace(FindEdge(remove.Edge), remove.Key, value: null);
-            case DeleteNode delete:
-                return Delete(FindNode(delete.Node));
             case DeleteEdge delete:
                 return Delete(FindEdge(delete.Edge));
             case AddLabel add:
@@ -73,10 +115,6 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
                 return FindNode(remove.Node) is { } labelled
                     ? Relabel(labelled, labelled.Current(names).Labels.Without(remove.Label))
                     : GraphError.NoSuchNode;
-            case UpsertNode upsert:
-                return Upsert(upsert, newId, out result);
-            case DefineIndex define:
-                return Define(new IndexDefinition(define.Target, define.Key));
             case DropIndex drop:
                 return Drop(new IndexDefinition(drop.Target, drop.Key));
             default:
@@ -86,10 +124,10 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
     }
 
     private PendingNode? FindNode(ElementReference reference) =>
-        changes.TryGetNode(reference.Resolve(_results), out PendingNode? node) && node.Exists ? node : null;
+        changes.Find(KeySpace.Node, reference.Resolve(_results)) is PendingNode { Exists: true } node ? node : null;
 
     private PendingEdge? FindEdge(ElementReference reference) =>
-        changes.TryGetEdge(reference.Resolve(_results), out PendingEdge? edge) && edge.Exists ? edge : null;
+        changes.Find(KeySpace.Edge, reference.Resolve(_results)) is PendingEdge { Exists: true } edge ? edge : null;
 
     private GraphError Create(CreateNode create, ElementId newId)
     {
@@ -98,7 +136,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             return GraphError.TooLarge;
         }
 
-        PendingNode node = new(newId);
+        PendingNode node = new(newId, isStored: false);
         node.Replace(new GraphNode(newId, create.Labels, create.Properties));
         changes.Add(node);
         changes.NodesDelta++;
@@ -117,7 +155,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             return GraphError.TooLarge;
         }
 
-        PendingEdge edge = new(newId);
+        PendingEdge edge = new(newId, isStored: false);
         edge.Replace(new GraphEdge(newId, from.Id, to.Id, create.Type, create.Properties));
         changes.Add(edge);
         from.Add(edge);
@@ -181,7 +219,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             return error;
         }
 
-        if (!TryRewrite(pending.IsStored && !pending.IsChanged ? node.Properties.EncodedBytes : 0))
+        if (!TryRewrite(pending))
         {
             return GraphError.TooLarge;
         }
@@ -205,7 +243,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             return error;
         }
 
-        if (!TryRewrite(pending.IsStored && !pending.IsChanged ? edge.Properties.EncodedBytes : 0))
+        if (!TryRewrite(pending))
         {
             return GraphError.TooLarge;
         }
@@ -229,8 +267,7 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             return GraphError.None;
         }
 
-        if (after.Count > GraphLimits.LabelsPerNodeMax
-            || !TryRewrite(pending.IsStored && !pending.IsChanged ? node.Properties.EncodedBytes : 0))
+        if (after.Count > GraphLimits.LabelsPerNodeMax || !TryRewrite(pending))
         {
             return GraphError.TooLarge;
         }
@@ -239,17 +276,15 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
         return GraphError.None;
     }
 
-    private GraphError Delete(PendingNode? node)
+    private async ValueTask<GraphError> DeleteAsync(PendingNode? node, CancellationToken cancellation)
     {
         if (node is null)
         {
             return GraphError.NoSuchNode;
         }
 
-        // A self-loop is listed twice, and is deleted at its first occurrence.
         long before = _sideEffects;
-        if (!TryDeleteAll(node.StoredEdges) || !TryDeleteAll(node.CreatedEdges)
-            || !TryRewrite(node.IsStored && !node.IsChanged ? node.Current(names).Properties.EncodedBytes : 0))
+        if (!TryRewrite(node) || !await TryDeleteEdgesAsync(node, cancellation))
         {
             return GraphError.TooLarge;
         }
@@ -259,27 +294,36 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             probes.Reachable("graph.cascade-delete");
         }
 
-        node.Delete(names);
+        node.Delete();
         changes.NodesDelta--;
         return GraphError.None;
     }
 
-    private bool TryDeleteAll(List<PendingEdge>? edges)
+    private async ValueTask<bool> TryDeleteEdgesAsync(PendingNode node, CancellationToken cancellation)
     {
-        if (edges is null)
+        foreach (PendingEdge created in node.CreatedEdges ?? [])
         {
-            return true;
-        }
-
-        foreach (PendingEdge edge in edges)
-        {
-            if (edge.Exists && (!TryAddSideEffects(1) || Delete(edge) != GraphError.None))
+            if (!await TryDeleteWithNodeAsync(created, cancellation))
             {
                 return false;
             }
         }
 
-        return true;
+        return !node.IsStored
+            || (await _loader.VisitEdgesAsync(node.Id, KeySpace.Outgoing, TryDeleteWithNodeAsync, cancellation)
+                && await _loader.VisitEdgesAsync(node.Id, KeySpace.Incoming, TryDeleteWithNodeAsync, cancellation));
+    }
+
+    private async ValueTask<bool> TryDeleteWithNodeAsync(PendingEdge edge, CancellationToken cancellation)
+    {
+        // A self-loop is listed twice, and is deleted at its first occurrence.
+        if (!edge.Exists)
+        {
+            return true;
+        }
+
+        await changes.LoadAsync(edge, cancellation);
+        return TryAddSideEffects(1) && Delete(edge) == GraphError.None;
     }
 
     private GraphError Delete(PendingEdge? edge)
@@ -289,96 +333,29 @@ internal sealed partial class ChangeApplier(PendingChanges changes, NameTable na
             return GraphError.NoSuchEdge;
         }
 
-        if (!TryRewrite(edge.IsStored && !edge.IsChanged ? edge.Current(names).Properties.EncodedBytes : 0))
+        if (!TryRewrite(edge))
         {
             return GraphError.TooLarge;
         }
 
-        edge.Delete(names);
+        edge.Delete();
         changes.EdgesDelta--;
         return GraphError.None;
     }
 
-    private GraphError Define(IndexDefinition index)
-    {
-        if (changes.Indexes.Has(index))
-        {
-            return GraphError.IndexExists;
-        }
-
-        long elements = index.Target == ElementKind.Node ? _before.Nodes + changes.NodesDelta : _before.Edges + changes.EdgesDelta;
-        if (changes.Indexes.Count == GraphLimits.IndexesMax || !TryAddSideEffects(elements) || !TrySumValues(index, out long bytes)
-            || !TryRewrite(bytes))
-        {
-            return GraphError.TooLarge;
-        }
-
-        changes.Indexes = changes.Indexes.With(index);
-        return GraphError.None;
-    }
-
-    private GraphError Drop(IndexDefinition index)
-    {
-        if (!changes.Indexes.Has(index))
-        {
-            return GraphError.NoSuchIndex;
-        }
-
-        changes.Indexes = changes.Indexes.Without(index);
-        return GraphError.None;
-    }
-
-    /// <summary>Sums the encoded sizes of the values that the index would hold. Returns false if a value is too long to index.</summary>
-    private bool TrySumValues(IndexDefinition index, out long bytes)
-    {
-        bytes = 0;
-        if (index.Target == ElementKind.Node)
-        {
-            foreach (PendingNode node in changes.Nodes)
-            {
-                if (node.Exists && !TryAdd(node.Current(names).Properties, index.Key, ref bytes))
-                {
-                    return false;
-                }
-            }
-
-            return true;
-        }
-
-        foreach (PendingEdge edge in changes.Edges)
-        {
-            if (edge.Exists && !TryAdd(edge.Current(names).Properties, index.Key, ref bytes))
-            {
-                return false;
-            }
-        }
-
-        return true;
-    }
-
-    private static bool TryAdd(PropertyMap properties, string key, ref long bytes)
-    {
-        if (!properties.TryGet(key, out PropertyValue value))
-        {
-            return true;
-        }
-
-        bytes += value.EncodedBytes;
-        return IndexDefinition.Accepts(value);
-    }
-
-    private bool IndexAccepts(ElementKind target, string key, PropertyValue? value) =>
-        value is not { } present || IndexDefinition.Accepts(present) || !changes.Indexes.Has(new IndexDefinition(target, key));
+    /// <summary>A stored element counts once, with the size of its properties before the command.</summary>
+    private bool TryRewrite(PendingElement element) =>
+        TryRewrite(element.IsStored && !element.IsChanged ? element.Properties(names).EncodedBytes : 0);
 
     private bool TryRewrite(long bytes)
     {
         _rewrittenBytes += bytes;
-        return _rewrittenBytes <= GraphLimits.RewrittenBytesPerCommandMax;
+        return _rewrittenBytes <= limits.RewrittenBytesMax;
     }
 
     private bool TryAddSideEffects(long elements)
     {
         _sideEffects += elements;
-        return _sideEffects <= GraphLimits.SideEffectsPerCommandMax;
+        return _sideEffects <= limits.SideEffectsMax;
     }
 }

@@ -1,6 +1,6 @@
 // Turns the changes of a command into the key-value pairs of a batch. Only this class derives indexes, adjacency and counters from an
 // element's old and new state, so an element cannot change without them being updated. The write order does not matter: a batch is ordered
-// by key, and the digest is a sum.
+// by key, and the digest is a sum. The batch may be spilled between any two elements, so each key is written only once.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Probes;
@@ -10,23 +10,18 @@ namespace SimGraph.Storage.Graph;
 
 /// <summary>Writes <see cref="PendingChanges"/> into a batch.</summary>
 [LongLived(RetentionReason.Data)]
-internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTable names)
+internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTable names, CommandLimits limits)
 {
     private readonly PairBuffer _pair = new();
-    private readonly Dictionary<string, long> _labels = new(StringComparer.Ordinal);
-    private readonly List<(string Label, long Before, long After)> _counters = [];
+    private readonly LabelCounts _labels = new(changes, names, limits);
     private IndexDelta[] _deltas = [];
     private UInt128 _digest;
 
-    /// <summary>Writes all changes, and returns the new counters and indexes. A failed read leaves the batch unchanged.</summary>
+    /// <summary>Writes all changes, and returns the new counters and indexes. After a failure, the batch holds a part of them.</summary>
     public async ValueTask<(GraphCounters Counters, IndexSet Indexes)> WriteAsync(
-        WriteBatch batch, GraphCounters before, IndexSet indexesBefore, CancellationToken cancellation)
+        SpillingBatch target, GraphCounters before, IndexSet indexesBefore, CancellationToken cancellation)
     {
-        if (CountLabels())
-        {
-            await ReadCountersAsync(cancellation);
-        }
-
+        WriteBatch batch = target.Changes;
         _digest = before.Digest;
         IndexSet after = changes.Indexes;
         _deltas = after.Count > 0 ? new IndexDelta[after.Count] : [];
@@ -43,9 +38,27 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
             }
         }
 
-        WriteNodes(batch, definesNodes);
-        WriteEdges(batch, definesEdges);
-        WriteCounters(batch);
+        foreach (PendingNode node in changes.Nodes)
+        {
+            if (node.IsChanged || definesNodes)
+            {
+                await changes.LoadAsync(node, cancellation);
+                WriteNode(batch, node);
+                await target.SpillIfFullAsync(cancellation);
+            }
+        }
+
+        foreach (PendingEdge edge in changes.Edges)
+        {
+            if (edge.IsChanged || definesEdges)
+            {
+                await changes.LoadAsync(edge, cancellation);
+                WriteEdge(batch, edge);
+                await target.SpillIfFullAsync(cancellation);
+            }
+        }
+
+        await WriteCountersAsync(target, cancellation);
         after = WriteIndexes(batch, after);
         GraphCounters counters = new(before.Nodes + changes.NodesDelta, before.Edges + changes.EdgesDelta, _digest);
         counters.Write(_pair);
@@ -55,67 +68,6 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
 
     private static bool Lacks(LabelSet? labels, string label) => labels is null || !labels.Contains(label);
 
-    /// <summary>Sums the change in node count for each label. Returns false if no node's labels change.</summary>
-    private bool CountLabels()
-    {
-        _labels.Clear();
-        _counters.Clear();
-        foreach (PendingNode node in changes.Nodes)
-        {
-            if (!node.IsChanged)
-            {
-                continue;
-            }
-
-            LabelSet? before = node.Before?.Labels;
-            LabelSet? after = node.Exists ? node.Current(names).Labels : null;
-            if (ReferenceEquals(before, after))
-            {
-                continue;
-            }
-
-            CountMissing(before, after, -1);
-            CountMissing(after, before, 1);
-        }
-
-        return _labels.Count > 0;
-    }
-
-    /// <summary>Counts the labels that are in one set and not in the other.</summary>
-    private void CountMissing(LabelSet? labels, LabelSet? other, long delta)
-    {
-        if (labels is null)
-        {
-            return;
-        }
-
-        foreach (string label in labels.AsSpan())
-        {
-            if (Lacks(other, label))
-            {
-                _labels[label] = _labels.GetValueOrDefault(label) + delta;
-            }
-        }
-    }
-
-    private async ValueTask ReadCountersAsync(CancellationToken cancellation)
-    {
-        foreach ((string label, long delta) in _labels)
-        {
-            if (delta != 0)
-            {
-                LsmValue found = await tree.GetAsync(_pair.Begin(KeySpace.LabelCounter).Name(label).KeyMemory, at: null, cancellation);
-                long before = found.Found ? (long)ElementRecord.ReadNumber(_pair.Key, found.Value.Span) : 0;
-                if (before + delta < 0)
-                {
-                    throw new GraphStoreCorruptException(_pair.Key, $"{-delta} nodes lose a label whose count is only {before}");
-                }
-
-                _counters.Add((label, before, before + delta));
-            }
-        }
-    }
-
     private void DropIndexes(WriteBatch batch, IndexSet before, IndexSet after)
     {
         for (int i = 0; i < before.Count; i++)
@@ -123,44 +75,39 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
             if (!after.Contains(before[i]))
             {
                 before[i].Write(_pair);
-                Delete(batch);
+                TakeOut(batch, isReplaced: after.Has(before[i].Definition));
                 batch.DeletePrefix(IndexState.BeginEntry(_pair, before[i].Definition).Key);
             }
         }
     }
 
-    private void WriteNodes(WriteBatch batch, bool definesIndex)
+    private void WriteNode(WriteBatch batch, PendingNode node)
     {
-        foreach (PendingNode node in changes.Nodes)
+        GraphNode? before = node.Before(names);
+        GraphNode? after = node.Exists ? node.Current(names) : null;
+        if (node.IsChanged)
         {
-            GraphNode? before = node.Before;
-            GraphNode? after = node.Exists && (node.IsChanged || definesIndex) ? node.Current(names) : null;
-            if (node.IsChanged)
+            if (node.IsStored)
             {
-                if (node.IsStored)
-                {
-                    _pair.Begin(KeySpace.Node).Id(node.Id).StoredValue(node.StoredValue.Span);
-                    TakeOut(batch, isReplaced: after is not null);
-                }
-
-                if (after is not null)
-                {
-                    ElementRecord.WriteNode(_pair, after);
-                    Put(batch);
-                }
-
-                if (!ReferenceEquals(before?.Labels, after?.Labels))
-                {
-                    WriteLabels(batch, node.Id, before?.Labels, after?.Labels);
-                }
+                _pair.Begin(KeySpace.Node).Id(node.Id).StoredValue(node.StoredValue);
+                TakeOut(batch, isReplaced: after is not null);
             }
 
-            if (changes.Indexes.HasNodes && (node.IsChanged || definesIndex))
+            if (after is not null)
             {
-                WriteEntries(
-                    batch, ElementKind.Node, node.Id, before?.Properties ?? (node.IsChanged ? null : after?.Properties),
-                    after?.Properties);
+                ElementRecord.WriteNode(_pair, after);
+                Put(batch);
             }
+
+            if (node.MayChangeLabels)
+            {
+                WriteLabels(batch, node.Id, before?.Labels, after?.Labels);
+            }
+        }
+
+        if (changes.Indexes.HasNodes)
+        {
+            WriteEntries(batch, ElementKind.Node, node.Id, before?.Properties, after?.Properties);
         }
     }
 
@@ -185,38 +132,33 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
         }
     }
 
-    private void WriteEdges(WriteBatch batch, bool definesIndex)
+    private void WriteEdge(WriteBatch batch, PendingEdge edge)
     {
-        foreach (PendingEdge edge in changes.Edges)
+        GraphEdge? before = edge.Before(names);
+        GraphEdge? after = edge.Exists ? edge.Current(names) : null;
+        if (edge.IsChanged)
         {
-            GraphEdge? before = edge.Before;
-            GraphEdge? after = edge.Exists && (edge.IsChanged || definesIndex) ? edge.Current(names) : null;
-            if (edge.IsChanged)
+            if (edge.IsStored)
             {
-                if (edge.IsStored)
-                {
-                    _pair.Begin(KeySpace.Edge).Id(edge.Id).StoredValue(edge.StoredValue.Span);
-                    TakeOut(batch, isReplaced: after is not null);
-                }
-
-                if (after is not null)
-                {
-                    ElementRecord.WriteEdge(_pair, after);
-                    Put(batch);
-                }
-
-                if (edge.IsStored != edge.Exists)
-                {
-                    WriteAdjacency(batch, (after ?? before)!, edge.Exists);
-                }
+                _pair.Begin(KeySpace.Edge).Id(edge.Id).StoredValue(edge.StoredValue);
+                TakeOut(batch, isReplaced: after is not null);
             }
 
-            if (changes.Indexes.HasEdges && (edge.IsChanged || definesIndex))
+            if (after is not null)
             {
-                WriteEntries(
-                    batch, ElementKind.Edge, edge.Id, before?.Properties ?? (edge.IsChanged ? null : after?.Properties),
-                    after?.Properties);
+                ElementRecord.WriteEdge(_pair, after);
+                Put(batch);
             }
+
+            if (edge.IsStored != edge.Exists)
+            {
+                WriteAdjacency(batch, (after ?? before)!, edge.Exists);
+            }
+        }
+
+        if (changes.Indexes.HasEdges)
+        {
+            WriteEntries(batch, ElementKind.Edge, edge.Id, before?.Properties, after?.Properties);
         }
     }
 
@@ -266,25 +208,43 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
         }
     }
 
-    private void WriteCounters(WriteBatch batch)
+    private async ValueTask WriteCountersAsync(SpillingBatch target, CancellationToken cancellation)
     {
-        foreach ((string label, long before, long after) in _counters)
+        string? next = null;
+        do
         {
-            if (before > 0)
+            next = await _labels.SumAsync(next, cancellation);
+            foreach ((string label, long delta) in _labels.Deltas)
             {
-                _pair.Begin(KeySpace.LabelCounter).Name(label).NumberValue((ulong)before);
-                _digest = unchecked(_digest - _pair.Hash);
+                if (delta != 0)
+                {
+                    LsmValue found = await tree.GetAsync(_pair.Begin(KeySpace.LabelCounter).Name(label).KeyMemory, at: null, cancellation);
+                    long before = found.Found ? (long)ElementRecord.ReadNumber(_pair.Key, found.Value.Span) : 0;
+                    WriteCounter(target.Changes, label, before, before + delta);
+                    await target.SpillIfFullAsync(cancellation);
+                }
             }
+        }
+        while (next is not null);
+    }
 
+    private void WriteCounter(WriteBatch batch, string label, long before, long after)
+    {
+        _pair.Begin(KeySpace.LabelCounter).Name(label).NumberValue((ulong)before);
+        if (after < 0)
+        {
+            throw new GraphStoreCorruptException(_pair.Key, $"{before - after} nodes lose a label whose count is only {before}");
+        }
+
+        if (before > 0)
+        {
+            TakeOut(batch, isReplaced: after > 0);
+        }
+
+        if (after > 0)
+        {
             _pair.Begin(KeySpace.LabelCounter).Name(label).NumberValue((ulong)after);
-            if (after > 0)
-            {
-                Put(batch);
-            }
-            else
-            {
-                batch.Delete(_pair.Key);
-            }
+            Put(batch);
         }
     }
 

@@ -15,11 +15,11 @@ namespace SimGraph.Storage.Graph;
 public sealed class GraphStore
 {
     private readonly LsmTree _tree;
-    private readonly PendingChanges _changes = new();
-    private readonly ChangeLoader _loader;
+    private readonly PendingChanges _changes;
     private readonly ChangeApplier _applier;
     private readonly ChangeWriter _writer;
     private readonly IndexBuilder _builder;
+    private SpillingBatch? _scratch;
     private GraphCounters _counters;
     private IndexSet _indexes = IndexSet.Empty;
     private GraphCounters _preparedCounters;
@@ -31,14 +31,19 @@ public sealed class GraphStore
     /// <param name="tree">An open tree. Its graph key spaces (docs/formats.md) belong to this store.</param>
     /// <param name="probes">Receives the store's probes.</param>
     public GraphStore(LsmTree tree, IProbes probes)
+        : this(tree, probes, CommandLimits.Default)
+    {
+    }
+
+    internal GraphStore(LsmTree tree, IProbes probes, CommandLimits limits)
     {
         ArgumentNullException.ThrowIfNull(tree);
         ArgumentNullException.ThrowIfNull(probes);
         _tree = tree;
-        _loader = new ChangeLoader(tree, _changes);
-        _applier = new ChangeApplier(_changes, Names, probes);
-        _writer = new ChangeWriter(tree, _changes, Names);
-        _builder = new IndexBuilder(tree);
+        _changes = new PendingChanges(tree, Names, limits, probes);
+        _applier = new ChangeApplier(tree, _changes, Names, limits, probes);
+        _writer = new ChangeWriter(tree, _changes, Names, limits);
+        _builder = new IndexBuilder(tree, limits);
     }
 
     /// <summary>Interned names, for decoding commands without allocating strings. Only the owner may use them.</summary>
@@ -70,6 +75,10 @@ public sealed class GraphStore
             return definitions;
         }
     }
+
+    /// <summary>The stored sizes of the elements whose content the last command has left in memory.</summary>
+    internal IEnumerable<int> LoadedSizes =>
+        _changes.Nodes.Concat<PendingElement>(_changes.Edges).Select(static element => element.LoadedBytes).Where(static size => size > 0);
 
     /// <summary>
     /// Returns the hash that a pair contributes to the digest, so that the owner can keep a similar digest of its own pairs.
@@ -107,20 +116,33 @@ public sealed class GraphStore
     {
         ArgumentNullException.ThrowIfNull(command);
         ArgumentNullException.ThrowIfNull(batch);
+        _scratch ??= SpillingBatch.InMemory(_tree);
+        _scratch.Begin(logIndex);
+        GraphOutcome outcome = await PrepareAsync(command, _scratch, cancellation);
+        batch.Append(_scratch.Changes);
+        return outcome;
+    }
+
+    /// <summary>
+    /// Like the public overload, but in bounded memory. The sequence of the batch is the index of the command's log entry. After an
+    /// exception the batch may hold a part of the changes, and must be abandoned.
+    /// </summary>
+    internal async ValueTask<GraphOutcome> PrepareAsync(GraphCommand command, SpillingBatch batch, CancellationToken cancellation)
+    {
+        ulong logIndex = batch.Sequence;
         Invariant.Check(_isLoaded, "a graph store is loaded before it is used");
         Invariant.Check(logIndex is > 0 and <= ElementId.LogIndexMax, "ids are made from a log index that leaves room for the ordinal");
         _isPrepared = false;
         if (command.AsSpan() is [BuildIndex step])
         {
             (GraphOutcome built, _preparedCounters, _preparedIndexes) =
-                await _builder.BuildAsync(step, _counters, _indexes, batch, cancellation);
+                await _builder.BuildAsync(step, _counters, _indexes, batch.Changes, cancellation);
             _isPrepared = built.IsApplied;
             return built;
         }
 
         _changes.Start(_indexes);
-        int loaded = await _loader.LoadAsync(command, logIndex, _counters, cancellation);
-        GraphOutcome outcome = _applier.Apply(command, logIndex, loaded, _counters);
+        GraphOutcome outcome = await _applier.ApplyAsync(command, logIndex, _counters, cancellation);
         if (outcome.IsApplied)
         {
             (_preparedCounters, _preparedIndexes) = await _writer.WriteAsync(batch, _counters, _indexes, cancellation);
@@ -131,7 +153,7 @@ public sealed class GraphStore
     }
 
     /// <summary>
-    /// Records that the batch of the last <see cref="PrepareAsync"/> is in the tree. Does nothing if that command was refused.
+    /// Records that the batch of the last prepared command is in the tree. Does nothing if that command was refused.
     /// </summary>
     public void Applied()
     {

@@ -10,7 +10,7 @@ namespace SimGraph.Storage.Graph;
 
 /// <summary>Applies a <see cref="BuildIndex"/>.</summary>
 [LongLived(RetentionReason.Data)]
-internal sealed class IndexBuilder(LsmTree tree)
+internal sealed class IndexBuilder(LsmTree tree, CommandLimits limits)
 {
     private readonly PairBuffer _pair = new();
     private readonly List<(ElementId Id, PropertyValue Value)> _found = [];
@@ -78,7 +78,7 @@ internal sealed class IndexBuilder(LsmTree tree)
         long bytes = 0;
         for (int count = 0; cursor.IsValid; count++)
         {
-            if (count == step.Limit || bytes >= GraphLimits.RewrittenBytesPerCommandMax)
+            if (count == step.Limit || bytes >= limits.RewrittenBytesMax)
             {
                 return (last, true);
             }

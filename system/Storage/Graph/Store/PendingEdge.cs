@@ -1,49 +1,27 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>An edge that a command touches: its stored state, and its state after the command's changes so far.</summary>
-internal sealed class PendingEdge(ElementId id)
+internal sealed class PendingEdge(ElementId id, bool isStored) : PendingElement(id, isStored)
 {
-    private GraphEdge? _edge;
+    private GraphEdge? _before;
+    private GraphEdge? _current;
 
-    public ElementId Id { get; } = id;
+    public override KeySpace Space => KeySpace.Edge;
 
-    /// <summary>True if the edge is in the tree.</summary>
-    public bool IsStored { get; private init; }
+    /// <summary>The stored edge; null if the command created it. Valid only while the edge is loaded.</summary>
+    public GraphEdge? Before(NameTable names) => IsStored ? _before ??= ElementRecord.ReadEdge(Id, StoredValue, names) : null;
 
-    public ReadOnlyMemory<byte> StoredValue { get; private init; }
+    /// <summary>The current edge. Valid only while the edge exists and is loaded.</summary>
+    public GraphEdge Current(NameTable names) =>
+        _current ??= ReadSavedProperties(names) is { } saved ? Before(names)! with { Properties = saved } : Before(names)!;
 
-    /// <summary>The stored edge; null if it is not in the tree or has not been decoded.</summary>
-    public GraphEdge? Before { get; private set; }
-
-    public bool Exists { get; private set; }
-
-    /// <summary>True if the command created, changed or deleted the edge.</summary>
-    public bool IsChanged { get; private set; }
-
-    /// <summary>True if the edge was loaded for a node that the command deletes, or for a new index.</summary>
-    public bool IsCountedAsSideEffect { get; set; }
-
-    public static PendingEdge Stored(ElementId id, ReadOnlyMemory<byte> value) => new(id)
-    {
-        IsStored = true,
-        StoredValue = value,
-        Exists = true,
-    };
-
-    /// <summary>The current edge, or its last state before deletion. Valid only if the edge exists or existed.</summary>
-    public GraphEdge Current(NameTable names) => _edge ??= Before = ElementRecord.ReadEdge(Id, StoredValue.Span, names);
+    public override PropertyMap Properties(NameTable names) => Current(names).Properties;
 
     public void Replace(GraphEdge edge)
     {
-        _edge = edge;
-        Exists = true;
-        IsChanged = true;
+        _current = edge;
+        MarkWritten();
     }
 
-    public void Delete(NameTable names)
-    {
-        Current(names);
-        Exists = false;
-        IsChanged = true;
-    }
+    protected override void ForgetContent() => (_before, _current) = (null, null);
 }

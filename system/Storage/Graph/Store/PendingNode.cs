@@ -1,55 +1,60 @@
 namespace SimGraph.Storage.Graph;
 
 /// <summary>A node that a command touches: its stored state, and its state after the command's changes so far.</summary>
-internal sealed class PendingNode(ElementId id)
+internal sealed class PendingNode(ElementId id, bool isStored) : PendingElement(id, isStored)
 {
-    private GraphNode? _node;
+    private GraphNode? _before;
+    private GraphNode? _current;
 
-    public ElementId Id { get; } = id;
+    // No limit of a command bounds the stored labels of its nodes, so an unloaded node keeps only the difference.
+    private (string[] Added, string[] Removed)? _savedLabels;
+    private bool _isRelabelled;
 
-    /// <summary>True if the node is in the tree.</summary>
-    public bool IsStored { get; private init; }
+    public override KeySpace Space => KeySpace.Node;
 
-    public ReadOnlyMemory<byte> StoredValue { get; private init; }
-
-    /// <summary>The stored node; null if it is not in the tree or has not been decoded.</summary>
-    public GraphNode? Before { get; private set; }
-
-    public bool Exists { get; private set; }
-
-    /// <summary>True if the command created, changed or deleted the node.</summary>
-    public bool IsChanged { get; private set; }
-
-    /// <summary>The node's edges in the tree. Loaded only for a node that the command deletes; otherwise null.</summary>
-    public List<PendingEdge>? StoredEdges { get; set; }
+    /// <summary>False if the node certainly has the same labels after the command as before it.</summary>
+    public bool MayChangeLabels => IsStored != Exists || _isRelabelled;
 
     /// <summary>Edges that the command created at this node; null if there are none.</summary>
     public List<PendingEdge>? CreatedEdges { get; private set; }
 
-    public static PendingNode Stored(ElementId id, ReadOnlyMemory<byte> value) => new(id)
-    {
-        IsStored = true,
-        StoredValue = value,
-        Exists = true,
-    };
+    /// <summary>The stored node; null if the command created it. Valid only while the node is loaded.</summary>
+    public GraphNode? Before(NameTable names) => IsStored ? _before ??= ElementRecord.ReadNode(Id, StoredValue, names) : null;
 
-    /// <summary>The current node. Valid only if the node exists.</summary>
-    public GraphNode Current(NameTable names) => _node ??= Before = ElementRecord.ReadNode(Id, StoredValue.Span, names);
+    /// <summary>The current node. Valid only while the node exists and is loaded.</summary>
+    public GraphNode Current(NameTable names) => _current ??= WithSavedChanges(Before(names)!, names);
+
+    public override PropertyMap Properties(NameTable names) => Current(names).Properties;
 
     public void Replace(GraphNode node)
     {
-        _node = node;
-        Exists = true;
-        IsChanged = true;
-    }
-
-    public void Delete(NameTable names)
-    {
-        // Decode the node first: its index entries must be known in order to remove them.
-        Current(names);
-        Exists = false;
-        IsChanged = true;
+        _isRelabelled |= !ReferenceEquals(_current?.Labels, node.Labels);
+        _current = node;
+        MarkWritten();
     }
 
     public void Add(PendingEdge created) => (CreatedEdges ??= []).Add(created);
+
+    protected override void ForgetContent()
+    {
+        if (_isRelabelled && _before is { Labels: var before } && _current is { Labels: var current })
+        {
+            _savedLabels = ([.. current.Where(label => !before.Contains(label))], [.. before.Where(label => !current.Contains(label))]);
+        }
+
+        (_before, _current) = (null, null);
+    }
+
+    private GraphNode WithSavedChanges(GraphNode stored, NameTable names)
+    {
+        if (ReadSavedProperties(names) is not { } properties)
+        {
+            return stored;
+        }
+
+        LabelSet labels = _savedLabels is var (added, removed)
+            ? LabelSet.Of([.. stored.Labels.Except(removed, StringComparer.Ordinal), .. added])
+            : stored.Labels;
+        return new GraphNode(Id, labels, properties);
+    }
 }

@@ -162,10 +162,9 @@ internal sealed partial class TreeCore
                 return null;
             }
 
-            if (state.Version.CountFlushes() >= Options.LevelZeroStallTables)
+            if (WhyLevelZeroIsFull() is { } reason)
             {
-                return $"{state.Version.Levels[0].Length} tables of level 0 wait for "
-                    + $"compaction{Because(Volatile.Read(ref _compactionTrouble))}";
+                return reason;
             }
 
             if (state.Immutable.Length >= Options.ImmutableMemtablesMax)
@@ -179,6 +178,11 @@ internal sealed partial class TreeCore
         Changes.Raise();
         return null;
     }
+
+    /// <summary>Null if level 0 has room for another flush.</summary>
+    public string? WhyLevelZeroIsFull() => State.Version is var version && version.CountFlushes() >= Options.LevelZeroStallTables
+        ? $"{version.Levels[0].Length} tables of level 0 wait for compaction{Because(Volatile.Read(ref _compactionTrouble))}"
+        : null;
 
     /// <summary>
     /// Closes the active memtable if it holds data that must be flushed to reach the sequence, and there is room for another closed
@@ -267,6 +271,25 @@ internal sealed partial class TreeCore
             Hold(version);
             Volatile.Write(ref _state, new TreeState(before.Active, immutable, version));
             Volatile.Write(ref _durableSequence, durableSequence);
+            ReleaseLocked(before.Version);
+        }
+
+        Changes.Raise();
+    }
+
+    /// <summary>Installs a version that is durable in the manifest and has the tables of one further batch.</summary>
+    public void PublishBatch(TreeVersion version, ulong sequence)
+    {
+        lock (_gate)
+        {
+            TreeState before = _state;
+            Invariant.Check(_durableSequence == _lastSequence, "no memtable is older than a table of level 0");
+            Hold(version);
+
+            // The state comes first, because the old state would lack the batch at the new sequence.
+            Volatile.Write(ref _state, before with { Version = version });
+            Volatile.Write(ref _lastSequence, sequence);
+            Volatile.Write(ref _durableSequence, sequence);
             ReleaseLocked(before.Version);
         }
 

@@ -1,3 +1,4 @@
+using SimGraph.Properties.Storage.Graph;
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
@@ -50,6 +51,33 @@ public sealed class GraphStoreModelTests
             ],
             error => Assert.InRange(outcomes.GetValueOrDefault(error), 1, int.MaxValue));
     }
+
+    [Fact]
+    public void The_store_matches_the_model_under_low_limits() => GraphChoices.CheckAsync(tests: 60, sizeMax: 1500, async choices =>
+    {
+        var limits = new CommandLimits
+        {
+            SideEffectsMax = 2 << choices.Next(6), RewrittenBytesMax = 128 << choices.Next(8), LoadedBytesMax = 1, CountedLabelsMax = 1,
+        };
+        GraphState state = new(GraphValue.Empty with { Limits = limits });
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(limits: limits);
+        var first = new GraphCommand(new CreateNode(LabelSet.Of("a"), PropertyMap.Empty));
+        Assert.Equal(state.Apply(first, 1), await store.ApplyAsync(first, 1));
+        for (ulong index = 2; choices.AreLeft; index++)
+        {
+            ElementId[] nodes = [.. state.ListNodes().Select(node => node.Id)];
+            ElementId[] edges = [.. state.ListEdges().Select(edge => edge.Id)];
+            GraphCommand command = choices.Next(2) == 0
+                ? GraphScript.Command(choices, nodes, edges)
+                : new CommandMaker([.. Enumerable.Range(0, 24).Select(_ => choices.Next(1 << 10))], nodes, edges).MakeDense();
+            Assert.Equal(state.Apply(command, index), await store.ApplyAsync(command, index));
+            Assert.InRange(store.Store.LoadedSizes.Count(), 0, 1);
+        }
+
+        await AssertContentAsync(store, state);
+        await store.ReopenAsync(flush: false);
+        await AssertContentAsync(store, state);
+    });
 
     [Fact]
     public void A_snapshot_is_unaffected_by_later_writes() => GraphChoices.CheckAsync(tests: 40, sizeMax: 1000, async choices =>

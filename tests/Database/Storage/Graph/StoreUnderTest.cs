@@ -14,6 +14,7 @@ internal sealed class StoreUnderTest : IAsyncDisposable
     private readonly List<(ulong Index, GraphCommand Command)> _log = [];
     private readonly WriteBatch _batch = new();
     private TaskScope _owner;
+    private CommandLimits? _limits;
 
     private StoreUnderTest(LsmOptions options, MemoryDisk disk)
     {
@@ -38,9 +39,9 @@ internal sealed class StoreUnderTest : IAsyncDisposable
 
     public GraphStore Store { get; private set; } = null!;
 
-    public static async Task<StoreUnderTest> OpenAsync(LsmOptions? options = null)
+    public static async Task<StoreUnderTest> OpenAsync(LsmOptions? options = null, CommandLimits? limits = null)
     {
-        StoreUnderTest store = new(options ?? SmallTables, new MemoryDisk());
+        StoreUnderTest store = new(options ?? SmallTables, new MemoryDisk()) { _limits = limits };
         await store.StartAsync();
         return store;
     }
@@ -101,7 +102,7 @@ internal sealed class StoreUnderTest : IAsyncDisposable
     private async Task StartAsync()
     {
         Tree = await LsmTree.OpenAsync(Platform, _owner, _options, CancellationToken.None);
-        Store = new GraphStore(Tree, Platform);
+        Store = new GraphStore(Tree, Platform, _limits ?? CommandLimits.Default);
         await Store.LoadAsync(CancellationToken.None);
         foreach ((ulong index, GraphCommand command) in _log.Where(entry => entry.Index > Tree.LastSequence))
         {
@@ -119,6 +120,11 @@ internal sealed class StoreUnderTest : IAsyncDisposable
 
     private async Task<GraphOutcome> ReplayAsync(GraphCommand command, ulong index)
     {
+        if (_limits is not null)
+        {
+            return await ReplayInPartsAsync(command, index);
+        }
+
         _batch.Clear();
         GraphOutcome outcome = await Store.PrepareAsync(command, index, _batch, CancellationToken.None);
         if (outcome.IsApplied)
@@ -130,6 +136,16 @@ internal sealed class StoreUnderTest : IAsyncDisposable
             Assert.Equal(0, _batch.Count);
         }
 
+        Store.Applied();
+        return outcome;
+    }
+
+    private async Task<GraphOutcome> ReplayInPartsAsync(GraphCommand command, ulong index)
+    {
+        SpillingBatch batch = Tree.CreateSpillingBatch(partBytes: 100);
+        batch.Begin(index);
+        GraphOutcome outcome = await Store.PrepareAsync(command, batch, CancellationToken.None);
+        await batch.ApplyAsync(CancellationToken.None);
         Store.Applied();
         return outcome;
     }

@@ -26,7 +26,7 @@ internal sealed class GraphState(GraphValue? start = null)
             var newId = new ElementId((logIndex * GraphLimits.OperationsPerCommandMax) + (ulong)results.Count);
             var rules = new OperationRules(graph, operation, newId, results);
             sideEffects += rules.SideEffects;
-            GraphError error = sideEffects > GraphLimits.SideEffectsPerCommandMax ? GraphError.TooLarge : rules.Error;
+            GraphError error = sideEffects > Value.Limits.SideEffectsMax ? GraphError.TooLarge : rules.Error;
             if (error != GraphError.None)
             {
                 return GraphOutcome.Failed(error, results.Count);
@@ -35,7 +35,7 @@ internal sealed class GraphState(GraphValue? start = null)
             // An element counts once, with its size before the command.
             bytes += rules.Rewritten.Where(rewritten.Add).Sum(id => Value.Elements.GetValueOrDefault(id)?.Properties.EncodedBytes ?? 0L);
             bytes += rules.IndexedBytes;
-            if (bytes > GraphLimits.RewrittenBytesPerCommandMax || !rules.Fits)
+            if (bytes > Value.Limits.RewrittenBytesMax || !rules.Fits)
             {
                 return GraphOutcome.Failed(GraphError.TooLarge, results.Count);
             }

@@ -12,6 +12,8 @@ internal sealed record GraphValue(
     public static GraphValue Empty { get; } =
         new(ImmutableSortedDictionary<ElementId, Element>.Empty, ImmutableSortedDictionary<IndexDefinition, ElementId?>.Empty);
 
+    public CommandLimits Limits { get; init; } = CommandLimits.Default;
+
     /// <summary>All nodes or all edges, in the order of their ids.</summary>
     public IEnumerable<Element> All(ElementKind kind) => Elements.Values.Where(element => element.Kind == kind);
 

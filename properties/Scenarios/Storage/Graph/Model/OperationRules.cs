@@ -81,7 +81,8 @@ internal sealed class OperationRules
         _ => GraphError.None,
     };
 
-    public int SideEffects => _scanned.Length;
+    /// <summary>A step of an index build has a limit of its own.</summary>
+    public int SideEffects => _operation is BuildIndex ? 0 : _scanned.Length;
 
     public long IndexedBytes => _operation is DefineIndex ? _scanned.Sum(element => (long)(element[_index.Key]?.EncodedBytes ?? 0)) : 0;
 
@@ -183,7 +184,7 @@ internal sealed class OperationRules
         foreach (Element element in _before.All(_index.Target).Where(element => element.Id > reached))
         {
             yield return element;
-            if ((bytes += element.Properties.EncodedBytes) >= GraphLimits.RewrittenBytesPerCommandMax)
+            if ((bytes += element.Properties.EncodedBytes) >= _before.Limits.RewrittenBytesMax)
             {
                 yield break;
             }

@@ -1,0 +1,54 @@
+using SimGraph.Runtime.Probes;
+
+namespace SimGraph.Storage.Graph;
+
+/// <summary>
+/// For each key value that an upsert of one command looks for, the nodes that may have it. Without this table, thousands of upserts would
+/// each scan all nodes of their command. A node stays listed when its value changes, so the reader checks each candidate.
+/// </summary>
+[LongLived(RetentionReason.Data)]
+internal sealed class UpsertCandidates
+{
+    private static readonly Comparer<PropertyValue> ByValue = Comparer<PropertyValue>.Create(PropertyOrder.CompareValues);
+    private readonly SortedDictionary<string, SortedDictionary<PropertyValue, Entry>> _keys = new(StringComparer.Ordinal);
+
+    /// <summary>Returns an empty table for the upserts among the operations; null if there are none.</summary>
+    public static UpsertCandidates? For(ReadOnlySpan<GraphOperation> operations)
+    {
+        UpsertCandidates? table = null;
+        foreach (GraphOperation operation in operations)
+        {
+            if (operation is UpsertNode upsert)
+            {
+                table ??= new UpsertCandidates();
+                table._keys.TryAdd(upsert.Key, new(ByValue));
+                table._keys[upsert.Key].TryAdd(upsert.Value, new Entry());
+            }
+        }
+
+        return table;
+    }
+
+    public Entry Of(UpsertNode upsert) => _keys[upsert.Key][upsert.Value];
+
+    /// <summary>Lists a node under each of its values that an upsert looks for.</summary>
+    public void Add(ElementId node, PropertyMap properties)
+    {
+        foreach ((string key, SortedDictionary<PropertyValue, Entry> values) in _keys)
+        {
+            if (properties.TryGet(key, out PropertyValue value) && values.TryGetValue(value, out Entry? entry))
+            {
+                entry.Nodes.Add(node);
+            }
+        }
+    }
+
+    /// <summary>The candidates for one key value.</summary>
+    internal sealed class Entry
+    {
+        public SortedSet<ElementId> Nodes { get; } = [];
+
+        /// <summary>True once the nodes of the stored index have been added.</summary>
+        public bool HasStoredNodes { get; set; }
+    }
+}
