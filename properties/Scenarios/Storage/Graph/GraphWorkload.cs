@@ -69,8 +69,8 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
 
                 // Steps that write to the log have no timeout.
                 await (step.Kind is GraphStepKind.Commands or GraphStepKind.Bulk or GraphStepKind.Truncate
-                    ? PerformAsync(platform, graph, step, prompt, stop)
-                    : prompt.CallAsync(step.Kind, () => PerformAsync(platform, graph, step, prompt, stop)));
+                    ? PerformAsync(platform, graph, step, stop)
+                    : prompt.CallAsync(step.Kind, () => PerformAsync(platform, graph, step, stop)));
             }
         }
         catch (Exception exception) when (LoggedGraph.IsExplained(exception, stop))
@@ -159,16 +159,16 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         }
     }
 
-    private async Task PerformAsync(IPlatform platform, LoggedGraph graph, GraphStep step, Promptness prompt, CancellationToken stop)
+    private async Task PerformAsync(IPlatform platform, LoggedGraph graph, GraphStep step, CancellationToken stop)
     {
         switch (step.Kind)
         {
             case GraphStepKind.Commands:
                 // All commands are built from the graph before the group, so earlier ones can cause later ones to be refused.
-                await PerformAsync(graph, [.. step.Choices.Select(numbers => Make(numbers, _model))], prompt, stop);
+                await PerformAsync(graph, [.. step.Choices.Select(numbers => Make(numbers, _model))], stop);
                 break;
             case GraphStepKind.Bulk:
-                await PerformAsync(graph, [CommandMaker.MakeBulk(step.Choices[0][0])], prompt, stop);
+                await PerformAsync(graph, [CommandMaker.MakeBulk(step.Choices[0][0])], stop);
                 break;
             case GraphStepKind.Transfer:
                 bool isOfSnapshot = _snapshot is not null && step.Choices[0][0] % 2 == 0;
@@ -198,7 +198,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
         }
     }
 
-    private async Task PerformAsync(LoggedGraph graph, GraphCommand[] commands, Promptness prompt, CancellationToken stop)
+    private async Task PerformAsync(LoggedGraph graph, GraphCommand[] commands, CancellationToken stop)
     {
         var appends = new Task[commands.Length];
         for (int i = 0; i < commands.Length; i++)
@@ -226,7 +226,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
             {
                 try
                 {
-                    await prompt.CallAsync("applying", () => ApplyAsync(graph, _model, commands[i], stop));
+                    await ApplyAsync(graph, _model, commands[i], stop);
                 }
                 catch (Exception exception)
                 {

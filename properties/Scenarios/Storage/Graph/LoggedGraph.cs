@@ -26,10 +26,12 @@ internal sealed class LoggedGraph
     private readonly WriteBatch _batch = new();
     private readonly IPlatform _platform;
     private readonly GraphPlan _plan;
+    private readonly Promptness? _prompt;
 
-    private LoggedGraph(IPlatform platform, GraphPlan plan, WriteAheadLog log, LsmTree tree)
+    private LoggedGraph(IPlatform platform, GraphPlan plan, WriteAheadLog log, LsmTree tree, Promptness? prompt)
     {
         _plan = plan;
+        _prompt = prompt;
         _platform = platform;
         _log = log;
         Tree = tree;
@@ -52,12 +54,11 @@ internal sealed class LoggedGraph
     public static async Task<LoggedGraph> OpenAsync(
         IPlatform platform, TaskScope scope, GraphPlan plan, CancellationToken stop, Promptness? prompt = null)
     {
-        Task<T> CallAsync<T>(string what, Func<Task<T>> call) => prompt is null ? call() : prompt.CallAsync(what, call);
         WriteAheadLog log;
         LsmTree? tree = null;
         try
         {
-            log = await CallAsync("opening the log", () => WriteAheadLog.OpenAsync(platform, scope, plan.Log, stop));
+            log = await CallAsync(prompt, "opening the log", () => WriteAheadLog.OpenAsync(platform, scope, plan.Log, stop));
         }
         catch (LogCorruptException exception)
         {
@@ -66,13 +67,10 @@ internal sealed class LoggedGraph
 
         try
         {
-            tree = await CallAsync("opening the tree", () => LsmTree.OpenAsync(platform, scope, plan.Tree, stop));
-            LoggedGraph graph = new(platform, plan, log, tree);
-            return await CallAsync("applying the log", async () =>
-            {
-                await graph.RecoverAsync(stop);
-                return graph;
-            });
+            tree = await CallAsync(prompt, "opening the tree", () => LsmTree.OpenAsync(platform, scope, plan.Tree, stop));
+            LoggedGraph graph = new(platform, plan, log, tree, prompt);
+            await graph.RecoverAsync(stop);
+            return graph;
         }
         catch (Exception exception)
         {
@@ -107,7 +105,7 @@ internal sealed class LoggedGraph
         ulong index = Applied + 1;
         GraphOutcome outcome = await (_plan.Limits is { } limits
             ? ApplyInPartsAsync(command, index, limits, stop)
-            : ApplyWholeAsync(command, index, stop));
+            : CallAsync(_prompt, "applying", () => ApplyWholeAsync(command, index, stop)));
         Store.Applied();
         Applied = index;
         return outcome;
@@ -136,6 +134,9 @@ internal sealed class LoggedGraph
 
         await log.StopAsync();
     });
+
+    private static Task<T> CallAsync<T>(Promptness? prompt, string what, Func<Task<T>> call) =>
+        prompt is null ? call() : prompt.CallAsync(what, call);
 
     private static void PutPosition(WriteBatch batch, ulong index)
     {
@@ -183,9 +184,11 @@ internal sealed class LoggedGraph
         batch.Begin(index);
         try
         {
-            GraphOutcome outcome = await Store.PrepareAsync(command, batch, stop);
+            GraphOutcome outcome = await CallAsync(_prompt, "preparing", () => Store.PrepareAsync(command, batch, stop).AsTask());
             CheckMemory(command, batch, limits);
             PutPosition(batch.Changes, index);
+
+            // Not checked for promptness: a change of the manifest must become durable, or the state after a restart would be unknown.
             await batch.ApplyAsync(stop);
             return outcome;
         }
@@ -215,8 +218,11 @@ internal sealed class LoggedGraph
 
     private async Task RecoverAsync(CancellationToken stop)
     {
-        await Store.LoadAsync(stop);
-        LsmValue position = await Tree.GetAsync(AppliedKey.ToArray(), null, stop);
+        LsmValue position = await CallAsync(_prompt, "loading the graph", async () =>
+        {
+            await Store.LoadAsync(stop);
+            return await Tree.GetAsync(AppliedKey.ToArray(), null, stop);
+        });
         Applied = position.Found ? BinaryPrimitives.ReadUInt64LittleEndian(position.Value.Span) : 0;
         if (Applied != Tree.LastSequence)
         {
