@@ -18,7 +18,7 @@ internal sealed class DataFolder : IAsyncDisposable
     private readonly IDisk _disk;
     private readonly string _identityPath;
     private readonly IAsyncDisposable _lock;
-    private FolderIdentity _identity;
+    private volatile FolderIdentity _identity;
 
     private DataFolder(IDisk disk, string identityPath, IAsyncDisposable held, FolderIdentity identity)
     {
@@ -31,7 +31,7 @@ internal sealed class DataFolder : IAsyncDisposable
     /// <summary>Identifies this folder; never 0.</summary>
     public ulong Incarnation => _identity.Incarnation;
 
-    /// <summary>The cluster that the folder belongs to; the default value until it is known.</summary>
+    /// <summary>The cluster that the folder belongs to; the default value until it is known. Readable from any thread.</summary>
     public ClusterUid Cluster => _identity.Cluster;
 
     /// <summary>Locks a folder, and checks that it belongs to the node. A folder without an identity gets one.</summary>

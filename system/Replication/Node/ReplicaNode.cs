@@ -9,6 +9,7 @@
 // StopAsync must still be called to release the remaining resources.
 
 using Microsoft.Extensions.Logging;
+using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Folder;
 using SimGraph.Replication.Peers;
@@ -62,6 +63,9 @@ public sealed class ReplicaNode
     /// property again for each snapshot, because a state received from a leader replaces the graph.
     /// </summary>
     public GraphStore? Graph => _running?.Graph;
+
+    /// <summary>The UID of the node's cluster; the default value until the node runs and a committed entry has established it.</summary>
+    public ClusterUid Cluster => _running?.Cluster ?? default;
 
     /// <summary>
     /// The members that discovery has found, and their liveness as this node sees it; null without discovery, or before it has started. For
