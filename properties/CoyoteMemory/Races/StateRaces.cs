@@ -90,7 +90,7 @@ public sealed class StateRaces
         var node = new NodeFixture();
         ReplicatedStateMachine machine = await node.OpenMachineAsync();
         using var cancellation = new CancellationTokenSource();
-        var inspection = new FreezeInspection();
+        var inspection = new FreezeInspection(reader: 1);
         Task<FreezeResult> answer = inspection.WaitAsync(cancellation.Token);
         await Race.RunAsync(() => inspection.InspectState(machine), cancellation.Cancel, inspection.Refuse);
         try

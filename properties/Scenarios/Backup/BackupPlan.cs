@@ -62,6 +62,9 @@ public sealed record BackupPlan
     /// <summary>Whether the operator creates a new cluster with the same name and tries to continue the backups from it.</summary>
     public bool IsFoundedAgain { get; init; }
 
+    /// <summary>Whether the run also backs up a <see cref="BusyCluster"/>.</summary>
+    public bool HasBusyCluster { get; init; }
+
     internal StateMachineOptions RestoredState(string folder) =>
         new() { Tree = new LsmOptions { Folder = folder, MemtableBytes = RestoreMemtableBytes } };
 }

@@ -77,6 +77,12 @@ internal sealed class BackupRun : ClusterPhases
             await _keeper.Machine.Boot(new RefoundedCluster(World, _keeper, Cluster.Client.ClusterId).RunAsync).Exited;
         }
 
+        if (_plan.HasBusyCluster)
+        {
+            Machine busy = World.AddMachine("busy", StrictMachines.Options);
+            await busy.Boot(new BusyCluster(busy).RunAsync).Exited;
+        }
+
         await InterruptRestoreAsync();
         if (_restorer.HasAttempts)
         {

@@ -22,6 +22,8 @@ internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
     /// <summary>The position up to which the state is durable.</summary>
     public LogPosition Durable { get; private set; } = durable;
 
+    public LogReaders Readers { get; } = new(parts.Clock, parts.Options.SnapshotKeepLimit);
+
     /// <summary>Reports that a snapshot has replaced the state and the log.</summary>
     public void Installed(LogPosition position) => Durable = position;
 
@@ -35,7 +37,8 @@ internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
 
     /// <summary>
     /// Compacts the log up to the previous flush, not the latest, so that a slow follower can catch up without a snapshot. The entries
-    /// that a follower needs after its snapshot are kept too. A crowded log is always compacted as far as possible.
+    /// that a follower needs after its snapshot are kept too, and those that a backup reads next. A crowded log is always compacted: up to
+    /// the next backup's position, and further in the next turn if it is still crowded.
     /// </summary>
     public async Task CutLogAsync(CancellationToken cancellationToken)
     {
@@ -66,11 +69,16 @@ internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
         if (_core.IsLogCrowded && Durable.Index > _core.Start.Index)
         {
             parts.Probes.Reachable("repl.cut-crowded-log");
-            return Durable.Index;
+            return Math.Min(Durable.Index, Readers.LowestFrom(_core.Start.Index + 1));
         }
 
-        ulong? needed = _wantedStart > _core.Start.Index ? _core.IndexNeededForCatchUp(_silentTicksMax) : null;
-        if (needed is null || needed >= _wantedStart)
+        if (_wantedStart <= _core.Start.Index)
+        {
+            return _wantedStart;
+        }
+
+        ulong needed = Math.Min(_core.IndexNeededForCatchUp(_silentTicksMax) ?? ulong.MaxValue, Readers.LowestFrom(_core.Start.Index));
+        if (needed >= _wantedStart)
         {
             return _wantedStart;
         }
@@ -82,6 +90,6 @@ internal sealed class LogCompactor(ReplicaParts parts, LogPosition durable)
         }
 
         parts.Probes.Reachable("repl.log-kept-for-follower");
-        return needed.Value;
+        return needed;
     }
 }

@@ -6,6 +6,11 @@ namespace SimGraph.Replication.Node;
 /// <summary>Inspects a node's log, its state, or the log and then the state.</summary>
 internal abstract class ReplicaInspection
 {
+    /// <summary>Called on the event loop first. An inspection whose caller reads on from the log records its position.</summary>
+    public virtual void RecordReader(LogReaders readers, in AppliedState applied)
+    {
+    }
+
     /// <summary>Called on the event loop, between two turns; must not block.</summary>
     /// <param name="core">Provides the log.</param>
     /// <param name="applied">The progress of the state machine.</param>

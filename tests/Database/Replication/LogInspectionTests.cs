@@ -31,7 +31,7 @@ public sealed class LogInspectionTests
     [InlineData(6, 1, nameof(EntriesOutcome.NothingNewer))]
     public async Task The_end_of_a_backup_is_compared_up_to_the_last_applied_entry(ulong index, ulong term, string outcome)
     {
-        var inspection = new EntriesInspection(new LogPosition(index, term), bytesMax: 1000);
+        var inspection = new EntriesInspection(new LogPosition(index, term), bytesMax: 1000, reader: 1);
         Assert.True(inspection.InspectLog(_core, Applied));
         Assert.Equal(outcome, (await inspection.WaitAsync(TestContext.Current.CancellationToken))!.Outcome.ToString());
     }

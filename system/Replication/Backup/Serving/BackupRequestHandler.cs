@@ -75,7 +75,7 @@ internal sealed class BackupRequestHandler(
         FreezeResult result = default;
         try
         {
-            var inspection = new FreezeInspection();
+            var inspection = new FreezeInspection(inbound.Number);
             if (await PostAsync(inspection, cancellationToken))
             {
                 result = await inspection.WaitAsync(cancellationToken);
@@ -102,7 +102,7 @@ internal sealed class BackupRequestHandler(
 
     private async Task ReadEntriesAsync(BackupRequest request, ulong id, ClientLink link, CancellationToken cancellationToken)
     {
-        var inspection = new EntriesInspection(request.Previous, options.AppendBytesMax);
+        var inspection = new EntriesInspection(request.Previous, options.AppendBytesMax, inbound.Number);
         EntriesAnswer? result = await PostAsync(inspection, cancellationToken) ? await inspection.WaitAsync(cancellationToken) : null;
         if (result is null)
         {

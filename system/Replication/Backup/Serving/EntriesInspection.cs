@@ -9,9 +9,18 @@ namespace SimGraph.Replication.Backup.Serving;
 /// <summary>
 /// Reads the applied entries after a position from a node's log. By log matching, they follow that position in every log that holds it.
 /// </summary>
-internal sealed class EntriesInspection(LogPosition previous, int bytesMax) : AnsweredInspection<EntriesAnswer?>
+internal sealed class EntriesInspection(LogPosition previous, int bytesMax, long reader) : AnsweredInspection<EntriesAnswer?>
 {
     protected override EntriesAnswer? Nothing => null;
+
+    public override void RecordReader(LogReaders readers, in AppliedState applied)
+    {
+        // A backup that only compares the members asks for the entries beyond every log.
+        if (previous.Index <= applied.Position.Index)
+        {
+            readers.Record(reader, previous.Index);
+        }
+    }
 
     public override bool InspectLog(ConsensusCore core, in AppliedState applied)
     {

@@ -75,6 +75,10 @@ public sealed class BackupTakerTests : IAsyncDisposable
         GraphClient client = await StartAsync();
         await WriteAsync(client, 5);
         BackupSummary taken = await Taker(Folder, [.. _cluster.Members.Keys]).TakeAsync(Cancellation);
+
+        // After a restart, no member keeps its log for the backup.
+        await _cluster.StopAllAsync();
+        client = await StartAsync();
         while (_cluster.Nodes.Values.Any(node => node.Status.LogStart.Index <= taken.End.Index))
         {
             await WriteAsync(client, 5);
