@@ -20,6 +20,9 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
     /// <summary>True once the headers for a HEAD request are sent, so the code that would write the body can stop.</summary>
     public bool IsHeadAnswered => _isHead && Status != 0;
 
+    /// <summary>Names the cluster in the response; null until the request has passed the access control.</summary>
+    public ClusterHeader? Cluster { get; set; }
+
     public string Method => exchange.Method;
 
     public string Target => exchange.Target;
@@ -38,7 +41,7 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
 
     public async ValueTask BeginAsync(HttpHead head, CancellationToken cancellationToken)
     {
-        await exchange.BeginAsync(head, cancellationToken);
+        await exchange.BeginAsync(Cluster?.AddTo(head) ?? head, cancellationToken);
         Status = head.Status;
         _isStream = head.Length is null;
     }

@@ -42,6 +42,7 @@ public sealed class HttpService
     private readonly RouteTable _routes;
     private readonly ForeignPages _pages;
     private readonly AccessControl _access;
+    private readonly ClusterHeader _cluster;
     private readonly RequestMetrics? _metrics;
     private readonly ChangeAudit? _audit;
 
@@ -81,6 +82,9 @@ public sealed class HttpService
         _gate = new RequestGate(options.RequestsMax);
         _pages = new ForeignPages(options.HostNames);
         _access = new AccessControl(parts.Tokens);
+        _cluster = parts is FollowerParts { Replica: var replica }
+            ? new ClusterHeader(() => replica.Status.Cluster, () => replica.Status.Conflict)
+            : new ClusterHeader(() => ((HttpParts)parts).Node.Cluster, static () => null);
         _clients = options.Cluster is { } cluster ? new ClientPool(platform, cluster, options.ClientsMax) : null;
         _routes = findRoutes(this);
     }
@@ -193,7 +197,7 @@ public sealed class HttpService
         var queries = new GraphQueries(_scope, _options.Queries with { HiddenLabel = ImportRecord.Label }, changes);
         return new QueryEndpoints(local, queries, pool).Routes
             .Concat(new ExportEndpoints(local, _platform.Clock, _options).Routes)
-            .Concat(new ChangeEndpoints(local, changes, _platform.Clock, _options.BeatInterval).Routes);
+            .Concat(new ChangeEndpoints(local, _cluster, changes, _platform.Clock, _options.BeatInterval).Routes);
     }
 
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)
@@ -206,6 +210,7 @@ public sealed class HttpService
             request.Route = route;
             _pages.Refuse(exchange);
             _access.Check(exchange, route, request.Token);
+            exchange.Cluster = _cluster;
             request.Audited?.ThrowIfFailed();
             CheckParameters(route, target);
             using var either = new LinkedCancellation(exchange.Aborted, route.IsEndless ? _closing.Token : stopping);
@@ -249,6 +254,7 @@ public sealed class HttpService
             return;
         }
 
+        _cluster.Check(call.Exchange);
         _gate.Enter(route.IsEndless);
         try
         {

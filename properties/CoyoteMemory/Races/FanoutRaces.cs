@@ -31,7 +31,10 @@ public sealed class FanoutRaces
     public void PublishFeed_shows_a_whole_position() => Race.Explore([typeof(PublishFeed)], async () =>
     {
         var feed = new PublishFeed(entriesMax: 1, new NoProbes());
-        await Race.RunAsync(() => feed.Add(Entry(1)), () => Assert.True(feed.Last is { Index: 0, Term: 0 } or { Index: 1, Term: 1 }));
+        await Race.RunAsync(
+            () => feed.Add(Entry(1)),
+            () => Assert.True(feed.Last is { Index: 0, Term: 0 } or { Index: 1, Term: 1 }),
+            () => Assert.True(feed.Recall(1).Position is { Index: 0, Term: 0 } or { Index: 1, Term: 1 }));
     });
 
     [Fact]
@@ -60,7 +63,7 @@ public sealed class FanoutRaces
                 Cluster = new ClientOptions { Addresses = [PeerAddress] },
             };
             var replies = new Mailbox<Message>(2);
-            var handler = new ForwardRequestHandler(node.Platform, options, pull, replies, new FanoutCounters());
+            var handler = new ForwardRequestHandler(node.Platform, options, static () => default, pull, replies, new FanoutCounters());
             node.Scope.Run("receive", handler.ReceiveAsync);
             node.Scope.Run("work", handler.WorkAsync);
             while (replies.Count < 2)

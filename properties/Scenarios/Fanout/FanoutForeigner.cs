@@ -1,8 +1,8 @@
-// A member of another cluster that a read replica is configured with by accident. It answers every request, and its log is further ahead. A
-// replica that accepts anything from it, whether an entry or just the news that more exist, is wrong from then on.
+// A member of a cluster with another name, which a read replica is configured with by accident. Its log is further ahead. A replica must
+// not even ask it, because the answers of an older member do not name their cluster.
 
+using System.Text;
 using SimGraph.Replication.Fanout;
-using SimGraph.Replication.Fanout.Health;
 using SimGraph.Replication.Fanout.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Messaging;
@@ -31,7 +31,7 @@ internal sealed class FanoutForeigner(Machine machine)
         {
             await publisher.BindAsync(FixedCluster.Source(machine.Name).PublishAddress, stop);
             await router.BindAsync(FixedCluster.Source(machine.Name).ControlAddress, stop);
-            tasks.Run("answer", token => AnswerAsync(router, token));
+            tasks.Run("listen", token => ListenAsync(router, token));
             while (true)
             {
                 await platform.Clock.DelayAsync(BeatInterval, stop);
@@ -44,30 +44,11 @@ internal sealed class FanoutForeigner(Machine machine)
         }
     }
 
-    private static async Task AnswerAsync(IMessageSocket router, CancellationToken cancellationToken)
+    private async Task ListenAsync(IMessageSocket router, CancellationToken cancellationToken)
     {
-        while (true)
-        {
-            Message message = await router.ReceiveAsync(cancellationToken);
-            if (AnswerTo(message[1].Span) is { } answer)
-            {
-                await router.SendAsync(new Message(message[0], answer), cancellationToken);
-            }
-        }
-    }
-
-    private static byte[]? AnswerTo(ReadOnlySpan<byte> payload)
-    {
-        switch (FanoutReader.KindOf(payload))
-        {
-            case FanoutKind.Report:
-                return new StandingMessage(ReportMessage.Decode(payload).Number, Last.Index, ReplicaHealth.Healthy).Encode();
-            case FanoutKind.CatchUp:
-                var wanted = CatchUpRequest.Decode(payload);
-                return new EntriesMessage(wanted.Request, [new LogEntry(wanted.FromIndex, Last.Term, LogEntryKind.NoOperation, default)])
-                    .Encode();
-            default:
-                return null;
-        }
+        Message message = await router.ReceiveAsync(cancellationToken);
+        machine.World.Fail(
+            ViolationClass.Safety, "fanout.other-cluster-asked",
+            $"{Encoding.UTF8.GetString(message[0].Span)} sent a request to a member of a cluster with another name");
     }
 }

@@ -44,6 +44,9 @@ public sealed record FanoutPlan : IScriptedPlan
     /// <summary>Whether every connecting replica is also configured with a member of another cluster, which it must ignore.</summary>
     public bool Foreigner { get; init; }
 
+    /// <summary>Whether the run ends with a <see cref="ReplacedCluster"/>.</summary>
+    public bool ReplacesCluster { get; init; }
+
     /// <summary>
     /// The time from which name resolution hangs until everything heals; zero for never. Applies only with <see
     /// cref="NetworkOptions.ResolvesNames"/>.

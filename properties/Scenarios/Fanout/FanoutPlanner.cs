@@ -91,6 +91,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         Companions = Draw("companions", 6) == 1 ? Draw("companions.count", 200) : 0,
         ImpatiencePercent = Draw("impatience", 3) * 5,
         Foreigner = Draw("foreigner", 4) == 3,
+        ReplacesCluster = Draw("replaces-cluster", 2) == 1,
         NamesSilentFrom = plan.SafetyTime * (Draw("names-silent", 4) / 4.0),
         Network = AddFaults(plan.Network) with { ResolvesNames = Draw("names", 4) == 3 },
         FirstHostRefuses = Draw("names.first-refuses", 3) == 1,

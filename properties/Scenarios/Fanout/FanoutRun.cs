@@ -128,6 +128,12 @@ internal sealed class FanoutRun : SupervisedRun
         });
         await ConvergeAsync();
         await RequireNothingRetainedAsync(LongLivedData.Among(Machines), LongLivedData.Timeout);
+        if (_plan.ReplacesCluster)
+        {
+            Machine machine = AddMachine("replaced");
+            machine.Boot(new ReplacedCluster(machine).RunAsync);
+            await UntilAsync(() => !machine.IsOn, "fanout.no-progress", static () => "a cluster that replaces another accepts no writes");
+        }
     }
 
     /// <summary>A replica must get the entries that were written during its state transfer, although the writers never pause.</summary>

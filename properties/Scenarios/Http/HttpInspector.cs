@@ -46,7 +46,12 @@ internal sealed class HttpInspector(
         _caller = new HttpCaller(World, platform, plan with { ReadTimeMax = TimeSpan.Zero });
         try
         {
-            await Join.AllAsync([InspectAsync(platform, stop), plan.NeedsTokens ? VisitAsGuestAsync(platform, stop) : Task.CompletedTask]);
+            await Join.AllAsync(
+            [
+                InspectAsync(platform, stop),
+                plan.NeedsTokens ? VisitAsGuestAsync(platform, stop) : Task.CompletedTask,
+                .. members.Where(_ => plan.FollowsMembers).Select(member => FollowMemberAsync(platform, member, stop)),
+            ]);
             await platform.Clock.DelayAsync(Timeout.InfiniteTimeSpan, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
@@ -82,11 +87,12 @@ internal sealed class HttpInspector(
             }
 
             await reads.ExportAsync(_random, stop);
-            await (_random.Next(4) switch
+            await (_random.Next(5) switch
             {
                 0 => FollowAsync(reads, stop),
                 1 => ExportAuditAsync(stop),
                 2 when plan.SmallLimits => TryLimitsAsync(stop),
+                3 => ResumeFromOtherClusterAsync(stop),
                 _ => reads.ReadAsync(_random, stop),
             });
         }
@@ -106,6 +112,29 @@ internal sealed class HttpInspector(
         HttpReply changes = await _caller.AskAsync(AnyAddress(), request, Patience * _random.NextDouble(), stop);
         reads.CheckChanges(changes);
         return changes;
+    }
+
+    /// <summary>The stream outlasts the faults, so that it also sees a member catch up after they have healed.</summary>
+    private async Task FollowMemberAsync(IPlatform platform, HttpMember member, CancellationToken stop)
+    {
+        var reads = new HttpGraphCheck(World, graph, AskMemberAsync, AskAnyAsync);
+        var request = new HttpRequest("GET", "/changes") { Token = Token };
+        while (World.Now < plan.SafetyTime)
+        {
+            reads.CheckChanges(await _caller.AskAsync(member.Address, request, plan.SafetyTime - World.Now + Patience, stop));
+            await platform.Clock.DelayAsync(plan.ThinkTimeMax, stop);
+        }
+    }
+
+    /// <summary>An index from another cluster means nothing here, so a request that names that cluster must not be served.</summary>
+    private async Task ResumeFromOtherClusterAsync(CancellationToken stop)
+    {
+        string target = _random.Next(2) == 0 ? "/changes" : "/labels?at-least=1";
+        var request = new HttpRequest("GET", target) { Token = Token, Headers = "SimGraph-Cluster: 0000000000000000\n" };
+        if (await _caller.AskAsync(AnyAddress(), request, Patience, stop) is { Status: not (0 or 409 or 503) } reply)
+        {
+            World.Fail(ViolationClass.Safety, "http.other-cluster-served", $"GET {target} for another cluster returned {reply.Status}");
+        }
     }
 
     private Task ExportAuditAsync(CancellationToken stop)

@@ -56,6 +56,9 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>Whether another client interrupts imports, compares the entire graph with a model, and uses a changing token.</summary>
     public bool Inspects { get; init; }
 
+    /// <summary>Whether the inspector keeps a stream of changes open on every member while the faults last.</summary>
+    public bool FollowsMembers { get; init; }
+
     /// <summary>Whether the inspector also upserts nodes while it follows the changes.</summary>
     public bool FollowsUpserts { get; init; }
 

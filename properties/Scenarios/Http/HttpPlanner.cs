@@ -35,6 +35,13 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
             FollowsUpserts = shape.AllRoutes,
             SmallLimits = !shape.Imports && !shape.Files && Draw("small-limits", 2) == 1,
         };
+
+        // Short logs make a member that was cut off install a snapshot while its stream is open.
+        if (shape is { Inspects: true, Members: > 2 } && Draw("follows-members", 2) == 1)
+        {
+            shape = shape with { FollowsMembers = true, RequestsMax = Requests.Max(), FlushEntries = Flushes.Min() };
+        }
+
         return profile == Profiles.Performance ? shape : AddStalls(BreakStreams(AddFaults(shape)));
     }
 

@@ -11,7 +11,8 @@ namespace SimGraph.Http.Endpoints;
 /// Streams the changes that this node applies from now on, until the client disconnects or the node stops. A slow client is notified of the
 /// range it missed, and an idle stream carries heartbeats.
 /// </summary>
-internal sealed class ChangeEndpoints(LocalGraph graph, ChangeFeed changes, TimeProvider clock, TimeSpan beatInterval)
+internal sealed class ChangeEndpoints(
+    LocalGraph graph, ClusterHeader cluster, ChangeFeed changes, TimeProvider clock, TimeSpan beatInterval)
 {
     // Small, because the feed has its own queue per subscriber and reports overflow itself.
     private const int NoticesMax = 16;
@@ -31,6 +32,8 @@ internal sealed class ChangeEndpoints(LocalGraph graph, ChangeFeed changes, Time
             await call.Lines.SendAsync(call.Cancellation);
             if (!await WaitForNoticeAsync(notices, call.Cancellation))
             {
+                // A heartbeat says that nothing has changed, which a replica that refuses its source cannot know.
+                cluster.RequireNoConflict();
                 await call.Lines.AddAsync(writer => WriteHeartbeat(writer, last), call.Cancellation);
             }
 

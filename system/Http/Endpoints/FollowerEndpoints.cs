@@ -25,9 +25,9 @@ internal sealed class FollowerEndpoints(ReadReplica replica, RequestGate gate)
         {
             reasons.Add("the read replica has ended");
         }
-        else if (replica.Status.Health == ReplicaHealth.None)
+        else if (replica.Status is { Health: ReplicaHealth.None } status)
         {
-            reasons.Add("no member has answered the read replica yet");
+            reasons.Add(status.Conflict ?? status.Obstacle ?? "no member has answered the read replica yet");
         }
         else if (replica.Status.Health == ReplicaHealth.Unhealthy)
         {

@@ -267,12 +267,14 @@ public sealed class BackupTaker
                 return EntriesOutcome.Cut;
             }
 
+            SourceCheck.RequireSameHistory(source, archive, new HistoryPosition(Cluster: null, answer.Applied, answer.Digest));
             await archive.AddAsync(answer, cancellationToken);
             _platform.Probes.Sometimes(answer.Outcome == EntriesOutcome.Found, "backup.extend.step");
             target ??= answer.Applied.Index;
             if (archive.End.Index >= target)
             {
-                return EntriesOutcome.NothingNewer;
+                // If one answer was not enough, clients write so fast that a pause could cost the backup its place.
+                return answers == 0 ? EntriesOutcome.NothingNewer : EntriesOutcome.Found;
             }
 
             if (answer.Outcome == EntriesOutcome.NothingNewer)

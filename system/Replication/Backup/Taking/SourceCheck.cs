@@ -52,6 +52,17 @@ internal sealed class SourceCheck(IPlatform platform, BackupFolder folder, State
         return await CompareStatesAsync(source, cluster, cancellationToken);
     }
 
+    /// <summary>Checks a member's position. A cluster whose data folders were rolled back has kept its UID, but not its history.</summary>
+    /// <exception cref="BackupException">The position cannot be in one history with the end of the backup.</exception>
+    public static void RequireSameHistory(BackupSource source, EntryArchive archive, HistoryPosition member)
+    {
+        var end = new HistoryPosition(Cluster: null, archive.End, archive.EndDigest);
+        if (end.ConflictWith(member) is { } conflict)
+        {
+            throw OtherCluster(source, conflict);
+        }
+    }
+
     private async Task<EntriesOutcome> CompareStatesAsync(BackupSource source, ClusterUid cluster, CancellationToken cancellationToken)
     {
         EntriesAnswer answer = await source.ReadEntriesAsync(archive.End, cancellationToken);

@@ -1,6 +1,8 @@
 // The response size adapts to the link: it halves after a late response and doubles after a fast one. Otherwise a response too large for
 // the link would be requested repeatedly, and each retry would queue up after the previous one.
 
+using SimGraph.Replication.Fanout.Wire;
+
 namespace SimGraph.Replication.Fanout.Following;
 
 /// <summary>The single outstanding request for missed entries, and the results of recent ones. Not thread-safe.</summary>
@@ -15,7 +17,7 @@ internal sealed class CatchUpCall(TimeSpan timeout, int bytesMax)
     public int BytesMax => Math.Max(bytesMax >> _halvings, Math.Min(BytesMin, bytesMax));
 
     /// <summary>Number of the last request.</summary>
-    public ulong Number { get; private set; }
+    public ulong Number { get; private set; } = HistoryFrame.Wanted;
 
     /// <summary>True while a response is outstanding.</summary>
     public bool IsWaiting { get; private set; }

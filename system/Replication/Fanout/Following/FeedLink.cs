@@ -171,11 +171,12 @@ internal sealed class FeedLink
         while (true)
         {
             Message message = await _dealer.ReceiveAsync(cancellationToken);
-            if (message.Count != 1)
+            var answer = new FollowInput(message[message.Count - 1], IsControl: true, _number, null);
+            if (message.Count > 2)
             {
                 _counters.Malformed();
             }
-            else if (!await _inbox.PostAsync(new FollowInput(message[0], IsControl: true, _number, null), cancellationToken))
+            else if (!await _inbox.PostAsync(message.Count == 1 ? answer : answer with { History = message[0] }, cancellationToken))
             {
                 return;
             }

@@ -7,4 +7,8 @@ namespace SimGraph.Replication.Fanout.Following;
 /// <param name="Query">The query to answer.</param>
 /// <param name="Obstacle">Why the member at the other end of the link cannot be followed.</param>
 internal readonly record struct FollowInput(
-    ReadOnlyMemory<byte> Payload, bool IsControl, int Link, ReplicaQuery? Query, string? Obstacle = null);
+    ReadOnlyMemory<byte> Payload, bool IsControl, int Link, ReplicaQuery? Query, string? Obstacle = null)
+{
+    /// <summary>The <see cref="Wire.HistoryFrame"/> of an answer; empty if it has none.</summary>
+    public ReadOnlyMemory<byte> History { get; init; }
+}

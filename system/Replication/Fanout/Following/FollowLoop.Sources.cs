@@ -22,22 +22,47 @@ internal sealed partial class FollowLoop
         }
 
         _isTrusted = true;
-        _obstacles = 0;
-        published.ShowObstacle(null);
         _lastAnswerAt = Now;
         await ReportAsync(cancellationToken);
     }
 
-    /// <summary>
-    /// Handles a member that cannot be followed. The next one is tried at once; if all fail, the round repeats after a growing delay.
-    /// </summary>
     private async Task TakeObstacleAsync(int number, string obstacle, CancellationToken cancellationToken)
     {
-        if (_isTrusted || number != _links || _link is not { } link)
+        if (!_isTrusted && number == _links && _link is { } link)
         {
-            return;
+            await LeaveAsync(link, obstacle, cancellationToken);
         }
+    }
 
+    /// <summary>
+    /// The replica keeps its copy. It cannot know which of the two clusters is the mistake, and the copy may be all that is left of one.
+    /// </summary>
+    private async Task TakeConflictAsync(FeedLink link, string evidence, CancellationToken cancellationToken)
+    {
+        platform.Probes.Reachable("fanout.other-history-refused");
+        string obstacle = $"it has another history than this copy, although the cluster's name is the same: {evidence}. Check --from; if "
+            + "the cluster was created again, restored or rolled back, delete the read replica's data folder and start it again";
+        _refused = link.Source;
+        published.ShowConflict($"{link.Source.PublishAddress} cannot be followed: {obstacle}");
+        ForgetSource();
+        await AbandonReceiptAsync();
+        await LeaveAsync(link, obstacle, cancellationToken);
+    }
+
+    /// <summary>Drops what a member has published, since it may not apply to the next one.</summary>
+    private void ForgetSource()
+    {
+        _history.Reset();
+        _pending.Clear();
+        _known = Math.Min(_known, Machine.AppliedIndex);
+        _standing = 0;
+    }
+
+    /// <summary>
+    /// Leaves a member that cannot be followed. The next one is tried at once; if all fail, the round repeats after a growing delay.
+    /// </summary>
+    private async Task LeaveAsync(FeedLink link, string obstacle, CancellationToken cancellationToken)
+    {
         platform.Probes.Reachable("fanout.source-refused");
         FanoutLog.SourceNotFollowed(logger, options.Name, link.Source.PublishAddress, obstacle);
         published.ShowObstacle($"{link.Source.PublishAddress} cannot be followed: {obstacle}");
@@ -101,6 +126,7 @@ internal sealed partial class FollowLoop
     private async Task ReportAsync(CancellationToken cancellationToken)
     {
         _reportedAt = Now;
+        _history.Reported();
         await _link!.SendAsync(new ReportMessage(++_reports, Machine.Applied, Machine.DurableIndex).Encode(), cancellationToken);
     }
 
@@ -121,6 +147,7 @@ internal sealed partial class FollowLoop
 
         await AbandonReceiptAsync();
         _call.Reset();
+        ForgetSource();
         _links++;
         _isTrusted = options.BindAddress is not null;
         try

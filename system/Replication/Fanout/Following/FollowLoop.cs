@@ -7,7 +7,8 @@
 // so earlier silence never ends a new link (no flapping). A SUB that binds relies on its publishers, which detect failures through their
 // own beats and reconnect.
 //
-// The replica exchanges nothing with a member until that member has published under this cluster's name.
+// The replica exchanges nothing with a member until that member has published under this cluster's name, and applies nothing that
+// its HistoryCheck has not accepted.
 //
 // Fault model: any failure of the tree, or any broken invariant, stops the replica. Invalid input only increments a counter.
 
@@ -44,7 +45,7 @@ internal sealed partial class FollowLoop(
     private readonly int _firstSource = platform.Random.Get("fanout.source").Next(options.Sources.Length);
     private ulong _known;
     private ulong _standing;
-    private ulong _reports;
+    private ulong _reports = HistoryFrame.Wanted;
     private TimeSpan _lastPublicationAt;
     private TimeSpan _lastAnswerAt;
     private TimeSpan _reportedAt;
@@ -67,7 +68,7 @@ internal sealed partial class FollowLoop(
                 while (inbox.TryReceive(out FollowInput input))
                 {
                     await TakeAsync(input, cancellationToken);
-                    published.Show(Machine.Applied, _known);
+                    published.Show(Machine, _known);
                 }
             }
             while (await inbox.WaitToReceiveAsync(cancellationToken));
@@ -97,7 +98,7 @@ internal sealed partial class FollowLoop(
         {
             await TickAsync(cancellationToken);
         }
-        else
+        else if (input.Link == _links && _link is { } link)
         {
             try
             {
@@ -107,6 +108,10 @@ internal sealed partial class FollowLoop(
             {
                 platform.Probes.Reachable("fanout.malformed");
                 _counters.Malformed();
+            }
+            catch (HistoryConflictException conflict)
+            {
+                await TakeConflictAsync(link, conflict.Message, cancellationToken);
             }
         }
 
@@ -134,13 +139,17 @@ internal sealed partial class FollowLoop(
         switch (FanoutReader.KindOf(payload.Span))
         {
             case FanoutKind.Entry:
-                _lastPublicationAt = Now;
-                await AddAsync(EntryMessage.Decode(payload).Entry, cancellationToken);
-                await ApplyPendingAsync(cancellationToken);
+                (int publisher, LogEntry entry) = EntryMessage.Decode(payload);
+                if (CheckPublication(publisher, new LogPosition(entry.Index, entry.Term)))
+                {
+                    await AddAsync(entry, publisher, cancellationToken);
+                    await ApplyPendingAsync(cancellationToken);
+                }
+
                 break;
             case FanoutKind.Beat:
-                _lastPublicationAt = Now;
-                Learn(BeatMessage.Decode(payload.Span).Last.Index);
+                var beat = BeatMessage.Decode(payload.Span);
+                Learn(CheckPublication(beat.Publisher, beat.Last) ? beat.Last.Index : 0);
                 break;
             default:
                 throw new ProtocolException("not for a subscriber");
@@ -149,12 +158,17 @@ internal sealed partial class FollowLoop(
 
     private async Task TakeAnswerAsync(FollowInput input, CancellationToken cancellationToken)
     {
-        if (input.Link != _links || !_isTrusted)
+        if (!_isTrusted)
         {
             return;
         }
 
         _lastAnswerAt = Now;
+        if (!await CheckAnswerAsync(input, cancellationToken))
+        {
+            return;
+        }
+
         ReadOnlyMemory<byte> payload = input.Payload;
         switch (FanoutReader.KindOf(payload.Span))
         {
@@ -184,41 +198,32 @@ internal sealed partial class FollowLoop(
 
     private void Learn(ulong index) => _known = Math.Max(_known, index);
 
-    private async Task AddAsync(LogEntry entry, CancellationToken cancellationToken)
+    /// <summary>Takes an entry from a publisher or, without one, from a checked answer.</summary>
+    private async Task AddAsync(LogEntry entry, int? publisher, CancellationToken cancellationToken)
     {
+        _history.Require(entry);
         Learn(entry.Index);
         if (entry.Index < store.Next)
         {
             platform.Probes.Reachable("fanout.repeated-entry-skipped");
             published.Repeated();
         }
-        else if (entry.Index == store.Next)
+        else if (entry.Index == store.Next && (publisher is null || _history.MayApply(publisher.Value, entry)))
         {
-            await ApplyAsync(entry, cancellationToken);
+            await store.ApplyAsync(entry, cancellationToken);
         }
-        else
+        else if (publisher is not null)
         {
-            _pending.Add(entry);
+            _pending.Add(publisher.Value, entry);
         }
     }
 
     private async Task ApplyPendingAsync(CancellationToken cancellationToken)
     {
-        while (_pending.Take(store.Next) is { } entry && await ApplyAsync(entry, cancellationToken))
+        while (_pending.Take(store.Next) is (int publisher, { } entry) && _history.MayApply(publisher, entry))
         {
-            // The next entry may be buffered too.
+            await store.ApplyAsync(entry, cancellationToken);
         }
-    }
-
-    private async Task<bool> ApplyAsync(LogEntry entry, CancellationToken cancellationToken)
-    {
-        if (await store.TryApplyAsync(entry, cancellationToken))
-        {
-            return true;
-        }
-
-        _counters.Malformed();
-        return false;
     }
 
     private async Task TakeEntriesAsync(EntriesMessage answer, CancellationToken cancellationToken)
@@ -226,7 +231,7 @@ internal sealed partial class FollowLoop(
         ulong next = store.Next;
         foreach (LogEntry entry in answer.Entries)
         {
-            await AddAsync(entry, cancellationToken);
+            await AddAsync(entry, publisher: null, cancellationToken);
         }
 
         await ApplyPendingAsync(cancellationToken);
@@ -264,6 +269,7 @@ internal sealed partial class FollowLoop(
 
         try
         {
+            _history.Require(chunk);
             _call.Progressed(Now);
             platform.Probes.Reachable("fanout.state-receive.step");
             if (!await receipt.AddAsync(chunk, cancellationToken))
@@ -305,7 +311,8 @@ internal sealed partial class FollowLoop(
 
     private async Task CatchUpIfBehindAsync(CancellationToken cancellationToken)
     {
-        if (_known < store.Next || _call.IsWaiting || Now < _call.NotBefore || _link is null || !_isTrusted)
+        bool lacksNothing = _known < store.Next && !_history.NeedsFirstEntry;
+        if (lacksNothing || _call.IsWaiting || Now < _call.NotBefore || _link is null || !_isTrusted)
         {
             return;
         }
@@ -313,6 +320,13 @@ internal sealed partial class FollowLoop(
         if (_call.Failures >= options.FailuresMax)
         {
             await FollowNextAsync(cancellationToken);
+            return;
+        }
+
+        if (_history.NeedsFirstEntry)
+        {
+            _firstEntryRequest = _call.Begin(Now);
+            await _link.SendAsync(new CatchUpRequest(_firstEntryRequest, FromIndex: 1, BytesMax: 1).Encode(), cancellationToken);
             return;
         }
 

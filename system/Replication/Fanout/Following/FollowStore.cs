@@ -20,18 +20,12 @@ internal sealed class FollowStore(
 
     public ulong Next => machine.AppliedIndex + 1;
 
-    /// <summary>Applies the next entry. False if its term shows that it cannot belong to this history.</summary>
-    public async Task<bool> TryApplyAsync(LogEntry entry, CancellationToken cancellationToken)
+    /// <summary>Applies the next entry.</summary>
+    public async Task ApplyAsync(LogEntry entry, CancellationToken cancellationToken)
     {
-        if (entry.Term < machine.AppliedTerm)
-        {
-            return false;
-        }
-
         await machine.ApplyAsync(entry, cancellationToken);
         observer?.Applied(entry, machine);
         FlushIfDue();
-        return true;
     }
 
     /// <summary>

@@ -1,6 +1,6 @@
 using SimGraph.Replication.Fanout.Health;
+using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime.Network;
-using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Following;
 
@@ -13,11 +13,11 @@ internal sealed class PublishedFollowStatus
 
     public ReadReplicaStatus Read() => _status with { Malformed = Counters.MalformedCount };
 
-    public void Show(LogPosition applied, ulong known)
+    public void Show(ReplicatedStateMachine copy, ulong known)
     {
-        if (_status.Applied != applied || _status.Known != known)
+        if (_status.Applied != copy.Applied || _status.Known != known)
         {
-            _status = _status with { Applied = applied, Known = known };
+            _status = _status with { Applied = copy.Applied, Cluster = copy.Membership?.Cluster ?? default, Known = known };
         }
     }
 
@@ -35,7 +35,17 @@ internal sealed class PublishedFollowStatus
         _status = _status with { Source = source, SourceChanges = links - 1, Health = health };
     }
 
-    public void ShowObstacle(string? obstacle) => _status = _status with { Obstacle = obstacle };
+    public void ShowObstacle(string obstacle) => _status = _status with { Obstacle = obstacle, Health = ReplicaHealth.None };
+
+    public void ShowConflict(string conflict) => _status = _status with { Conflict = conflict, Health = ReplicaHealth.None };
+
+    public void ShowFollowed()
+    {
+        if (_status is not { Obstacle: null, Conflict: null })
+        {
+            _status = _status with { Obstacle = null, Conflict = null };
+        }
+    }
 
     public void Gap() => _status = _status with { Gaps = _status.Gaps + 1 };
 

@@ -98,7 +98,7 @@ public sealed class ReadReplica
             _observer?.Started(_machine);
             var store = new FollowStore(_machine, _options, _work, _observer, _logger);
             var loop = new FollowLoop(_platform, _options, store, _inbox, _work, _published, _logger);
-            _published.Show(_machine.Applied, 0);
+            _published.Show(_machine, 0);
             FanoutLog.ReplicaStarted(_logger, _options.Name, _machine.AppliedIndex);
             _work.Run("loop", token => LoopAsync(loop, token));
             _work.Run("tick", TickAsync);

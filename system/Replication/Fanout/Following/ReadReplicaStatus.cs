@@ -1,3 +1,4 @@
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Fanout.Health;
 using SimGraph.Runtime.Network;
 using SimGraph.Storage.Log;
@@ -9,6 +10,9 @@ public sealed record ReadReplicaStatus
 {
     /// <summary>The last applied entry.</summary>
     public LogPosition Applied { get; init; }
+
+    /// <summary>The UID of the cluster that the copy is from; the default value if it has none.</summary>
+    public ClusterUid Cluster { get; init; }
 
     /// <summary>The highest index that the replica knows to exist.</summary>
     public ulong Known { get; init; }
@@ -22,6 +26,11 @@ public sealed record ReadReplicaStatus
     /// <summary>Why the last member that was tried cannot be followed; null once a member is followed.</summary>
     public string? Obstacle { get; init; }
 
+    /// <summary>
+    /// Why the copy does not belong to the history of the last member that was checked, and what to do about it; null if it does.
+    /// </summary>
+    public string? Conflict { get; init; }
+
     /// <summary>How often the replica switched to another member.</summary>
     public long SourceChanges { get; init; }
 
@@ -31,6 +40,6 @@ public sealed record ReadReplicaStatus
     /// <summary>Number of duplicate entries skipped.</summary>
     public long Repeated { get; init; }
 
-    /// <summary>Number of payloads that violated the wire format, and of entries that could not be applied.</summary>
+    /// <summary>Number of payloads that violated the wire format.</summary>
     public long Malformed { get; init; }
 }

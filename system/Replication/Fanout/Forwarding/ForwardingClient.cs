@@ -35,7 +35,8 @@ public sealed class ForwardingClient
     private IMessageSocket? _dealer;
     private int _missed;
     private int _firstTarget;
-    private ulong _ticket;
+    private uint _tickets;
+    private int _sessionTag = ClusterTag.Unknown;
 
     /// <param name="platform">Clock, messaging and randomness.</param>
     /// <param name="options">Validated here.</param>
@@ -53,7 +54,7 @@ public sealed class ForwardingClient
             async (_, command, attempts, token) => new CommandAnswer(await ForwardAsync(command, attempts, token)));
 
         // A random start keeps replies to an earlier run with the same name from being mistaken for this run's.
-        _ticket = (ulong)platform.Random.Get("forwarding.ticket").NextInt64(1, long.MaxValue / 2);
+        _tickets = (uint)platform.Random.Get("forwarding.ticket").NextInt64(uint.MaxValue);
     }
 
     /// <summary>Applies a command exactly once, and returns its outcome when it is committed.</summary>
@@ -83,7 +84,8 @@ public sealed class ForwardingClient
 
     private async Task<ClientResult> ForwardAsync(ReadOnlyMemory<byte> command, Attempts attempts, CancellationToken token)
     {
-        ulong ticket = ++_ticket;
+        _sessionTag = _session.Id == 0 ? ClusterTag.Unknown : _sessionTag;
+        ulong ticket = ForwardRequest.TicketOf(_sessionTag, unchecked(++_tickets));
         var message = new Message(new ForwardRequest(_identity, ticket, command).Encode());
         while (true)
         {
@@ -141,10 +143,16 @@ public sealed class ForwardingClient
             Message message = await _dealer!.ReceiveAsync(cancellationToken);
             try
             {
-                if (FanoutReader.KindOf(message[0].Span) == FanoutKind.ForwardReply
-                    && ForwardReply.Decode(message[0]) is var reply
+                ReadOnlyMemory<byte> payload = message[message.Count - 1];
+                if (FanoutReader.KindOf(payload.Span) == FanoutKind.ForwardReply
+                    && ForwardReply.Decode(payload) is var reply
                     && reply.Ticket == ticket)
                 {
+                    if (_session.Id == 0 && reply.Status == ForwardStatus.Done && message.Count > 1)
+                    {
+                        _sessionTag = ClusterTag.Of(HistoryFrame.Decode(message[0].Span).Cluster ?? default);
+                    }
+
                     return reply;
                 }
             }

@@ -10,19 +10,19 @@ internal sealed class AppliedTap(PublishFeed feed, IReplicaObserver? inner) : Re
 {
     public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
     {
-        feed.JumpTo(state.Applied);
+        feed.JumpTo(state.Applied, state.Digest);
         base.Started(hard, last, state);
     }
 
     public override void Applied(LogEntry entry, ReplicatedStateMachine state)
     {
-        feed.Add(entry);
+        feed.Add(entry, state.Digest);
         base.Applied(entry, state);
     }
 
     public override void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state)
     {
-        feed.JumpTo(position);
+        feed.JumpTo(position, state.Digest);
         base.SnapshotInstalled(position, state);
     }
 }

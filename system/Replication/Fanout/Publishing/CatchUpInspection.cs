@@ -9,15 +9,21 @@ namespace SimGraph.Replication.Fanout.Publishing;
 /// <summary>Fetches the data that a replica lacks from a node: entries if the log still holds them, otherwise the entire state.</summary>
 internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze) : AnsweredInspection<CatchUpResult>
 {
+    /// <summary>
+    /// If set, only a state with this UID is sent. A restored node begins with a state that still has the UID of the cluster that was
+    /// backed up, and a replica with that state would refuse its own cluster from then on.
+    /// </summary>
+    public ClusterUid? Cluster { get; init; }
+
     protected override CatchUpResult Nothing => default;
 
     public override bool InspectLog(ConsensusCore core, in AppliedState applied)
     {
         ulong last = applied.Position.Index;
         IReadOnlyList<LogEntry> entries = core.ReadCommitted(from, last, EntriesMessage.EntriesMax, bytesMax);
-        if (entries.Count > 0)
+        if (entries.Count > 0 && core.TryGetCommittedTerm(from - 1, out ulong term))
         {
-            Answer(new CatchUpResult(RefusalReason.None, entries, null));
+            Answer(new CatchUpResult(RefusalReason.None, entries, null) { PreviousTerm = term });
         }
         else if (from > last || !mayFreeze)
         {
@@ -31,6 +37,15 @@ internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze
         return true;
     }
 
-    public override void InspectState(ReplicatedStateMachine machine) =>
-        AnswerFrozen(machine, static state => new CatchUpResult(RefusalReason.None, null, state));
+    public override void InspectState(ReplicatedStateMachine machine)
+    {
+        if (Cluster is null || Cluster == machine.Membership?.Cluster)
+        {
+            AnswerFrozen(machine, static state => new CatchUpResult(RefusalReason.None, null, state));
+        }
+        else
+        {
+            Answer(new CatchUpResult(RefusalReason.Busy, null, null));
+        }
+    }
 }

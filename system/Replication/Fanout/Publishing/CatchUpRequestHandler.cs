@@ -8,12 +8,13 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>Serves catch-ups. Requests may be added by any task.</summary>
 internal sealed class CatchUpRequestHandler(
-    IPlatform platform, PublisherOptions options, ReplicaNode node, TransferBacklog backlog, Mailbox<Message> replies)
+    IPlatform platform, PublisherOptions options, ReplicaNode node, PublishFeed feed, Mailbox<Message> replies)
 {
     // The backlog outlasts a transfer by this many beats, in which the replica installs the state and learns what it still lacks.
     private const int BacklogBeats = 10;
@@ -43,7 +44,7 @@ internal sealed class CatchUpRequestHandler(
         }
         finally
         {
-            backlog.End();
+            feed.Backlog.End();
             foreach (StateTransfer transfer in _transfers)
             {
                 await transfer.DisposeAsync();
@@ -77,21 +78,25 @@ internal sealed class CatchUpRequestHandler(
     private async Task CatchUpAsync(CatchUpJob job, CancellationToken cancellationToken)
     {
         int bytesMax = Math.Min(options.CatchUpBytes, job.BytesMax);
-        if (backlog.Read(job.FromIndex, bytesMax) is [_, ..] kept)
+        if (feed.Backlog.Read(job.FromIndex, bytesMax) is [_, ..] kept)
         {
             KeepBacklog();
-            await ReplyAsync(job, new EntriesMessage(job.Request, kept).Encode(), cancellationToken);
+            ulong? term = feed.Backlog.Read(job.FromIndex - 1, payloadBytesMax: 0) is [var previous, ..] ? previous.Term : null;
+            await SendEntriesAsync(job, term, kept, cancellationToken);
             return;
         }
 
         // The inspection may freeze a state, and the backlog must not miss the entry after it. Otherwise the next beat ends the backlog.
-        backlog.Begin();
+        feed.Backlog.Begin();
 
         // A complete transfer remains only in case its last chunk is lost. If it kept its place, other replicas would wait until it
         // has been idle for long enough.
         bool isFull = _transfers.Count >= options.TransfersMax;
         StateTransfer? replaced = isFull ? _transfers.Find(static transfer => transfer.IsComplete) : null;
-        var inspection = new CatchUpInspection(job.FromIndex, bytesMax, mayFreeze: !isFull || replaced is not null);
+        var inspection = new CatchUpInspection(job.FromIndex, bytesMax, mayFreeze: !isFull || replaced is not null)
+        {
+            Cluster = HistoryFrame.IsWantedBy(job.Request) ? node.Cluster : null,
+        };
         if (!await node.InspectAsync(inspection, cancellationToken))
         {
             return;
@@ -101,7 +106,7 @@ internal sealed class CatchUpRequestHandler(
         if (result.Entries is { } entries)
         {
             platform.Probes.Reachable("fanout.catch-up-by-entries");
-            await ReplyAsync(job, new EntriesMessage(job.Request, entries).Encode(), cancellationToken);
+            await SendEntriesAsync(job, result.PreviousTerm, entries, cancellationToken);
         }
         else if (result.State is { } state)
         {
@@ -115,6 +120,19 @@ internal sealed class CatchUpRequestHandler(
         {
             await RefuseAsync(job, result.Reason, cancellationToken);
         }
+    }
+
+    /// <summary>Sends entries together with the position that they follow.</summary>
+    private Task SendEntriesAsync(CatchUpJob job, ulong? previousTerm, IReadOnlyList<LogEntry> entries, CancellationToken cancellationToken)
+    {
+        ulong previous = job.FromIndex - 1;
+        HistoryPosition history = feed.Recall(previous);
+        if (history.Index != previous && previousTerm is { } term)
+        {
+            history = new HistoryPosition(Cluster: null, new LogPosition(previous, term));
+        }
+
+        return ReplyAsync(job, history, new EntriesMessage(job.Request, entries).Encode(), cancellationToken);
     }
 
     private async Task SendChunkAsync(CatchUpJob job, StateTransfer transfer, CancellationToken cancellationToken)
@@ -140,15 +158,16 @@ internal sealed class CatchUpRequestHandler(
         }
         else
         {
-            await ReplyAsync(job, chunk, cancellationToken);
+            await ReplyAsync(job, new HistoryPosition(Cluster: null, feed.Last), chunk, cancellationToken);
         }
     }
 
     private async Task RefuseAsync(CatchUpJob job, RefusalReason reason, CancellationToken cancellationToken) =>
-        await ReplyAsync(job, new RefusalMessage(job.Request, reason).Encode(), cancellationToken);
+        await replies.PostAsync(new Message(job.Replica, new RefusalMessage(job.Request, reason).Encode()), cancellationToken);
 
-    private async Task ReplyAsync(CatchUpJob job, byte[] payload, CancellationToken cancellationToken) =>
-        await replies.PostAsync(new Message(job.Replica, payload), cancellationToken);
+    private async Task ReplyAsync(CatchUpJob job, HistoryPosition history, byte[] payload, CancellationToken cancellationToken) =>
+        await replies.PostAsync(
+            HistoryFrame.Answer(job.Replica, job.Request, history with { Cluster = node.Cluster }, payload), cancellationToken);
 
     private StateTransfer? FindTransfer(ReadOnlyMemory<byte> replica)
     {
@@ -170,7 +189,7 @@ internal sealed class CatchUpRequestHandler(
     {
         if (platform.Clock.Elapsed() > _backlogNeededUntil)
         {
-            backlog.End();
+            feed.Backlog.End();
         }
 
         TimeSpan oldest = platform.Clock.Elapsed() - options.TransferIdleLimit;

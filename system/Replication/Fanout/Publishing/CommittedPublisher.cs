@@ -137,16 +137,16 @@ public sealed class CommittedPublisher
             publishers.Add(link);
         }
 
-        var catchUps = new CatchUpRequestHandler(_platform, _options, node, _feed.Backlog, _replies);
+        var catchUps = new CatchUpRequestHandler(_platform, _options, node, _feed, _replies);
         var control = new ControlRequestHandler(_platform, router, node, _feed, _monitor, catchUps, _replies, _counters);
         int self = node.Status.Self.Value;
-        _scope.Run("publish", token => new PublishLoop(_feed, publishers, self, _options.Topic).RunAsync(token));
+        _scope.Run("publish", token => new PublishLoop(_feed, publishers, node, _options.Topic).RunAsync(token));
         _scope.Run("control.receive", control.ReceiveAsync);
         _scope.Run("control.send", control.SendAsync);
         _scope.Run("catch-up", catchUps.RunAsync);
         if (pull is not null)
         {
-            var forwards = new ForwardRequestHandler(_platform, _options, pull, _replies, _counters);
+            var forwards = new ForwardRequestHandler(_platform, _options, () => node.Cluster, pull, _replies, _counters);
             _scope.Run("forward.receive", forwards.ReceiveAsync);
             for (int i = 0; i < _options.ForwardersMax; i++)
             {

@@ -90,6 +90,11 @@ internal sealed class ControlRequestHandler(
             throw new ProtocolException("a replica without a name");
         }
 
+        if (MustWait(report.Number))
+        {
+            return;
+        }
+
         ulong last = feed.Last.Index;
         TimeSpan now = platform.Clock.Elapsed();
         monitor.Published(last, now);
@@ -98,16 +103,21 @@ internal sealed class ControlRequestHandler(
             before == ReplicaHealth.Unhealthy && after.Health != ReplicaHealth.Unhealthy, "fanout.unhealthy-replica-back");
         platform.Probes.Always(after.IndexesBehind <= last, "fanout.lag-within-log");
         platform.Probes.Always(after.Health != ReplicaHealth.Unhealthy, "fanout.heard-just-now-is-not-unhealthy");
-        replies.TryPost(new Message(replica, new StandingMessage(report.Number, last, after.Health).Encode()));
+        HistoryPosition history = feed.Recall(report.Applied.Index) with { Cluster = node.Cluster };
+        replies.TryPost(
+            HistoryFrame.Answer(replica, report.Number, history, new StandingMessage(report.Number, last, after.Health).Encode()));
         if (node.Status.Leader is null)
         {
             replies.TryPost(new Message(replica, RefusalMessage.NoLeader.Encode()));
         }
     }
 
+    // A member that does not know its cluster yet cannot tell a replica whose history it offers.
+    private bool MustWait(ulong request) => HistoryFrame.IsWantedBy(request) && !node.Cluster.IsKnown;
+
     private void Add(CatchUpJob job)
     {
-        if (!catchUps.TryAdd(job))
+        if (MustWait(job.Request) || !catchUps.TryAdd(job))
         {
             replies.TryPost(new Message(job.Replica, new RefusalMessage(job.Request, RefusalReason.Busy).Encode()));
         }

@@ -2,7 +2,9 @@
 // sender's own session and request number inside the command. So a command that is forwarded again, here or at another member, is applied
 // once. A duplicate of a ticket in progress is ignored.
 
+using System.Buffers;
 using System.Text;
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Wire;
 using SimGraph.Replication.StateMachine;
@@ -16,7 +18,8 @@ namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>Receives forwarded commands from a PULL socket and submits them to the leader.</summary>
 internal sealed class ForwardRequestHandler(
-    IPlatform platform, PublisherOptions options, IMessageSocket pull, Mailbox<Message> replies, FanoutCounters counters)
+    IPlatform platform, PublisherOptions options, Func<ClusterUid> cluster, IMessageSocket pull, Mailbox<Message> replies,
+    FanoutCounters counters)
 {
     private readonly object _gate = new();
     private readonly AsyncLock _turn = new();
@@ -29,7 +32,9 @@ internal sealed class ForwardRequestHandler(
         while (true)
         {
             Message message = await pull.ReceiveAsync(cancellationToken);
-            if (Read(message) is { } request && Begin(request))
+
+            // A member that does not know its cluster yet can neither check a session nor name its cluster; the client tries again.
+            if (Read(message) is { } request && (cluster().IsKnown || !HistoryFrame.IsWantedBy(request.Ticket)) && Begin(request))
             {
                 await _waiting.PostAsync(request, cancellationToken);
             }
@@ -51,7 +56,10 @@ internal sealed class ForwardRequestHandler(
                     _inProgress.Remove((request.ReplyTo, request.Ticket));
                 }
 
-                await replies.PostAsync(new Message(Encoding.UTF8.GetBytes(request.ReplyTo), reply.Encode()), cancellationToken);
+                var history = new HistoryPosition(cluster(), Position: default);
+                await replies.PostAsync(
+                    HistoryFrame.Answer(Encoding.UTF8.GetBytes(request.ReplyTo), request.Ticket, history, reply.Encode()),
+                    cancellationToken);
             }
         }
         finally
@@ -111,6 +119,14 @@ internal sealed class ForwardRequestHandler(
 
     private async Task<ForwardReply> SubmitAsync(ClusterCaller caller, ForwardRequest request, CancellationToken cancellationToken)
     {
+        // A session is named by a log index, so here the same name may belong to another client.
+        if (request.SessionTag is { } tag && tag != ClusterTag.Of(cluster()))
+        {
+            var expired = new ArrayBufferWriter<byte>();
+            ClientResult.SessionExpired.Encode(expired);
+            return new ForwardReply(request.Ticket, ForwardStatus.Done, expired.WrittenMemory);
+        }
+
         // The sender does not see the attempts made here. After an unanswered one, the reply must not claim that nothing was applied.
         var attempts = new Attempts(platform.Clock.Elapsed());
         try

@@ -13,7 +13,11 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
     /// <summary>Entries may be large, so the queue is bounded by bytes as well as by count.</summary>
     private const long BytesMax = 64L * 1024 * 1024;
 
+    // A replica that keeps up is at one of this many last entries.
+    private const int RecentMax = 1024;
+
     private readonly object _gate = new();
+    private readonly HistoryPosition[] _recent = new HistoryPosition[RecentMax];
     private readonly Mailbox<FeedItem> _items = new(entriesMax, BytesMax, static item => item.Entry?.Payload.Length ?? 0);
     private LogPosition _last;
     private long _overruns;
@@ -36,7 +40,7 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
     /// <summary>The entries for replicas that receive a state.</summary>
     public TransferBacklog Backlog { get; } = new(BytesMax);
 
-    public void Add(LogEntry entry)
+    public void Add(LogEntry entry, UInt128? digest = null)
     {
         Backlog.Add(entry);
         var position = new LogPosition(entry.Index, entry.Term);
@@ -47,15 +51,26 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
         }
 
         // Update the position after queueing the entry, so that no beat announces an entry that is queued after the beat.
-        JumpTo(position);
+        JumpTo(position, digest);
     }
 
     /// <summary>Sets the last applied position without publishing the entries before it.</summary>
-    public void JumpTo(LogPosition position)
+    public void JumpTo(LogPosition position, UInt128? digest)
     {
         lock (_gate)
         {
             _last = position;
+            _recent[position.Index % RecentMax] = new HistoryPosition(Cluster: null, position, digest);
+        }
+    }
+
+    /// <summary>The term and the digest at an index, if it was applied recently; otherwise those of the last entry.</summary>
+    public HistoryPosition Recall(ulong index)
+    {
+        lock (_gate)
+        {
+            HistoryPosition recent = _recent[index % RecentMax];
+            return recent.Index == index ? recent : _recent[_last.Index % RecentMax];
         }
     }
 

@@ -1,10 +1,11 @@
 using SimGraph.Replication.Fanout.Wire;
+using SimGraph.Replication.Node;
 using SimGraph.Runtime.Messaging;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>Sends the feed's items over every PUB: the one that binds, and those that connect to other data centres.</summary>
-internal sealed class PublishLoop(PublishFeed feed, IReadOnlyList<IMessageSocket> publishers, int self, ReadOnlyMemory<byte> topic)
+internal sealed class PublishLoop(PublishFeed feed, IReadOnlyList<IMessageSocket> publishers, ReplicaNode node, ReadOnlyMemory<byte> topic)
 {
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -12,8 +13,9 @@ internal sealed class PublishLoop(PublishFeed feed, IReadOnlyList<IMessageSocket
         {
             while (feed.TryTake(out FeedItem item))
             {
+                int tag = ClusterTag.Of(node.Cluster);
                 await SendAsync(
-                    item.Entry is { } entry ? new EntryMessage(self, entry).Encode() : new BeatMessage(self, item.Last).Encode(),
+                    item.Entry is { } entry ? new EntryMessage(tag, entry).Encode() : new BeatMessage(tag, item.Last).Encode(),
                     cancellationToken);
             }
         }

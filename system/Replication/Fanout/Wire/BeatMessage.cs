@@ -3,7 +3,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A publisher's heartbeat, with its last applied position.</summary>
+/// <summary>A publisher's heartbeat, with its last applied position. The publisher is as in an <see cref="EntryMessage"/>.</summary>
 internal readonly record struct BeatMessage(int Publisher, LogPosition Last)
 {
     public byte[] Encode()

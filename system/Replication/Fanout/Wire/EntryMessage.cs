@@ -3,7 +3,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Wire;
 
-/// <summary>A committed entry.</summary>
+/// <summary>A committed entry. The publisher is a <see cref="ClusterTag"/>, or the id of an older member.</summary>
 internal readonly record struct EntryMessage(int Publisher, LogEntry Entry)
 {
     private const int HeadBytes = sizeof(int) + (2 * sizeof(ulong)) + 1;

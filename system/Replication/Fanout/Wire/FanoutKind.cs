@@ -16,4 +16,5 @@ internal enum FanoutKind : byte
     Refusal = 9,
     Forward = 10,
     ForwardReply = 11,
+    History = 12,
 }

@@ -1,5 +1,6 @@
 using SimGraph.Properties;
 using SimGraph.Replication.Backup;
+using SimGraph.Replication.Backup.Files;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
@@ -42,11 +43,25 @@ public sealed class StaleMemberTests
     public void A_following_backup_leaves_the_member_after_a_quiet_time() => FollowAndIsolate(idleSeconds: 30);
 
     [Fact]
-    public void The_member_does_not_hide_a_gap() => Run(flushEntries: 5, async (_, taker, isolate) =>
+    public void The_member_does_not_hide_a_gap() => Run(flushEntries: 5, async (harness, taker, isolate) =>
     {
         await taker.TakeAsync(None);
+
+        // By then, no member keeps its log for the backup.
+        await harness.Clock.DelayAsync(TimeSpan.FromMinutes(1), None);
         await isolate();
         await Assert.ThrowsAsync<BackupGapException>(() => taker.ContinueAsync(None));
+    });
+
+    [Fact]
+    public void A_member_with_another_state_at_the_end_of_the_backup_is_refused() => Run(flushEntries: 1_000, async (harness, taker, _) =>
+    {
+        await taker.TakeAsync(None);
+        var folder = new BackupFolder(harness.Disk, Folder);
+        await folder.PublishAsync(await folder.LoadAsync(None) with { EndDigest = 1 }, None);
+
+        BackupException refused = await Assert.ThrowsAsync<BackupException>(() => taker.ContinueAsync(None));
+        Assert.Contains("another state", refused.Message, StringComparison.Ordinal);
     });
 
     private static void FollowAndIsolate(int idleSeconds) => Run(flushEntries: 1_000, async (harness, taker, isolate) =>

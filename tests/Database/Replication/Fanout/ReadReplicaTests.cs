@@ -1,6 +1,7 @@
 // Runs a read replica in simulation against a publisher that the test scripts, to check which entries the replica applies and skips.
 
 using System.Text;
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Wire;
 using SimGraph.Replication.StateMachine;
@@ -23,7 +24,7 @@ public sealed class ReadReplicaTests
     [Fact]
     public void Entries_are_applied_in_order_and_repeated_ones_are_skipped() => Run(async scene =>
     {
-        await scene.PublishAsync(Entry(1), Entry(1), Entry(2), Entry(1), Entry(3));
+        await scene.PublishAsync(Entry(1), Entry(1), Entry(2), Entry(2), Entry(3));
         await scene.SettleAsync();
 
         Assert.Equal(new LogPosition(3, 1), scene.Replica.Status.Applied);
@@ -34,7 +35,7 @@ public sealed class ReadReplicaTests
     [Fact]
     public void A_gap_is_requested_and_the_entries_after_it_are_kept() => Run(async scene =>
     {
-        await scene.PublishAsync(Entry(1), Entry(4), Entry(3));
+        await scene.PublishAsync(Entry(1), Entry(3), Entry(4));
         await scene.SettleAsync();
         Assert.Equal(1ul, scene.Replica.Status.Applied.Index);
 
@@ -101,7 +102,38 @@ public sealed class ReadReplicaTests
         await scene.SettleAsync();
 
         Assert.Equal(new LogPosition(1, 5), scene.Replica.Status.Applied);
-        Assert.Equal(1, scene.Replica.Status.Malformed);
+        Assert.Contains("cannot be in one log", scene.Replica.Status.Conflict, StringComparison.Ordinal);
+    });
+
+    [Theory]
+    [InlineData(7, 5)]
+    [InlineData(8, 3)]
+    public void An_older_member_that_has_restarted_is_followed_only_if_its_first_entry_has_the_same_UID(ulong uid, ulong applied) =>
+        Run(async scene =>
+        {
+            await scene.PublishAsync(new EntryMessage(1, FirstEntry(uid: 7)).Encode(), Entry(2), Entry(3));
+            await scene.PublishAsync(new BeatMessage(1, default).Encode(), Entry(4));
+            await scene.AnswerEntriesAsync(from: 4, new LogEntry(4, 1, LogEntryKind.NoOperation, default));
+            await scene.AnswerEntriesAsync(from: 1, FirstEntry(uid));
+            await scene.SettleAsync();
+            await scene.PublishAsync(Entry(4), Entry(5));
+            await scene.SettleAsync();
+
+            Assert.Equal(applied, scene.Replica.Status.Applied.Index);
+            Assert.Equal(uid != 7, scene.Replica.Status.Conflict is not null);
+        });
+
+    [Fact]
+    public void The_state_of_an_older_member_of_another_cluster_is_not_installed() => Run(async scene =>
+    {
+        await scene.PublishAsync(new EntryMessage(1, FirstEntry(uid: 7)).Encode(), Entry(9));
+        ReadOnlyMemory<byte> membership = FirstEntry(uid: 8).Payload;
+        byte[] pair = [.. BitConverter.GetBytes(1), .. BitConverter.GetBytes(membership.Length), (byte)'V', .. membership.Span];
+        ulong request = (await scene.ReceiveCatchUpAsync()).Request;
+        await scene.AnswerAsync(new StateChunkMessage(request, new LogPosition(9, 1), 0, IsLast: false, 0, 0, pair).Encode());
+        await scene.SettleAsync();
+
+        Assert.Contains("0000000000000008", scene.Replica.Status.Conflict, StringComparison.Ordinal);
     });
 
     [Fact]
@@ -125,6 +157,10 @@ public sealed class ReadReplicaTests
         await scene.SettleAsync();
         Assert.Single(await scene.ListTablesAsync());
     });
+
+    private static LogEntry FirstEntry(ulong uid) => new(
+        1, 1, LogEntryKind.Membership,
+        new Membership([new Member(new NodeId(1), "n1:7000")], [], new ClusterUid(uid, IsOriginal: true)).Encode());
 
     private static byte[] Entry(ulong index, ulong term = 1) =>
         new EntryMessage(1, new LogEntry(index, term, LogEntryKind.NoOperation, default)).Encode();
@@ -179,6 +215,13 @@ public sealed class ReadReplicaTests
         public async Task AnswerAsync(byte[] payload) => await Router.SendAsync(new Message(Identity, payload), CancellationToken.None);
 
         public async Task<CatchUpRequest> ReceiveCatchUpAsync() => CatchUpRequest.Decode((await ReceiveAsync(FanoutKind.CatchUp)).Span);
+
+        public async Task AnswerEntriesAsync(ulong from, LogEntry entry)
+        {
+            CatchUpRequest request = await ReceiveCatchUpAsync();
+            Assert.Equal(from, request.FromIndex);
+            await AnswerAsync(new EntriesMessage(request.Request, [entry]).Encode());
+        }
 
         public async Task<ReportMessage> ReceiveReportAsync()
         {

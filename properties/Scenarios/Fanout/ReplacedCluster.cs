@@ -1,0 +1,261 @@
+// An operator replaces a cluster with another one of the same name, while a read replica and a forwarding client stay configured for it.
+// The second log has the same indexes and terms as the first, and is shorter, equally long or longer. Everything runs in one process, on
+// a machine without faults.
+
+using System.Collections.Immutable;
+using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Backup;
+using SimGraph.Replication.Client;
+using SimGraph.Replication.Fanout.Following;
+using SimGraph.Replication.Fanout.Forwarding;
+using SimGraph.Replication.Fanout.Health;
+using SimGraph.Replication.Fanout.Publishing;
+using SimGraph.Replication.Node;
+using SimGraph.Replication.StateMachine;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Storage;
+using SimGraph.Storage.Graph;
+using SimGraph.Storage.Log;
+
+namespace SimGraph.Properties.Fanout;
+
+/// <summary>Checks that a read replica holds the graph of one cluster, and is ready only if that is the cluster that it follows.</summary>
+internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
+{
+    private const string Name = "replaced";
+    private const string First = "first/node-1";
+    private const string Second = "second/node-1";
+    private const int FirstPort = 7300;
+    private const int OtherPort = 7310;
+    private static readonly NodeId Self = new(1);
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
+
+    private readonly HashSet<(LogPosition, UInt128)> _existed = [];
+    private IPlatform _platform = null!;
+    private Random _random = null!;
+    private (LogPosition, UInt128) _newest;
+    private (LogPosition, UInt128) _copy;
+    private ReadReplica? _replica;
+    private ulong _lastCreated;
+
+    private enum Replacement
+    {
+        Founded,
+        Restored,
+        RolledBack,
+    }
+
+    public async Task RunAsync(IPlatform platform, CancellationToken stop)
+    {
+        _platform = platform;
+        _random = platform.Random.Get("fanout.replaced");
+        var kind = (Replacement)_random.Next(3);
+        int port = _random.Next(3) == 0 ? OtherPort : FirstPort;
+        int writes = 3 + _random.Next(10);
+        var forwarder = new ForwardingClient(
+            platform, new ForwardingOptions { Name = "f", Targets = [new(At(FirstPort + 3), At(FirstPort + 2))], ReplyLimit = Interval });
+        try
+        {
+            await PrepareAsync(kind, stop);
+            await StartReplicaAsync(port, stop);
+            await ServeAsync(First, Name, FirstPort, async _ =>
+            {
+                await WriteAsync(forwarder.WriteAsync, writes, stop);
+                await UntilAsync(() => _copy == _newest, "fanout.no-convergence", "does not catch up with the first cluster", stop);
+            }, stop);
+            await (_random.Next(2) == 0 ? StartReplicaAsync(port, stop) : Task.CompletedTask);
+            await ServeAsync(Second, Name, port, async client =>
+            {
+                await WriteAsync(client.WriteAsync, writes + _random.Next(-2, 3), stop);
+
+                // A cluster that was rolled back looks like a lagging member, until its log is as long as the replica's.
+                if (kind != Replacement.RolledBack)
+                {
+                    await RequireVerdictAsync(stop);
+                    await WriteAsync(forwarder.WriteAsync, port == FirstPort ? 1 : 0, stop);
+                }
+
+                await WriteAsync(client.WriteAsync, writes, stop);
+                await RequireVerdictAsync(stop);
+            }, stop);
+        }
+        finally
+        {
+            await forwarder.StopAsync();
+            await (_replica?.StopAsync() ?? Task.CompletedTask);
+        }
+    }
+
+    public void Started(ReplicatedStateMachine state) => _copy = (state.Applied, state.Digest);
+
+    public void Applied(LogEntry entry, ReplicatedStateMachine state) => StateInstalled(state.Applied, state);
+
+    public void StateInstalled(LogPosition position, ReplicatedStateMachine state)
+    {
+        _copy = (position, state.Digest);
+        if (!_existed.Contains(_copy))
+        {
+            Fail("fanout.histories-mixed", $"the read replica has a graph at entry {position} that neither cluster has ever had");
+        }
+    }
+
+    /// <summary>Gives both clusters a common past, unless the second is founded on an empty folder.</summary>
+    private async Task PrepareAsync(Replacement kind, CancellationToken stop)
+    {
+        if (kind == Replacement.RolledBack)
+        {
+            await ServeAsync(First, Name, FirstPort, client => WriteAsync(client.WriteAsync, 2, stop), stop);
+            foreach (string part in (string[])["", "/log", "/state"])
+            {
+                await CopyFilesAsync(First + part, Second + part, stop);
+            }
+        }
+        else if (kind == Replacement.Restored)
+        {
+            await ServeAsync("origin", "origin", FirstPort, async client =>
+            {
+                await WriteAsync(client.WriteAsync, 2, stop);
+                await new BackupTaker(_platform, new BackupOptions { Addresses = [At(FirstPort)], ClusterId = "origin" }).TakeAsync(stop);
+            }, stop);
+            foreach (string folder in (string[])["first", "second"])
+            {
+                var options = new RestoreOptions { ClusterId = Name, Members = MembersAt(FirstPort), Folder = folder };
+                await BackupRestore.RestoreAsync(_platform, _platform.Disk, "backup", options, stop);
+            }
+        }
+    }
+
+    private async Task CopyFilesAsync(string from, string to, CancellationToken stop)
+    {
+        await _platform.Disk.CreateDirectoryAsync(to, stop);
+        foreach (string name in await _platform.Disk.ListAsync(from, stop))
+        {
+            if (await SmallFile.ReadAsync(_platform.Disk, $"{from}/{name}", 1 << 24, stop) is { } content)
+            {
+                await SmallFile.ReplaceAsync(_platform.Disk, $"{to}/{name}", content, stop);
+            }
+        }
+    }
+
+    /// <summary>Runs a cluster of one node during some work. It publishes on the three ports after <paramref name="port"/>.</summary>
+    private async Task ServeAsync(string folder, string name, int port, Func<GraphClient, Task> work, CancellationToken stop)
+    {
+        var cluster = new ClientOptions { Addresses = [At(FirstPort)], ClusterId = name };
+        var publisher = new CommittedPublisher(_platform, new PublisherOptions
+        {
+            PublishAddress = At(port + 1),
+            ControlAddress = At(port + 2),
+            ForwardAddress = At(port + 3),
+            Cluster = cluster,
+            BeatInterval = Interval,
+        });
+        var options = new ReplicaOptions
+        {
+            Self = Self,
+            Members = MembersAt(FirstPort),
+            ClusterId = name,
+            LogDirectory = $"{folder}/log",
+            FlushEntries = _random.Next(2) == 0 ? 4 : 1000,
+            State = new() { Tree = new() { Folder = $"{folder}/state" } },
+        };
+        var node = new ReplicaNode(_platform, options, publisher.Tap(new StateWatch(this)));
+        var client = new GraphClient(_platform, cluster);
+        _lastCreated = 0;
+        try
+        {
+            await node.StartAsync(stop);
+            await publisher.StartAsync(node, stop);
+            await work(client);
+        }
+        finally
+        {
+            await client.StopAsync();
+            await publisher.StopAsync();
+            await node.StopAsync();
+        }
+    }
+
+    private async Task StartReplicaAsync(int secondPort, CancellationToken stop)
+    {
+        await (_replica?.StopAsync() ?? Task.CompletedTask);
+        var options = new ReadReplicaOptions
+        {
+            Name = "r",
+            ClusterId = Name,
+            Sources = [.. new[] { FirstPort, secondPort }.Distinct().Select(port => new FanoutSource(At(port + 1), At(port + 2)))],
+            FlushEntries = 2,
+            ReportInterval = Interval,
+
+            // With the longer limit, the sockets reconnect to the second cluster before the replica notices any silence.
+            SilenceLimit = Interval * (_random.Next(2) == 0 ? 3 : 25),
+            State = new() { Tree = new() { Folder = "replica/state" } },
+        };
+        _replica = new ReadReplica(_platform, options, this);
+        await _replica.StartAsync(stop);
+    }
+
+    private async Task WriteAsync(Func<GraphCommand, CancellationToken, Task<GraphOutcome>> write, int count, CancellationToken stop)
+    {
+        for (int written = 0; written < count;)
+        {
+            try
+            {
+                var create = new CreateNode(LabelSet.Of($"label-{_random.Next()}"), PropertyMap.Empty);
+                ulong created = (await write(new GraphCommand(create), stop)).Results[0].Element.Value;
+                if (created <= _lastCreated)
+                {
+                    Fail("fanout.answer-of-another-write", $"a write reports the new node {created}, which an earlier write has created");
+                }
+
+                _lastCreated = created;
+                written++;
+            }
+            catch (OutcomeUnknownException) when (!stop.IsCancellationRequested)
+            {
+                // A forward was lost while the sockets reconnected, and then its session turned out to be gone.
+            }
+        }
+    }
+
+    private Task RequireVerdictAsync(CancellationToken stop) => UntilAsync(
+        () => _copy == _newest || _replica!.Status is { Conflict: not null, Health: ReplicaHealth.None },
+        "fanout.other-cluster-unnoticed", "neither has the graph of the second cluster nor reports a conflict", stop);
+
+    private async Task UntilAsync(Func<bool> holds, string check, string problem, CancellationToken stop)
+    {
+        for (TimeSpan waited = TimeSpan.Zero; !holds() && waited < Timeout; waited += Interval)
+        {
+            await _platform.Clock.DelayAsync(Interval, stop);
+        }
+
+        if (!holds())
+        {
+            Fail(check, $"the read replica {problem}: {_replica!.Status}");
+        }
+    }
+
+    private NetworkAddress At(int port) => new(machine.Name, port);
+
+    private ImmutableSortedDictionary<NodeId, NetworkAddress> MembersAt(int port) =>
+        ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(Self, At(port));
+
+    private void Fail(string check, string message) => machine.World.Fail(
+        ViolationClass.Safety, check, message, "a consumer of the log checks the cluster's identity and the term, not only the index.");
+
+    private sealed class StateWatch(ReplacedCluster owner) : ReplicaTap(inner: null)
+    {
+        public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => Reached(state);
+
+        public override void Applied(LogEntry entry, ReplicatedStateMachine state) => Reached(state);
+
+        private void Reached(ReplicatedStateMachine state)
+        {
+            owner._newest = (state.Applied, state.Digest);
+            owner._existed.Add(owner._newest);
+        }
+    }
+}
