@@ -1,7 +1,6 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
-using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Audit;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
@@ -23,10 +22,6 @@ internal static class DiskFailures
         FailedDirectoryFlushPartsPerMillion = faults.Rate("disk.failed-directory-flush", 50_000),
         MetadataErrorPartsPerMillion = faults.Rate("disk.metadata-error", 20_000),
     };
-
-    /// <summary>True if a write timed out while it waited for a flush or a compaction, in a process whose tasks were starved.</summary>
-    public static bool IsStallByStarvation(Machine machine, Exception exception) =>
-        machine.Process?.StarvedTime > TimeSpan.Zero && exception.GetBaseException() is LsmStalledException;
 
     /// <summary>True if the exception, or one of its causes, indicates a disk failure. A failed call never damages durable data.</summary>
     public static bool Explain(Exception exception)

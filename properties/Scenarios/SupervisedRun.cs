@@ -50,7 +50,7 @@ internal abstract class SupervisedRun(World world, IPlatform harness, IScriptedP
         Machine machine = World.AddMachine(name, StrictMachines.Options with { Disk = disk with { Flush = flush ?? disk.Flush } });
         machine.ExpectsFailure = exception =>
         {
-            if (!(DisksFail && DiskFailures.Explain(exception)) && !DiskFailures.IsStallByStarvation(machine, exception))
+            if (!(DisksFail && DiskFailures.Explain(exception)))
             {
                 return false;
             }

@@ -7,21 +7,16 @@ namespace SimGraph.Properties.Cluster;
 /// <summary>The damaged files of a node's data folder, and whether the node has reported one.</summary>
 internal sealed class NodeDamage(string logDirectory)
 {
-    private bool _isOutsideLog;
+    private readonly List<string> _files = [];
 
-    public bool Exists { get; private set; }
+    public bool Exists => _files.Count > 0;
 
     /// <summary>True once the node has ended, or refused to start, because of the damage.</summary>
     public bool IsReported { get; private set; }
 
-    /// <summary>A node reads its whole log when it starts, but it may come across a damaged table at any later time.</summary>
-    public bool NeedsNewFolder => IsReported || _isOutsideLog;
+    private bool IsOutsideLog => _files.Exists(path => !path.StartsWith($"{logDirectory}/", StringComparison.Ordinal));
 
-    public void Add(string path)
-    {
-        Exists = true;
-        _isOutsideLog |= !path.StartsWith($"{logDirectory}/", StringComparison.Ordinal);
-    }
+    public void Add(string path) => _files.Add(path);
 
     /// <summary>Returns true, and records the report, if the damage explains why the node has ended.</summary>
     public bool TryExplain(Exception exception)
@@ -31,9 +26,14 @@ internal sealed class NodeDamage(string logDirectory)
         return explains;
     }
 
-    public void Clear() => Exists = IsReported = _isOutsideLog = false;
+    public void Clear()
+    {
+        _files.Clear();
+        IsReported = false;
+    }
 
     private bool NamesDamage(Exception exception) =>
-        exception is LogCorruptException || (_isOutsideLog && exception is (LsmCorruptException or DataFolderException))
+        exception is LogCorruptException || (IsOutsideLog && exception is DataFolderException)
+            || (exception is LsmCorruptException damage && _files.Contains(damage.File))
             || (exception.InnerException is { } cause && NamesDamage(cause));
 }

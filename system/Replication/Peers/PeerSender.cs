@@ -9,7 +9,6 @@
 // reports; Watch aborts stalled connections. Fault model: connections may be refused, hang, break in mid-frame or go silent, and the wrong
 // node may answer.
 
-using System.Runtime.ExceptionServices;
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Folder;
@@ -58,7 +57,6 @@ internal sealed partial class PeerSender
     private bool _connectedBefore;
     private int _failedAttempts;
     private volatile string? _refusal;
-    private volatile ExceptionDispatchInfo? _damage;
 
     public PeerSender(
         IPlatform platform, ReplicaOptions options, NodeId peer, NetworkAddress? address, PeerDirectory directory, FolderGuard folders,
@@ -144,7 +142,6 @@ internal sealed partial class PeerSender
     }
 
     /// <summary>Returns and clears the report accumulated since the last call.</summary>
-    /// <exception cref="Storage.Lsm.LsmCorruptException">This node's state is damaged.</exception>
     public PeerReport TakeReport()
     {
         // Lock-free fast path, because the loop calls this in every turn.
@@ -155,7 +152,6 @@ internal sealed partial class PeerSender
 
         lock (_gate)
         {
-            _damage?.Throw();
             var report = new PeerReport(_unreachable, _delivered);
             _unreachable = false;
             _delivered = null;

@@ -115,7 +115,9 @@ public sealed class ReplicatedStateMachine
         options.Validate();
         LsmOptions treeOptions = options.Tree with
         {
-            KeyBytesMax = WriteBatch.KeyBytesMax, ValueBytesMax = Math.Max(options.Tree.ValueBytesMax, ValueBytesMin),
+            KeyBytesMax = WriteBatch.KeyBytesMax,
+            ValueBytesMax = Math.Max(options.Tree.ValueBytesMax, ValueBytesMin),
+            WaitsForSlowWork = true,
         };
         LsmTree tree = await LsmTree.OpenAsync(platform, owner, treeOptions, cancellationToken);
         try
@@ -198,7 +200,8 @@ public sealed class ReplicatedStateMachine
     /// </summary>
     public async Task FlushAsync(CancellationToken cancellationToken) => await _tree.FlushAsync(cancellationToken);
 
-    /// <summary>Throws if the state's disk has failed permanently, which requires a restart.</summary>
+    /// <summary>Throws if the state's disk has failed permanently, or any reader has found a damaged table.</summary>
+    /// <exception cref="LsmCorruptException">A table is damaged.</exception>
     /// <exception cref="LsmFailedException">The tree has failed.</exception>
     public void ThrowIfFailed() => _tree.ThrowIfFailed();
 
@@ -215,6 +218,9 @@ public sealed class ReplicatedStateMachine
         Invariant.Check(pinned.Sequence == AppliedIndex, "the frozen state is the applied state");
         return new FrozenState(Applied, Membership, _tree, pinned);
     }
+
+    /// <summary>Opens a cursor over all pairs, for checks. Callable from any task.</summary>
+    internal LsmCursor OpenCursor() => _tree.OpenCursor(LsmRange.All, at: null);
 
     /// <summary>Starts staging a state that a leader sends. Callable from any task.</summary>
     internal StagedState BeginReceive(LogPosition position, long bytesMax)

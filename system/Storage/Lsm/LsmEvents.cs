@@ -27,7 +27,7 @@ internal static partial class LsmEvents
         Message = "Tree '{Folder}': a compaction failed without changing anything and is retried in {Delay}")]
     public static partial void LogCompactionFailed(ILogger logger, Exception exception, string folder, TimeSpan delay);
 
-    [LoggerMessage(EventId = 2046, Level = LogLevel.Warning, Message = "{File}: could not be deleted; the next start retries")]
+    [LoggerMessage(EventId = 2046, Level = LogLevel.Warning, Message = "{File}: could not be deleted; the deletion is retried")]
     public static partial void LogDeleteFailed(ILogger logger, Exception exception, string file);
 
     [LoggerMessage(EventId = 2047, Level = LogLevel.Critical,
@@ -39,4 +39,10 @@ internal static partial class LsmEvents
 
     [LoggerMessage(EventId = 2049, Level = LogLevel.Error, Message = "{File}: could not be written and is written again in {Delay}")]
     public static partial void LogManifestFailed(ILogger logger, Exception exception, string file, TimeSpan delay);
+
+    [LoggerMessage(EventId = 2050, Level = LogLevel.Critical, Message = "{File} is damaged, so its tree accepts no more writes")]
+    public static partial void LogDamaged(ILogger logger, Exception exception, string file);
+
+    [LoggerMessage(EventId = 2051, Level = LogLevel.Debug, Message = "Tree '{Folder}': compacting to free about {Bytes} bytes")]
+    public static partial void LogReclaiming(ILogger logger, string folder, long bytes);
 }

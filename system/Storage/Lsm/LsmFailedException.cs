@@ -1,7 +1,7 @@
 namespace SimGraph.Storage.Lsm;
 
 /// <summary>
-/// A write or flush failed, so the content of the tree's disk is unknown and the tree accepts no more writes. The process must restart, and
-/// recover from what the disk actually holds.
+/// The tree accepts no more writes. Either a write or flush failed, so that the process must restart and recover from what the disk
+/// actually holds, or a reader has found damage, which is then the inner exception.
 /// </summary>
 public sealed class LsmFailedException(string message, Exception? innerException = null) : LsmException(message, innerException);

@@ -75,6 +75,15 @@ public sealed record LsmOptions
     /// <summary>How long a stop waits for disk calls that are in progress. Default 4 s.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(4);
 
+    /// <summary>Time from a change to the next estimate of the garbage in the tables.</summary>
+    internal TimeSpan SurveyInterval { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// Whether <see cref="StallLimit"/> applies only while flushes or compactions keep failing, and not while they are merely slow. For an
+    /// owner that cannot refuse a write.
+    /// </summary>
+    internal bool WaitsForSlowWork { get; init; }
+
     internal TableOptions Tables => new() { BlockBytes = BlockBytes, BloomBitsPerKey = BloomBitsPerKey, Compress = Compress };
 
     public void Validate()

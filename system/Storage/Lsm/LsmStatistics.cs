@@ -46,7 +46,7 @@ public sealed record LsmStatistics
     /// <summary>Bytes of tables written by compactions.</summary>
     public long BytesCompactedWritten { get; init; }
 
-    /// <summary>Flushes and compactions that failed and were or will be retried.</summary>
+    /// <summary>Flushes, compactions and deletions of files that failed and were or will be retried.</summary>
     public long FailedAttempts { get; init; }
 
     /// <summary>Writes that had to wait for room.</summary>

@@ -99,6 +99,7 @@ public sealed partial class LsmTree
         _core.ThrowIfNotWritable();
         ulong sequence = _core.LastSequence;
         ulong durable = _core.DurableSequence;
+        long failures = _core.Counters.Failures;
         while (durable < sequence)
         {
             // Each flushed memtable counts as progress and restarts the timeout.
@@ -109,8 +110,7 @@ public sealed partial class LsmTree
             }
             catch (OperationCanceledException) when (deadline.Expired)
             {
-                throw new LsmStalledException(
-                    _core.Options.Folder, _core.Options.StallLimit, _core.FlushTrouble ?? "the flush is slow");
+                ThrowUnlessWaiting(failures, _core.FlushTrouble ?? "the flush is slow");
             }
         }
     }
@@ -178,37 +178,54 @@ public sealed partial class LsmTree
         _core.Platform.Probes.Reachable("lsm.stalled");
         TimeProvider clock = _core.Platform.Clock;
         TimeSpan start = clock.Elapsed();
-        using Deadline deadline = Deadline.After(clock, _core.Options.StallLimit, cancellationToken);
+        long failures = _core.Counters.Failures;
         try
         {
-            while (true)
+            while (await WaitForRoomAsync(bytes, cancellationToken) is { } reason)
             {
-                long seen = _core.Changes.Count;
-                _core.ThrowIfNotWritable();
-                if (TryMakeRoom(bytes) is null)
-                {
-                    return;
-                }
-
-                try
-                {
-                    await _core.Changes.WaitBeyondAsync(seen, deadline.Token);
-                }
-                catch (OperationCanceledException) when (deadline.Expired)
-                {
-                    // Check once more, because the reason may now be more specific.
-                    if (TryMakeRoom(bytes) is { } lastReason)
-                    {
-                        throw new LsmStalledException(_core.Options.Folder, _core.Options.StallLimit, lastReason);
-                    }
-
-                    return;
-                }
+                ThrowUnlessWaiting(failures, reason);
             }
         }
         finally
         {
             _core.Counters.AddStall(clock.Elapsed() - start);
         }
+    }
+
+    // Returns null once there is room, or the reason why there is none at the time limit.
+    private async ValueTask<string?> WaitForRoomAsync(long? bytes, CancellationToken cancellationToken)
+    {
+        using Deadline deadline = Deadline.After(_core.Platform.Clock, _core.Options.StallLimit, cancellationToken);
+        while (true)
+        {
+            long seen = _core.Changes.Count;
+            _core.ThrowIfNotWritable();
+            if (TryMakeRoom(bytes) is null)
+            {
+                return null;
+            }
+
+            try
+            {
+                await _core.Changes.WaitBeyondAsync(seen, deadline.Token);
+            }
+            catch (OperationCanceledException) when (deadline.Expired)
+            {
+                // Check once more, because the reason may now be more specific.
+                return TryMakeRoom(bytes);
+            }
+        }
+    }
+
+    // Time alone proves nothing, because the process may have been paused or starved. Nor does one failure whose retry is slow.
+    private void ThrowUnlessWaiting(long failuresBefore, string reason)
+    {
+        bool keepsFailing = _core.HasTrouble && _core.Counters.Failures > failuresBefore + 1;
+        if (keepsFailing || !_core.Options.WaitsForSlowWork)
+        {
+            throw new LsmStalledException(_core.Options.Folder, _core.Options.StallLimit, reason);
+        }
+
+        LsmEvents.LogStalled(_core.Logger, _core.Options.Folder, reason);
     }
 }

@@ -4,10 +4,11 @@
 // the versions that open snapshots see, so an abandoned snapshot is a leak. A full disk stalls writes until their time limit.
 //
 // Structure: writes go into a memtable; a full memtable is closed and flushed to a level-0 table; compaction moves tables down. TreeCore
-// holds the current state, ManifestWriter makes versions durable, and three tasks in the tree's scope do the rest: "flush", "compact", and
-// "keep", which deletes unused tables and closes all files at the end.
+// holds the current state, ManifestWriter makes versions durable, and four tasks in the tree's scope do the rest: "flush", "compact",
+// "reclaim", which requests compactions of garbage, and "keep", which deletes unused tables and closes all files at the end.
 //
-// Faults: see FlushWorker, CompactionWorker and ManifestWriter. Reads continue after a failure; writes do not.
+// Faults: see FlushWorker, CompactionWorker and ManifestWriter. Damage that any read finds fails the tree too. Reads continue after a
+// failure; writes do not.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -71,7 +72,8 @@ public sealed partial class LsmTree
             try
             {
                 await TreeFolder.DeleteAsync(core, orphans, cancellationToken);
-                var tree = new LsmTree(core, new OpenTables(platform, options), manifest, owner.CreateChild("lsm"));
+                var openTables = new OpenTables(platform, options, core.ReportDamage);
+                var tree = new LsmTree(core, openTables, manifest, owner.CreateChild("lsm"));
                 tree.Start(manifest);
                 int tables = CountOf(recovered.Version);
                 LsmEvents.LogOpened(
@@ -91,15 +93,18 @@ public sealed partial class LsmTree
     }
 
     /// <summary>
-    /// Throws if the tree accepts no more writes because its disk failed. Reads and the memtable do not notice such a failure, so an idle
-    /// caller must check here.
+    /// Throws if the tree accepts no more writes because its disk failed or a reader found damage. Other reads and the memtable do not
+    /// notice such a failure, so an idle caller must check here.
     /// </summary>
+    /// <exception cref="LsmCorruptException">A table is damaged.</exception>
     /// <exception cref="LsmFailedException">The tree has failed.</exception>
     public void ThrowIfFailed()
     {
         if (_core.Failure is { } failure)
         {
-            throw new LsmFailedException(failure.Message, failure);
+            throw failure.InnerException is LsmCorruptException damage
+                ? new LsmCorruptException(damage.File, damage.Offset, damage.Reason)
+                : new LsmFailedException(failure.Message, failure);
         }
     }
 
@@ -189,7 +194,7 @@ public sealed partial class LsmTree
         TreeState state = _core.HoldState(out _);
         try
         {
-            return await TreeVerifier.VerifyAsync(_openTables, state.Version, cancellationToken);
+            return await TreeVerifier.VerifyAsync(_core, _openTables, state.Version, cancellationToken);
         }
         finally
         {
@@ -215,5 +220,6 @@ public sealed partial class LsmTree
         ScopedTask[] workers = [_scope.Run("flush", flush.RunAsync), _scope.Run("compact", _compaction.RunAsync)];
         var keeper = new TreeMaintenance(_core, _openTables, manifest, _operations, workers);
         _scope.Run("keep", keeper.RunAsync);
+        _scope.Run("reclaim", new ReclaimWorker(_core, _openTables, _operations, _compaction, FlushAsync).RunAsync);
     }
 }

@@ -1,3 +1,4 @@
+using SimGraph.Replication.Node;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
@@ -9,6 +10,7 @@ namespace SimGraph.Tests.Replication;
 public sealed class FailedStateTests
 {
     private const int FlushEntries = 8;
+    private static readonly TimeSpan StallLimit = TimeSpan.FromSeconds(1);
 
     // The failed follower applies nothing, and the leader's heartbeats keep resetting its election timer. It is restarted only if it exits.
     [Fact]
@@ -18,14 +20,7 @@ public sealed class FailedStateTests
         {
             Machine follower = cluster.Machines[3];
             follower.Crash();
-            await cluster.UseAsync(async (client, _) =>
-            {
-                var create = new GraphCommand(new CreateNode(LabelSet.Of("item"), PropertyMap.Empty));
-                for (int i = 0; i < 5 * FlushEntries; i++)
-                {
-                    await client.WriteAsync(create, CancellationToken.None);
-                }
-            });
+            await WriteAsync(cluster);
             cluster.Boot(3);
             await cluster.World.Trace.Triggers.WhenAsync("repl.snapshot-begun", skip: 0, [.. cluster.Machines.Values], default);
             follower.Disk.FailNext(DiskFaultKind.FailedDirectoryFlush);
@@ -34,4 +29,36 @@ public sealed class FailedStateTests
         },
         static options => options with { FlushEntries = FlushEntries },
         chancePoints: false);
+
+    [Fact]
+    public void A_node_outwaits_a_flush_that_is_slower_than_the_stall_limit() => SimulatedCluster.Run(
+        size: 3,
+        async cluster =>
+        {
+            int leader = await cluster.LeaderAsync();
+            int slow = (leader % 3) + 1;
+            cluster.Machines[slow].Disk.StallFor(StallLimit * 20, "state");
+            await WriteAsync(cluster);
+            await cluster.DelayAsync(StallLimit * 10);
+            Assert.True(cluster.Nodes[slow].Status.AppliedIndex < cluster.Nodes[leader].Status.AppliedIndex);
+            await cluster.DelayAsync(StallLimit * 20);
+            Assert.False(cluster.Nodes[slow].Completion.IsCompleted);
+            Assert.Equal(cluster.Nodes[leader].Status.AppliedIndex, cluster.Nodes[slow].Status.AppliedIndex);
+        },
+        WithSmallMemtables,
+        chancePoints: false);
+
+    private static ReplicaOptions WithSmallMemtables(ReplicaOptions options) => options with
+    {
+        State = new() { Tree = options.State.Tree with { MemtableBytes = 1 << 10, ImmutableMemtablesMax = 1, StallLimit = StallLimit } },
+    };
+
+    private static Task WriteAsync(SimulatedCluster cluster) => cluster.UseAsync(static async (client, _) =>
+    {
+        var create = new GraphCommand(new CreateNode(LabelSet.Of("item"), PropertyMap.Empty));
+        for (int i = 0; i < 5 * FlushEntries; i++)
+        {
+            await client.WriteAsync(create, CancellationToken.None);
+        }
+    });
 }

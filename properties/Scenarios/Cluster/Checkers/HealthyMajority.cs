@@ -40,9 +40,9 @@ internal sealed class HealthyMajority
     /// <summary>A late change of the membership may take the quorum away, and a slow leader gives followers no reason to vote.</summary>
     public bool MustProgress => HasQuorum && !(_outage is { MayKeepLeader: true } && Leader is { } leader && _faulty.Contains(leader));
 
-    /// <summary>The members that must catch up. One with a new or damaged disk, or an unknown address needs the operator first.</summary>
+    /// <summary>The members that must catch up. One with a new disk, reported damage or an unknown address needs the operator.</summary>
     public IEnumerable<ClusterNode> Members => _cluster.Members.Except(_faulty)
-        .Where(static node => node is { LostFolder: 0, HasUnreportedMove: false, Damage.NeedsNewFolder: false })
+        .Where(static node => node is { LostFolder: 0, HasUnreportedMove: false, Damage.IsReported: false })
         .Where(node => !IsCutFromWorkingLeader(node));
 
     private bool HasQuorum => _cluster.HasMajority(node => !_faulty.Contains(node));

@@ -13,7 +13,6 @@ internal static class ClusterOptionRanges
 {
     public const string StopLimit = "Replica.StopLimit";
     public const string SnapshotBytesMax = "Replica.SnapshotBytesMax";
-    public const string StallLimit = "Tree.StallLimit";
     public const string MemtableBytes = "Tree.MemtableBytes";
 
     private const int FrameHeadBytes = 64 * 1024;

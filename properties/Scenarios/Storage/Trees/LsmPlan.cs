@@ -25,9 +25,10 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
 
     /// <summary>
     /// The tree's effective options. The level count is persisted, so it must stay the same across restarts even when other options change.
+    /// Surveys are as frequent as retries, so that they overlap the operations of some plans.
     /// </summary>
     [JsonIgnore]
-    public LsmOptions TreeOptions => Options with { LevelCount = 4 };
+    public LsmOptions TreeOptions => Options with { LevelCount = 4, SurveyInterval = Options.RetryDelay };
 
     public static LsmPlan Draw(Random random, StorageSize size)
     {

@@ -60,21 +60,22 @@ internal sealed class LsmRecovery(LsmOptions options)
     }
 
     /// <summary>Opens the tree after a bit flip. Returns true if the damage was detected, false if it is harmless.</summary>
-    /// <exception cref="StorageViolationException">Damaged bytes were accepted as valid.</exception>
-    public async Task<bool> CheckRottenAsync(IPlatform platform, TreeExpectation expected, CancellationToken stop)
+    /// <exception cref="StorageViolationException">Damaged bytes were accepted as valid, or only their reader learned of them.</exception>
+    public async Task<bool> CheckRottenAsync(IPlatform platform, TreeExpectation expected, string path, CancellationToken stop)
     {
         await using var scope = new TaskScope(platform.Tasks, "rot");
         LsmTree? tree = null;
         try
         {
             tree = await LsmTree.OpenAsync(platform, scope, options, stop);
-            if (!(await tree.VerifyAsync(stop)).IsGood)
+            TreeContent content = expected.Find(tree.DurableSequence).Content;
+            if (!await FindsDamageAsync(tree, content, firstReader: path.Sum(static letter => letter), stop))
             {
-                return true;
+                return false;
             }
 
-            await TreeInspector.CheckAsync(tree, expected.Find(tree.DurableSequence).Content, null, stop);
-            return false;
+            RequireFailed(tree, path);
+            return true;
         }
         catch (LsmCorruptException)
         {
@@ -84,6 +85,49 @@ internal sealed class LsmRecovery(LsmOptions options)
         {
             await (tree?.StopAsync() ?? Task.CompletedTask);
         }
+    }
+
+    // Each kind of reader comes first for some files.
+    private static async Task<bool> FindsDamageAsync(LsmTree tree, TreeContent content, int firstReader, CancellationToken stop)
+    {
+        try
+        {
+            await ((firstReader % 4) switch
+            {
+                0 => TreeInspector.CheckGetsAsync((key, token) => tree.GetAsync(key, null, token), content, stop),
+                1 => TreeInspector.ScanAsync(tree, content, backward: false, stop),
+                2 => tree.CompactAsync(LsmRange.All, stop),
+                _ => Task.CompletedTask,
+            });
+            if (!(await tree.VerifyAsync(stop)).IsGood)
+            {
+                return true;
+            }
+
+            await TreeInspector.CheckAsync(tree, content, null, stop);
+            return false;
+        }
+        catch (LsmException exception) when (exception.GetBaseException() is LsmCorruptException)
+        {
+            return true;
+        }
+    }
+
+    private static void RequireFailed(LsmTree tree, string path)
+    {
+        try
+        {
+            tree.ThrowIfFailed();
+        }
+        catch (LsmCorruptException damage)
+        {
+            if (damage.File == path)
+            {
+                return;
+            }
+        }
+
+        throw new StorageViolationException("lsm.damage-not-reported", $"a reader found {path} damaged, but the tree does not say so");
     }
 
     private static async Task<TreeExpectation> ApplyNextAsync(

@@ -10,7 +10,7 @@ internal sealed class LsmSubject : IStorageSubject
     public IReadOnlyList<string> RequiredProbes { get; } =
     [
         RotExplorer.NoticedProbe, "lsm.compacted", "lsm.flush-failed", "lsm.flushed", "lsm.manifest-begun", "lsm.moved-down",
-        "lsm.orphan-removed", "lsm.stalled",
+        "lsm.orphan-removed", "lsm.reclaimed", "lsm.stalled",
     ];
 
     public WorkloadPlan Draw(Random random, StorageSize size) => LsmPlan.Draw(random, size);

@@ -1,7 +1,7 @@
 // Crash tests of the LSM tree. The tree has no log, so the history of batches in the expectation stands in for its owner's log. The tree
 // must open with at least the sequence that it reported durable, hold exactly the batches up to that sequence, and accept the later ones
-// again. Batches are atomic; snapshots and cursors keep their view whatever happens meanwhile; no write is accepted after a failure; and a
-// stop leaves no unreferenced file.
+// again. Batches are atomic; snapshots and cursors keep their view whatever happens meanwhile; no write is accepted after a failure; and an
+// idle tree's files are bounded by its live data.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -69,6 +69,11 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
             _expectation = _expectation.Found(found);
             _tree = tree;
             await PerformAsync(tree, platform, prompt, stop);
+            if (!plan.StopsBusy && !_failed)
+            {
+                await _readers.ReleaseAsync();
+                await new IdleTreeSpace(tree, platform, plan.TreeOptions).CheckAsync(_expectation, stop);
+            }
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -99,7 +104,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
     }
 
     public Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
-        new LsmRecovery(plan.TreeOptions).CheckRottenAsync(platform, (TreeExpectation)expectation, stop);
+        new LsmRecovery(plan.TreeOptions).CheckRottenAsync(platform, (TreeExpectation)expectation, path, stop);
 
     // True for a cancellation or a disk failure. Corruption is never expected, because durable data stays intact.
     private static bool IsQuiet(Exception exception, CancellationToken stop) =>

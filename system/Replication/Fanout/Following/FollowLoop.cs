@@ -67,6 +67,8 @@ internal sealed partial class FollowLoop(
             {
                 while (inbox.TryReceive(out FollowInput input))
                 {
+                    // An idle replica applies nothing, so nothing else reports that its tree has failed.
+                    Machine.ThrowIfFailed();
                     await TakeAsync(input, cancellationToken);
                     published.Show(Machine, _known);
                 }

@@ -59,7 +59,7 @@ internal sealed class CompactionWorker(TreeCore core, OpenTables openTables, Man
                 }
             }
         }
-        catch (LsmFailedException)
+        catch (LsmException) when (core.Failure is not null)
         {
             // Already reported where it occurred.
         }
@@ -145,7 +145,7 @@ internal sealed class CompactionWorker(TreeCore core, OpenTables openTables, Man
 
                 outputs = written;
             }
-            catch (Exception exception) when (exception is DiskException or LsmCorruptException)
+            catch (DiskException exception)
             {
                 core.Counters.AddFailure();
                 NoteTrouble(exception);

@@ -12,15 +12,18 @@ internal sealed class TableBlock
 {
     private readonly string _file;
     private readonly long _fileOffset;
+    private readonly Action<LsmCorruptException>? _onDamage;
 
     /// <param name="file">Path of the table, for messages.</param>
     /// <param name="fileOffset">Offset of the block in the table, for messages.</param>
     /// <param name="array">Holds the payload; must not be changed afterwards.</param>
     /// <param name="start">Where the payload begins in the array.</param>
     /// <param name="length">Length of the payload.</param>
+    /// <param name="onDamage">Called with damage in the block, before it is thrown.</param>
     /// <exception cref="LsmCorruptException">The restart points are invalid.</exception>
-    public TableBlock(string file, long fileOffset, byte[] array, int start, int length)
+    public TableBlock(string file, long fileOffset, byte[] array, int start, int length, Action<LsmCorruptException>? onDamage = null)
     {
+        _onDamage = onDamage;
         _file = file;
         _fileOffset = fileOffset;
         Array = array;
@@ -183,7 +186,12 @@ internal sealed class TableBlock
     }
 
     /// <summary>Creates a corruption exception that gives this block's location.</summary>
-    public LsmCorruptException NewDamage(string reason) => new(_file, _fileOffset, $"a data block: {reason}");
+    public LsmCorruptException NewDamage(string reason)
+    {
+        var damage = new LsmCorruptException(_file, _fileOffset, $"a data block: {reason}");
+        _onDamage?.Invoke(damage);
+        return damage;
+    }
 
     private static int OrderOf(ReadOnlySpan<byte> entry, ReadOnlySpan<byte> target, out int common)
     {

@@ -111,6 +111,20 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
         }
     }
 
+    /// <summary>Moves to the version that occupies an offset in the data blocks; in a compressed block, the proportional offset.</summary>
+    public async ValueTask SeekToOffsetAsync(long offset, CancellationToken cancellationToken)
+    {
+        int index = reader.Index.BlockAt(offset);
+        ShowNothing();
+        TableBlock block = await LoadAsync(index, cancellationToken);
+        EnterBlock(index, block);
+        long position = block.Start + ((offset - reader.Index.OffsetOf(index)) * (block.End - block.Start) / reader.Index.BytesOf(index));
+        while (_next <= position)
+        {
+            StepForward(block);
+        }
+    }
+
     public override bool TryMoveNext()
     {
         Invariant.Check(IsValid, "a cursor that points at nothing was moved");
@@ -269,10 +283,10 @@ internal sealed class TableCursor(TableReader reader, bool fillCache) : EntryCur
             return present;
         }
 
-        // A cursor that bypasses the cache is scanning, so it reads far ahead at once. One that fills the cache may need only a single
-        // block.
+        // A cursor that bypasses the cache and begins at the start is scanning, so it reads far ahead at once. Any other may need only a
+        // single block.
         bool isSequential = _ahead.Length > 0 && index == _aheadFirst + _ahead.Length;
-        _aheadBlocks = !fillCache ? RunBlocksMax : isSequential ? Math.Min(2 * _aheadBlocks, RunBlocksMax) : 1;
+        _aheadBlocks = !fillCache && index == 0 ? RunBlocksMax : isSequential ? Math.Min(2 * _aheadBlocks, RunBlocksMax) : 1;
         int count = 1;
         long bytes = reader.Index.BytesOf(index);
         while (count < _aheadBlocks

@@ -19,6 +19,9 @@ internal sealed class TableIndex
     /// <summary>Number of data blocks.</summary>
     public int Count => _separators.Length;
 
+    /// <summary>Length of all data blocks.</summary>
+    public long DataBytes => Count == 0 ? 0 : OffsetOf(Count - 1) + BytesOf(Count - 1);
+
     /// <summary>Parses an index; returns null if the payload is invalid for data of this length.</summary>
     public static TableIndex? TryRead(ReadOnlyMemory<byte> payload, long dataBytes)
     {
@@ -84,6 +87,18 @@ internal sealed class TableIndex
         }
 
         return _separators.Length == 0 ? -1 : low;
+    }
+
+    /// <summary>Returns the block that holds an offset below <see cref="DataBytes"/>.</summary>
+    public int BlockAt(long offset)
+    {
+        int block = 0;
+        while (OffsetOf(block) + BytesOf(block) <= offset)
+        {
+            block++;
+        }
+
+        return block;
     }
 
     private bool IsOrdered()

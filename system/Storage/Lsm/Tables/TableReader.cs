@@ -35,6 +35,9 @@ internal sealed class TableReader : IAsyncDisposable
     /// <summary>Whether reads that fill the cache yield their thread first: on Unix, a file read blocks its thread.</summary>
     public bool YieldsBeforeReads { get; set; }
 
+    /// <summary>Called with damage that any read finds, before it is thrown.</summary>
+    public Action<LsmCorruptException>? OnDamage { get; set; }
+
     internal string Path => _file.Path;
 
     internal TableIndex Index => _parts.Index;
@@ -200,7 +203,7 @@ internal sealed class TableReader : IAsyncDisposable
         long offset = Index.OffsetOf(first);
         byte[] bytes = new byte[checked((int)(Index.OffsetOf(last) + Index.BytesOf(last) - offset))];
         int read = await _file.ReadAsync(offset, bytes, cancellationToken);
-        return read == bytes.Length ? bytes : throw new LsmCorruptException(Path, offset + read, "the file ends inside a data block");
+        return read == bytes.Length ? bytes : throw NewDamage(offset + read, "the file ends inside a data block");
     }
 
     private TableBlock Decode(int index, byte[] bytes, int offset)
@@ -211,18 +214,25 @@ internal sealed class TableReader : IAsyncDisposable
             bytes.AsSpan(offset, length), Number, fileOffset, BlockKind.Data, out BlockEncoding encoding, out int decodedBytes);
         if (damage is not null)
         {
-            throw new LsmCorruptException(Path, fileOffset, damage);
+            throw NewDamage(fileOffset, damage);
         }
 
         int start = offset + BlockFrame.HeaderBytes;
         if (encoding == BlockEncoding.Plain)
         {
-            return new TableBlock(Path, fileOffset, bytes, start, decodedBytes);
+            return new TableBlock(Path, fileOffset, bytes, start, decodedBytes, OnDamage);
         }
 
         byte[] decoded = new byte[decodedBytes];
         return LZ4Codec.Decode(bytes.AsSpan(start, length - BlockFrame.HeaderBytes), decoded) == decodedBytes
-            ? new TableBlock(Path, fileOffset, decoded, 0, decodedBytes)
-            : throw new LsmCorruptException(Path, fileOffset, "a data block cannot be decompressed");
+            ? new TableBlock(Path, fileOffset, decoded, 0, decodedBytes, OnDamage)
+            : throw NewDamage(fileOffset, "a data block cannot be decompressed");
+    }
+
+    private LsmCorruptException NewDamage(long offset, string reason)
+    {
+        var damage = new LsmCorruptException(Path, offset, reason);
+        OnDamage?.Invoke(damage);
+        return damage;
     }
 }

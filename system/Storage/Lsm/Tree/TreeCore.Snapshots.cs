@@ -32,6 +32,11 @@ internal sealed partial class TreeCore
                 _snapshots[sequence] = count - 1;
             }
         }
+
+        if (sequence < LastSequence)
+        {
+            ContentChanged.Set();
+        }
     }
 
     /// <summary>Sequences of the open snapshots, ascending.</summary>

@@ -54,6 +54,7 @@ internal sealed partial class TreeCore
         _lastSequence = _durableSequence = recovered.DurableSequence;
         _nextNumber = (long)recovered.NextNumber;
         Counters = new TreeCounters();
+        Deletions = new FileDeletions(this);
     }
 
     public IPlatform Platform { get; }
@@ -64,11 +65,16 @@ internal sealed partial class TreeCore
 
     public TreeCounters Counters { get; }
 
+    public FileDeletions Deletions { get; }
+
     /// <summary>Held while the folder is flushed.</summary>
     public AsyncLock FolderTurn { get; } = new();
 
     /// <summary>Raised after each change of state, failure or stop.</summary>
     public ChangeSignal Changes { get; } = new();
+
+    /// <summary>Set after each write, new version or released snapshot that may have left garbage in the tables.</summary>
+    public AsyncSignal ContentChanged { get; } = new();
 
     public TreeState State => Volatile.Read(ref _state);
 
@@ -115,32 +121,6 @@ internal sealed partial class TreeCore
         Volatile.Write(ref _closed, true);
         Changes.Raise();
     }
-
-    /// <summary>Poisons the tree: the disk's content is unknown, so no more writes are accepted.</summary>
-    public LsmFailedException Fail(Exception cause)
-    {
-        var failure = new LsmFailedException(
-            $"the tree in '{Options.Folder}' failed ({cause.Message}); what is durable is unknown: stop the process and start it again",
-            cause);
-        lock (_gate)
-        {
-            _failure ??= failure;
-        }
-
-        Platform.Probes.Reachable("lsm.poisoned");
-        LsmEvents.LogPoisoned(Logger, cause, Options.Folder);
-        Changes.Raise();
-        return failure;
-    }
-
-    /// <summary>Why flushes are failing; null while they succeed.</summary>
-    public string? FlushTrouble => Volatile.Read(ref _flushTrouble);
-
-    /// <summary>Records why flushes are failing; pass null once they succeed again.</summary>
-    public void NoteFlushTrouble(string? reason) => Volatile.Write(ref _flushTrouble, reason);
-
-    /// <summary>Records why compactions are failing; pass null once they succeed again.</summary>
-    public void NoteCompactionTrouble(string? reason) => Volatile.Write(ref _compactionTrouble, reason);
 
     /// <summary>
     /// Makes room for a batch of this size, closing the active memtable if necessary. Returns null on success, otherwise the reason why
@@ -213,6 +193,8 @@ internal sealed partial class TreeCore
             State.Active.Apply(batch, sequence);
             Volatile.Write(ref _lastSequence, sequence);
         }
+
+        ContentChanged.Set();
     }
 
     /// <summary>Returns a consistent state and sequence.</summary>
@@ -274,6 +256,7 @@ internal sealed partial class TreeCore
             ReleaseLocked(before.Version);
         }
 
+        ContentChanged.Set();
         Changes.Raise();
     }
 

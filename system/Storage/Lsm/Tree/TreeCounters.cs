@@ -17,6 +17,8 @@ internal sealed class TreeCounters
     private long _compactedBytesWritten;
     private long _failures;
 
+    public long Failures => Interlocked.Read(ref _failures);
+
     public void AddFlush(long bytes)
     {
         Interlocked.Increment(ref _flushes);

@@ -1,9 +1,9 @@
 // Deletes the files of tables that no version refers to. At shutdown it closes all files, after the workers and the last call have ended.
 
 using SimGraph.Runtime.Concurrency;
-using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
 using SimGraph.Storage.Lsm.Versions;
 
 namespace SimGraph.Storage.Lsm.Tree;
@@ -24,7 +24,15 @@ internal sealed class TreeMaintenance(
             {
                 long seen = core.Changes.Count;
                 await DeleteUnusedAsync();
-                await core.Changes.WaitBeyondAsync(seen, stopping);
+                if (core.Deletions.HasFailed)
+                {
+                    await core.Platform.Clock.DelayAsync(core.Options.RetryDelay, stopping);
+                    await core.Deletions.RetryAsync();
+                }
+                else
+                {
+                    await core.Changes.WaitBeyondAsync(seen, stopping);
+                }
             }
         }
         finally
@@ -50,18 +58,13 @@ internal sealed class TreeMaintenance(
     {
         for (int left = core.UnusedCount(); left > 0 && core.TryTakeUnused(out LsmTable? table); left--)
         {
-            try
+            if (await openTables.TryRetireAsync(table!))
             {
-                if (!await openTables.TryDeleteAsync(table!))
-                {
-                    core.PutBackUnused(table!);
-                }
+                await core.Deletions.DeleteAsync(openTables.PathOf(table!.Number));
             }
-            catch (DiskException exception)
+            else
             {
-                // The file is now an orphan, which the next open removes.
-                string path = openTables.PathOf(table!.Number);
-                LsmEvents.LogDeleteFailed(core.Logger, exception, path);
+                core.PutBackUnused(table!);
             }
         }
     }

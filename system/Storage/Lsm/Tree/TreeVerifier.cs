@@ -7,7 +7,8 @@ namespace SimGraph.Storage.Lsm.Tree;
 /// <summary>Reads every table of a held version, and compares it with the manifest.</summary>
 internal static class TreeVerifier
 {
-    public static async Task<LsmVerification> VerifyAsync(OpenTables openTables, TreeVersion version, CancellationToken cancellationToken)
+    public static async Task<LsmVerification> VerifyAsync(
+        TreeCore core, OpenTables openTables, TreeVersion version, CancellationToken cancellationToken)
     {
         var problems = new List<string>();
         int tables = 0;
@@ -25,7 +26,7 @@ internal static class TreeVerifier
                 tables++;
                 entries += table.Summary.Entries;
                 bytes += table.Summary.Length;
-                if (await WhatIsWrongAsync(openTables, table, cancellationToken) is { } problem)
+                if (await WhatIsWrongAsync(core, openTables, table, cancellationToken) is { } problem)
                 {
                     problems.Add(problem);
                 }
@@ -35,7 +36,8 @@ internal static class TreeVerifier
         return new LsmVerification(tables, entries, bytes, problems);
     }
 
-    private static async Task<string?> WhatIsWrongAsync(OpenTables openTables, LsmTable table, CancellationToken cancellationToken)
+    private static async Task<string?> WhatIsWrongAsync(
+        TreeCore core, OpenTables openTables, LsmTable table, CancellationToken cancellationToken)
     {
         try
         {
@@ -54,6 +56,8 @@ internal static class TreeVerifier
         }
         catch (LsmCorruptException exception)
         {
+            // Only a verification compares the blocks with each other, so no read has reported such damage.
+            core.ReportDamage(exception);
             return exception.Message;
         }
         catch (DiskException exception)

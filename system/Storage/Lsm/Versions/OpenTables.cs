@@ -11,8 +11,8 @@ using SimGraph.Storage.Lsm.Tables;
 
 namespace SimGraph.Storage.Lsm.Versions;
 
-/// <summary>The open tables of a tree. Thread-safe.</summary>
-internal sealed class OpenTables(IPlatform platform, LsmOptions options)
+/// <summary>The open tables of a tree. Damage that is found in one is reported before it is thrown. Thread-safe.</summary>
+internal sealed class OpenTables(IPlatform platform, LsmOptions options, Action<LsmCorruptException> onDamage)
 {
     private readonly AsyncLock _turn = new();
 
@@ -41,8 +41,8 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
         : table.IsGone ? null
         : await OpenAsync(table, cancellationToken);
 
-    /// <summary>Retires a table that no version refers to, and deletes its file. Returns false while a reader still holds it.</summary>
-    public async Task<bool> TryDeleteAsync(LsmTable table)
+    /// <summary>Closes a table that no version refers to, for good. Returns false while a reader still holds it.</summary>
+    public async Task<bool> TryRetireAsync(LsmTable table)
     {
         using AsyncLock.Holder holder = await _turn.EnterAsync(Uninterrupted.Token);
         if (!table.TryEnd(out TableReader? reader))
@@ -56,7 +56,6 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
             await reader.DisposeAsync();
         }
 
-        await platform.Disk.DeleteAsync(PathOf(table.Number), CancellationToken.None);
         return true;
     }
 
@@ -103,9 +102,17 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options)
         }
         catch (DiskException exception) when (exception.Error == DiskError.NotFound)
         {
-            throw new LsmCorruptException(PathOf(table.Number), 0, "the manifest names it, and it is missing");
+            var missing = new LsmCorruptException(PathOf(table.Number), 0, "the manifest names it, and it is missing");
+            onDamage(missing);
+            throw missing;
+        }
+        catch (LsmCorruptException damage)
+        {
+            onDamage(damage);
+            throw;
         }
 
+        reader.OnDamage = onDamage;
         reader.YieldsBeforeReads = options.YieldBeforeReads;
         bool opened = table.TryOpen(reader, RangeTombstoneSet.Of(reader.RangeTombstones));
         Invariant.Check(opened, "tables are never opened and ended concurrently");

@@ -12,6 +12,7 @@ using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Storage.Graph;
+using SimGraph.Storage.Lsm;
 using SimGraph.Tests.Simulation;
 using Xunit;
 
@@ -162,6 +163,64 @@ public sealed class PublisherFaultTests
             Assert.InRange(replica.Status.SourceChanges, 2, 6);
             await replica.StopAsync();
         });
+    }
+
+    [Fact]
+    public void A_member_ends_at_damage_in_the_state_that_it_sends_to_a_read_replica()
+    {
+        var cluster = new FixedCluster(1, flushEntries: 8) { State = new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } };
+        Run(cluster, async (_, members, platform) =>
+        {
+            await FillAsync(cluster, platform);
+            DamageTables(members[0].Machine);
+            var replica = new ReadReplica(platform, cluster.ReadReplica("r"));
+            await replica.StartAsync(None);
+            await platform.Clock.DelayAsync(Settle, None);
+
+            Assert.IsType<LsmCorruptException>(members[0].Node.Completion.Exception?.InnerException);
+            await replica.StopAsync();
+        });
+    }
+
+    [Fact]
+    public void An_idle_read_replica_ends_at_damage_that_an_export_finds()
+    {
+        var cluster = new FixedCluster(1, flushEntries: 8) { State = new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } };
+        Run(cluster, async (world, _, platform) =>
+        {
+            await FillAsync(cluster, platform);
+            var replica = new ReadReplica(platform, cluster.ReadReplica("r"));
+            await replica.StartAsync(None);
+            await platform.Clock.DelayAsync(Settle, None);
+            DamageTables(world.Machines.Single(static machine => machine.Name == "user"));
+
+            LsmCorruptException found = await Assert.ThrowsAsync<LsmCorruptException>(
+                () => replica.Graph!.ExportAsync(Stream.Null, at: null, None));
+            await platform.Clock.DelayAsync(Settle, None);
+
+            Assert.Equal(found.File, Assert.IsType<LsmCorruptException>(replica.Completion.Exception?.InnerException).File);
+            await replica.StopAsync();
+        });
+    }
+
+    private static async Task FillAsync(FixedCluster cluster, IPlatform platform)
+    {
+        var client = new GraphClient(platform, cluster.Client());
+        for (int i = 0; i < 100; i++)
+        {
+            await client.WriteAsync(Create, None);
+        }
+
+        await client.StopAsync();
+        await platform.Clock.DelayAsync(Settle, None);
+    }
+
+    private static void DamageTables(Machine machine)
+    {
+        foreach (string table in machine.Disk.Files().Where(static path => path.EndsWith(".sst", StringComparison.Ordinal)))
+        {
+            Assert.True(machine.Disk.FlipBit(table, offset: 20, bit: 0));
+        }
     }
 
     private static void Run(FixedCluster cluster, Func<World, List<(Machine Machine, ReplicaNode Node)>, IPlatform, Task> test)

@@ -35,6 +35,9 @@ internal sealed class TreeLab : IAsyncDisposable
         BlockCacheBytes = 2 << 10,
         TablesOpenMax = 3,
         ManifestBytesMax = 1 << 10,
+
+        // On the real clock, a survey would make the shape of the tree depend on the speed of the machine.
+        SurveyInterval = TimeSpan.FromDays(1),
     };
 
     public IPlatform Platform { get; }
