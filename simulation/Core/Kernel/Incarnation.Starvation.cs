@@ -22,9 +22,6 @@ public sealed partial class Incarnation
     /// <summary>Whether a starvation is in progress.</summary>
     internal bool IsStarving { get; private set; }
 
-    /// <summary>The sum of the durations of all starvations so far. A timeout that is shorter may have expired because of them.</summary>
-    internal TimeSpan StarvedTime { get; private set; }
-
     /// <summary>
     /// Gives a task or scope no processor for a while, including tasks that start meanwhile. Other tasks and timers continue. A stop of the
     /// task or the process ends this early, and so does <see cref="World.HealAll"/>.
@@ -43,7 +40,6 @@ public sealed partial class Incarnation
         if (IsAlive && !IsStopping)
         {
             duration = duration < World.Options.VirtualTimeMax ? duration : World.Options.VirtualTimeMax;
-            StarvedTime += duration;
             Hold(work).EndWithin(duration);
         }
     }
