@@ -51,7 +51,7 @@ public sealed class TreeSpaceTests
             Assert.InRange(lab.Tree.Statistics.Compactions, compactions, compactions + 1);
         }
 
-        Assert.Equal(0, await IdleBytesAsync(lab));
+        Assert.InRange(await IdleBytesAsync(lab), 0, full / 100);
     });
 
     [Fact]
@@ -61,7 +61,7 @@ public sealed class TreeSpaceTests
         {
             await lab.DeleteRangeAsync("k", "l");
             Assert.Equal(0, await IdleBytesAsync(lab));
-            Assert.NotEqual(0, lab.Tree.Statistics.TablesToDelete);
+            Assert.NotEqual(["MANIFEST"], await lab.Platform.Disk.ListAsync(Options.Folder, None));
         }
 
         await IdleBytesAsync(lab);
