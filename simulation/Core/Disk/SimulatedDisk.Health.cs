@@ -8,6 +8,12 @@ public sealed partial class SimulatedDisk
     /// <summary>Whether the disk is full or stalled, or fails every call of some kind.</summary>
     internal bool IsFaulty => IsFull || _requests.HasLasting || _stalls.UntilTicks(string.Empty) > _world.Scheduler.NowTicks;
 
+    /// <summary>
+    /// Increases with each event that can tear a write or damage a file. A full disk does not count: the program learns of that failure,
+    /// and can remove what it has written.
+    /// </summary>
+    internal long TearingEvents { get; private set; }
+
     /// <summary>Whether a call is in flight.</summary>
     internal bool IsBusy => _inFlight.All.Count > 0;
 

@@ -296,6 +296,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     protected internal override void ProcessEnded(Incarnation process, ProcessExit exit)
     {
         ArgumentNullException.ThrowIfNull(exit);
+        TearingEvents += exit.Kind is ProcessExitKind.Crashed or ProcessExitKind.PowerLost || IsBusy ? 1 : 0;
         DiskChooser choose = ChooserOfLoss();
         foreach (DiskOperation operation in _inFlight.InOrder())
         {
@@ -354,6 +355,7 @@ public sealed partial class SimulatedDisk : MachineDevice
 
     private void LosePower(DiskChooser choose)
     {
+        TearingEvents++;
         DiskLoss loss = Image.LosePower(choose);
         CountIf(loss.Names > 0, "disk.lost-names");
         CountIf(loss.Changes > 0, "disk.lost-writes");
@@ -371,6 +373,7 @@ public sealed partial class SimulatedDisk : MachineDevice
 
     private void Report(DiskFaultKind kind, string path)
     {
+        TearingEvents += kind is DiskFaultKind.Full or DiskFaultKind.Stall or DiskFaultKind.ReadError ? 0 : 1;
         _world.CountFault(FaultNames[(int)kind]);
         string? text = _world.Trace.IsRecording ? $"{FaultNames[(int)kind]} {Shown(path)}" : null;
         _world.Trace.Emit(TraceKind.Fault, _machine, (long)kind, 0, text);
