@@ -4,7 +4,7 @@ namespace SimGraph.Properties;
 
 /// <summary>
 /// When the database promises to elect a leader. A node cannot tell a torn write from damage, so until a leader has repaired its log, its
-/// vote counts only in a unanimous election.
+/// vote counts only in a unanimous election. <see cref="CutLogCheck"/> fails a run in which anything but such a fault has cut a log.
 /// </summary>
 internal static class ElectionRule
 {

@@ -45,13 +45,25 @@ internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
             await disk.DeleteAsync(Path, cancellationToken);
         }
 
-        if (_file is null)
+        bool isCreated = _file is null;
+        _file ??= await disk.OpenAsync(Path, FileOpenMode.CreateNew, cancellationToken);
+        try
         {
-            _file = await disk.OpenAsync(Path, FileOpenMode.CreateNew, cancellationToken);
-            await disk.FlushDirectoryAsync(directory, cancellationToken);
+            if (isCreated)
+            {
+                await disk.FlushDirectoryAsync(directory, cancellationToken);
+            }
+
+            await _file.WriteDurablyAsync(0, mark.Encode(), cancellationToken);
+        }
+        catch (DiskException exception) when (exception.Error == DiskError.Full && isCreated && !WasDamaged)
+        {
+            // If the file stayed without content, the next start would take it for a damaged mark, which counts as a cut.
+            await disk.DeleteAsync(Path, CancellationToken.None);
+            await disk.FlushDirectoryAsync(directory, CancellationToken.None);
+            throw;
         }
 
-        await _file.WriteDurablyAsync(0, mark.Encode(), cancellationToken);
         Mark = mark;
     }
 

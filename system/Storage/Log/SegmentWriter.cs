@@ -114,7 +114,16 @@ internal sealed class SegmentWriter : IAsyncDisposable
             }
         }
 
-        await _file.WriteDurablyAsync(Length, batch, CancellationToken.None);
+        try
+        {
+            await _file.WriteDurablyAsync(Length, batch, CancellationToken.None);
+        }
+        catch (DiskException exception) when (exception.Error == DiskError.Full)
+        {
+            await RemoveFailedBatchAsync();
+            throw;
+        }
+
         Length = end;
         HasBatches = true;
     }
@@ -152,6 +161,23 @@ internal sealed class SegmentWriter : IAsyncDisposable
         {
             await file.DisposeAsync();
             throw;
+        }
+    }
+
+    /// <summary>
+    /// Only this process knows that nobody has acknowledged the batch. If its part stayed, the next start would have to suspect damage, and
+    /// the node's vote would be uncertain (see <see cref="TailCut"/>).
+    /// </summary>
+    private async Task RemoveFailedBatchAsync()
+    {
+        try
+        {
+            await _file.SetLengthAsync(Length, CancellationToken.None);
+            await _file.FlushAsync(CancellationToken.None);
+        }
+        catch (DiskException)
+        {
+            // The caller reports the first failure, and the next start cuts the tail.
         }
     }
 

@@ -13,6 +13,9 @@ internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> 
 {
     public static WalExpectation Nothing { get; } = new(WalModel.Empty, [], [WalModel.Empty]);
 
+    /// <summary>If only a full disk has ended the log, the cut that it had before. No tail may be cut then.</summary>
+    public TailCut? CutBeforeFullDisk { get; init; }
+
     /// <summary>Records that the first pending batches were acknowledged.</summary>
     public WalExpectation Acknowledged(int count)
     {
@@ -31,6 +34,11 @@ internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> 
     /// <exception cref="StorageViolationException">No allowed content matches.</exception>
     public WalModel Find(LogRecovery recovery)
     {
+        if (CutBeforeFullDisk is { } before && (recovery.Cut.Term > before.Term || (recovery.Cut.NeedsNewTerm && !before.NeedsNewTerm)))
+        {
+            throw new StorageViolationException("wal.cut-without-tear", $"the disk was only full, but the log reports {recovery.Cut}");
+        }
+
         WalModel found = WalModel.Of(recovery);
         if (found.Holds(Certain))
         {

@@ -4,6 +4,7 @@
 using System.Globalization;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
@@ -27,11 +28,12 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck, I
 
     public string Describe() => $"log with {plan}";
 
-    public void Adopt(object expectation) => _expectation = (WalExpectation)expectation;
+    public void Adopt(object expectation) => _expectation = (WalExpectation)expectation with { CutBeforeFullDisk = null };
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _trace = WorkloadTrace.Of(platform);
+        long? tearsBefore = TearingEventsOf(platform);
         await using var scope = new TaskScope(platform.Tasks, "workload");
         WriteAheadLog log;
         try
@@ -76,14 +78,13 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck, I
         await stopping;
         PostLate(log);
         await SettleAsync();
-        if (_refused > 0)
+        bool wasOnlyFull = _failed && tearsBefore is not null && tearsBefore == TearingEventsOf(platform);
+        _expectation = _expectation with
         {
             // Batches that the stopped log refused must never appear.
-            _expectation = _expectation with
-            {
-                Pending = _expectation.Pending.RemoveRange(_expectation.Pending.Count - _refused, _refused),
-            };
-        }
+            Pending = _expectation.Pending.RemoveRange(_expectation.Pending.Count - _refused, _refused),
+            CutBeforeFullDisk = wasOnlyFull ? log.Recovered.Cut : null,
+        };
     }
 
     public async Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop)
@@ -125,6 +126,8 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck, I
 
     public Task CheckWithoutAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
         new WalDamageCheck(platform, plan.Options, (WalExpectation)expectation).CheckWithoutAsync(path, stop);
+
+    private static long? TearingEventsOf(IPlatform platform) => (platform as SimulatedPlatform)?.Machine.Disk.TearingEvents;
 
     private static byte[] Payload(ulong index, int size, int salt)
     {

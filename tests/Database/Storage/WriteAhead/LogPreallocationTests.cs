@@ -148,4 +148,31 @@ public sealed class LogPreallocationTests
         Assert.Equal(DiskError.Full, Assert.IsType<DiskException>(failure.InnerException).Error);
         await Assert.ThrowsAsync<WriteAheadLogException>(() => log.AppendAsync(LogSample.Entry(1)));
     }
+
+    [Fact]
+    public async Task A_full_disk_never_makes_the_next_start_report_a_cut()
+    {
+        bool hasFailed = true;
+        for (int call = 1; hasFailed; call++)
+        {
+            var disk = new MemoryDisk { FailsWith = DiskError.Full, FailAt = call };
+            try
+            {
+                await using OpenedLog log = await OpenedLog.OpenAsync(disk, Zeros);
+                for (ulong index = 1; index <= 4; index++)
+                {
+                    await log.AppendAsync(LogSample.Entry(index, 1, new string('x', 1000)));
+                }
+            }
+            catch (WriteAheadLogException exception) when (exception.InnerException is DiskException { Error: DiskError.Full })
+            {
+                // The process ends, and is started again.
+            }
+
+            hasFailed = disk.Calls >= call;
+            disk.FailAt = 0;
+            await using OpenedLog again = await OpenedLog.OpenAsync(disk, Zeros);
+            Assert.Equal((call, default(TailCut)), (call, again.Recovered.Cut));
+        }
+    }
 }
