@@ -16,6 +16,7 @@ namespace SimGraph.Properties.Fanout;
 internal sealed class FanoutMember(Machine machine, ReplicaOptions options, PublisherOptions publishing, FanoutChecker checker)
     : IMachineProgram
 {
+    private readonly CutLogCheck _cuts = new(machine);
     private static readonly TimeSpan NodeOutlivesPublisher = TimeSpan.FromMilliseconds(300);
 
     public Machine Machine => machine;
@@ -41,7 +42,8 @@ internal sealed class FanoutMember(Machine machine, ReplicaOptions options, Publ
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         var publisher = new CommittedPublisher(platform, publishing);
-        var node = new ReplicaNode(platform, options, ReplicaTrace.Around(machine, publisher.Tap(new Observer(this))));
+        IReplicaObserver observer = _cuts.Watch(options, publisher.Tap(new Observer(this)));
+        var node = new ReplicaNode(platform, options, ReplicaTrace.Around(machine, observer));
         Node = node;
         Publisher = publisher;
         await HostedPrograms.RunAsync(
