@@ -1,11 +1,9 @@
-using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
 using System.Net.Security;
 using System.Runtime.InteropServices;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.Json;
-using SimGraph.Storage.Graph;
 
 namespace SimGraph.ShippedClients;
 
@@ -13,7 +11,7 @@ namespace SimGraph.ShippedClients;
 /// HTTPS clients of the graph database. They write and read numeric properties of a few nodes, and print their requests and responses as a
 /// history of registers. They rotate through the servers. After SIGTERM they check that the cluster recovers.
 /// </summary>
-internal sealed class GraphClients(HttpClient http, string[] servers, NodePort nodePort)
+internal sealed class GraphClients(HttpClient http, string[] servers)
 {
     private const int Clients = 4;
     private const int RequestsPerTurn = 10;
@@ -33,14 +31,12 @@ internal sealed class GraphClients(HttpClient http, string[] servers, NodePort n
     /// <param name="servers">Host names.</param>
     /// <param name="members">The servers that are certain to be members at the end.</param>
     /// <param name="replica">A read replica, which must catch up.</param>
-    /// <param name="nodePort">The port at which members serve the client library.</param>
     /// <param name="usesAllRoutes">Whether a <see cref="RouteLoad"/> runs too.</param>
-    public static async Task<int> RunAsync(
-        string certificates, string[] servers, string[] members, string replica, int nodePort, bool usesAllRoutes)
+    public static async Task<int> RunAsync(string certificates, string[] servers, string[] members, string replica, bool usesAllRoutes)
     {
         using var handler = new SocketsHttpHandler { ConnectTimeout = RequestTimeout, SslOptions = TlsOptions(certificates) };
         using var http = new HttpClient(handler) { Timeout = RequestTimeout };
-        var clients = new GraphClients(http, servers, new NodePort(certificates, nodePort));
+        var clients = new GraphClients(http, servers);
         var end = new TaskCompletionSource();
         using var signal = PosixSignalRegistration.Create(PosixSignal.SIGTERM, context => context.Cancel = end.TrySetResult());
         for (int i = 0; i < NodeCount; i++)
@@ -128,25 +124,21 @@ internal sealed class GraphClients(HttpClient http, string[] servers, NodePort n
         {
             string member = members[node % members.Length];
             await EventuallyAsync($"{member} answers no read", () => GetAsync(0, member, node));
-            await EventuallyAsync($"{member} accepts no write", () => SetAsync(0, member, node, mayUseNodePort: true));
+            await EventuallyAsync($"{member} accepts no write", () => SetAsync(0, member, node));
             await EventuallyAsync(
                 $"{replica} differs from {member}",
                 async () => await ReadAsync(member, node) is { } value && await ReadAsync(replica, node) == value);
         }
     }
 
-    private async Task<bool> SetAsync(int client, string server, int node, bool mayUseNodePort = false)
+    private async Task<bool> SetAsync(int client, string server, int node)
     {
         int value = Interlocked.Increment(ref _value);
         Record(client, "invoke", "write", node, value);
         try
         {
             using HttpResponseMessage answer = await http.PutAsJsonAsync($"https://{server}/nodes/{_nodes[node]}/properties/k", value);
-
-            // A member whose audit log has failed refuses HTTP writes until an operator restarts it, which the scenario `http` checks.
-            // Until then, a client that starts at its node port must still be able to write.
-            bool usesNodePort = mayUseNodePort && await IsAuditRefusalAsync(answer);
-            if (usesNodePort ? await nodePort.TryWriteAsync(server, CommandOf(node, value)) : answer.IsSuccessStatusCode)
+            if (answer.IsSuccessStatusCode)
             {
                 Record(client, "ok", "write", node, value);
                 return true;
@@ -160,13 +152,6 @@ internal sealed class GraphClients(HttpClient http, string[] servers, NodePort n
         Record(client, "info", "write", node, value);
         return false;
     }
-
-    private static async Task<bool> IsAuditRefusalAsync(HttpResponseMessage answer) =>
-        answer.StatusCode == HttpStatusCode.ServiceUnavailable
-        && (await answer.Content.ReadAsStringAsync()).Contains("audit-failed", StringComparison.Ordinal);
-
-    private GraphCommand CommandOf(int node, int value) =>
-        new([new SetNodeProperty(new ElementId(ulong.Parse(_nodes[node], CultureInfo.InvariantCulture)), "k", PropertyValue.From(value))]);
 
     private async Task<bool> GetAsync(int client, string server, int node)
     {

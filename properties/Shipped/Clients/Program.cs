@@ -4,7 +4,7 @@ using SimGraph.ShippedClients;
 return args[0] switch
 {
     "graph-clients" or "graph-routes" => await GraphClients.RunAsync(
-        args[1], args[2].Split(','), args[3].Split(','), args[4], Number(5), usesAllRoutes: args[0] == "graph-routes"),
+        args[1], args[2].Split(','), args[3].Split(','), args[4], usesAllRoutes: args[0] == "graph-routes"),
     "graph-ready" => await GraphReadiness.ExpectAsync(isReady: true, args[1], args[2]),
     "graph-unready" => await GraphReadiness.ExpectAsync(isReady: false, args[1], args[2]),
     "graph-http" => new GraphHttpChecks(args[1]).CheckAnswers(),

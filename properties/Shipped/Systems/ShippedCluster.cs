@@ -116,7 +116,7 @@ public sealed class ShippedCluster(string checkout, string configuration)
     }
 
     private HostedService Workload(string program, IEnumerable<int> servers, IEnumerable<int> remaining) =>
-        new(Clients, _programs.Client(program, _programs.Folder, Hosts(servers), Hosts(remaining), Replica, $"{NodePort}"))
+        new(Clients, _programs.Client(program, _programs.Folder, Hosts(servers), Hosts(remaining), Replica))
         {
             StopTimeout = RecoveryTimeout,
         };

@@ -16,6 +16,7 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
     /// <summary>The maximum size of the recorded body. This much fits in an audit line regardless of content.</summary>
     private const int BodyBytesMax = 4096;
 
+    private bool _isAdmitted;
     private long _bodyBytes;
 
     private ReadOnlyMemory<byte> _body;
@@ -30,7 +31,11 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
     public CancellationToken Aborted => exchange.Aborted;
 
     /// <inheritdoc cref="ChangeAudit.ThrowIfFailed"/>
-    public void ThrowIfFailed() => audit.ThrowIfFailed();
+    public void ThrowIfFailed()
+    {
+        audit.ThrowIfFailed();
+        _isAdmitted = true;
+    }
 
     public string? Header(string name) => exchange.Header(name);
 
@@ -100,6 +105,12 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
 
         // Set even if the append fails, so that the resulting error response is not audited.
         _isWritten = true;
+        if (!_isAdmitted && audit.HasFailed)
+        {
+            // This request has changed nothing. A failed log has limited memory, which it needs for those that may have.
+            return;
+        }
+
         var details = new Dictionary<string, string>();
         if (status is { } answered)
         {

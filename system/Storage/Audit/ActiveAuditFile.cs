@@ -3,8 +3,8 @@ using SimGraph.Runtime.Disk;
 namespace SimGraph.Storage.Audit;
 
 /// <summary>
-/// The file that is being appended to. Not thread-safe. After any failure it is unknown what is durable, so the file must not be used
-/// again.
+/// The file that is being appended to. Not thread-safe. After any failure it is unknown what follows its durable lines, so nothing more
+/// may be appended.
 /// </summary>
 internal sealed class ActiveAuditFile(IFile file, ulong first, long length, DateTimeOffset firstTime, long openedAt) : IAsyncDisposable
 {
@@ -28,6 +28,13 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
         await file.WriteAsync(Length, lines, CancellationToken.None);
         await file.FlushAsync(CancellationToken.None);
         Length += lines.Length;
+    }
+
+    /// <summary>Durably removes whatever a failed append has left. May be repeated after a failure.</summary>
+    public async Task RemoveUnfinishedAsync()
+    {
+        await file.SetLengthAsync(Length, CancellationToken.None);
+        await file.FlushAsync(CancellationToken.None);
     }
 
     public async ValueTask DisposeAsync() => await file.DisposeAsync();

@@ -5,6 +5,9 @@ namespace SimGraph.Storage.Audit;
 /// <summary>File names of the log: <c>audit-00000000000000000001.jsonl</c>, with <c>.gz</c> appended when compressed.</summary>
 internal static class AuditFileName
 {
+    /// <summary>A temporary file that shows whether the disk has room.</summary>
+    public const string RoomTest = $"{Prefix}room{AuditFormat.TemporarySuffix}";
+
     private const string Prefix = "audit-";
     private const string Suffix = ".jsonl";
     private const string CompressedSuffix = ".gz";

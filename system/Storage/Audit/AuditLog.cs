@@ -46,6 +46,12 @@ public sealed class AuditLog
     /// <summary>Number of the last durable event; 0 for an empty log.</summary>
     public ulong LastSequence => _folder.LastSequence;
 
+    /// <summary>
+    /// Why events cannot be made durable now; null if they can. The log recovers by itself once its disk works and has room. Until then, do
+    /// not begin anything that must be audited.
+    /// </summary>
+    public Exception? Failure => _queue.Failure;
+
     /// <summary>Opens the log, or creates an empty one. Its tasks run until <see cref="StopAsync"/>, or until the owner stops.</summary>
     /// <exception cref="AuditCorruptException">Durable lines are damaged or missing; nothing was changed.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
@@ -64,6 +70,7 @@ public sealed class AuditLog
             var queue = new AuditQueue(options);
             var closed = new AsyncSignal();
             var writer = new AuditWriter(platform, options, queue, recovered, closed, logger);
+            await writer.CheckRoomAsync(cancellationToken);
             var maintenance = new AuditMaintenance(platform, options, recovered.Folder, closed, logger);
             TaskScope scope = owner.CreateChild("audit");
             scope.Run("maintain", maintenance.RunAsync);
@@ -122,7 +129,9 @@ public sealed class AuditLog
     /// wait for room in the queue: once accepted, the event will be written, and the task reports the outcome.
     /// </summary>
     /// <exception cref="ArgumentException">The event is incomplete or too large. It was not accepted; the log remains usable.</exception>
-    /// <exception cref="AuditException">The disk failed, now or before: whether the event is durable is unknown.</exception>
+    /// <exception cref="AuditException">
+    /// The log has a <see cref="Failure"/>. It keeps up to 64 MiB of such events in memory, and writes each once if it recovers.
+    /// </exception>
     /// <exception cref="AuditClosedException">The log is stopped; the event was not accepted.</exception>
     /// <exception cref="OperationCanceledException">The call was cancelled before the event was accepted.</exception>
     public async Task<AuditPosition> AppendAsync(AuditEvent audited, CancellationToken cancellationToken)

@@ -24,8 +24,8 @@ internal static partial class AuditLogEvents
     public static partial void LogRetired(ILogger logger, int files, ulong first);
 
     [LoggerMessage(EventId = 2106, Level = LogLevel.Critical,
-        Message = "Audit log '{Directory}' failed and accepts no more events; restart the process")]
-    public static partial void LogPoisoned(ILogger logger, Exception exception, string directory);
+        Message = "Audit log '{Directory}' has failed, and is retried every second; check its disk")]
+    public static partial void LogFailed(ILogger logger, Exception exception, string directory);
 
     [LoggerMessage(EventId = 2107, Level = LogLevel.Warning, Message = "{File}: compression failed and is retried later")]
     public static partial void LogCompressionFailed(ILogger logger, Exception exception, string file);
@@ -44,4 +44,12 @@ internal static partial class AuditLogEvents
     [LoggerMessage(EventId = 2111, Level = LogLevel.Warning,
         Message = "Audit log '{Directory}' is complete, but not sealed: damage of its last batch would look like a torn write")]
     public static partial void LogNotSealed(ILogger logger, Exception exception, string directory);
+
+    [LoggerMessage(EventId = 2112, Level = LogLevel.Warning,
+        Message = "Audit log '{Directory}' has recovered; {Dropped} events were lost since it was opened")]
+    public static partial void LogRecovered(ILogger logger, string directory, long dropped);
+
+    [LoggerMessage(EventId = 2113, Level = LogLevel.Critical,
+        Message = "Audit log '{Directory}' is stopped while its disk still fails: {Count} events are lost")]
+    public static partial void LogEventsLost(ILogger logger, string directory, long count);
 }

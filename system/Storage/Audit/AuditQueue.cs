@@ -1,13 +1,21 @@
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Time;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>The bounded queue between the callers and the writer. Remembers why it was closed. Thread-safe.</summary>
+/// <summary>The bounded queue between the callers and the writer. Remembers why the log has failed. Thread-safe.</summary>
 internal sealed class AuditQueue(AuditOptions options)
 {
     private readonly Mailbox<PendingAudit> _mailbox = new(options.QueueLengthMax);
     private Exception? _cause;
     private PendingAudit? _held;
+
+    /// <summary>Why the log cannot write; null while it can. Only the writer sets this.</summary>
+    public Exception? Failure
+    {
+        get => Volatile.Read(ref _cause);
+        set => Volatile.Write(ref _cause, value);
+    }
 
     /// <summary>Waits for room, then for the writer. Cancellation ends only the wait for room.</summary>
     public async Task<AuditPosition> PostAsync(PendingAudit pending, CancellationToken cancellationToken) =>
@@ -43,26 +51,38 @@ internal sealed class AuditQueue(AuditOptions options)
     /// <summary>Refuses new requests; accepted ones can still be taken. Idempotent.</summary>
     public void Close() => _mailbox.Close();
 
-    /// <summary>Fails all accepted and future requests. Only the writer calls this.</summary>
-    public void Poison(Exception cause)
+    /// <summary>Takes all accepted requests. Only the writer calls this.</summary>
+    public void Divert(Action<PendingAudit> receive)
     {
-        Volatile.Write(ref _cause, cause);
-        _mailbox.Close();
         while (_held is not null || _mailbox.TryReceive(out _held))
         {
-            _held.Fail(NewClosedException());
+            receive(_held);
             _held = null;
         }
     }
 
-    /// <summary>Creates the exception that explains why requests are refused: the log is poisoned or stopped.</summary>
-    public Exception NewClosedException()
+    /// <summary>Takes each request as it arrives, for some time. Returns false as soon as the queue is closed and empty.</summary>
+    public async Task<bool> DivertAsync(Action<PendingAudit> receive, TimeProvider clock, TimeSpan time)
     {
-        Exception? cause = Volatile.Read(ref _cause);
-        return cause is null
-            ? new AuditClosedException(options.Directory)
-            : new AuditException(
-                $"the audit log in '{options.Directory}' failed ({cause.Message}); what is durable is unknown: stop the process and start "
-                    + "it again", cause);
+        using Deadline deadline = Deadline.After(clock, time, Uninterrupted.Token);
+        try
+        {
+            do
+            {
+                Divert(receive);
+            }
+            while (await _mailbox.WaitToReceiveAsync(deadline.Token));
+
+            return false;
+        }
+        catch (OperationCanceledException) when (deadline.Expired)
+        {
+            return true;
+        }
     }
+
+    /// <summary>Creates the exception that explains why a request does not succeed: the log has failed or is stopped.</summary>
+    public Exception NewClosedException() => Failure is { } cause
+        ? new AuditException($"the audit log in '{options.Directory}' has failed ({cause.Message}); the event may be written later", cause)
+        : new AuditClosedException(options.Directory);
 }

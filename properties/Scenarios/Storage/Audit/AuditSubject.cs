@@ -10,8 +10,8 @@ internal sealed class AuditSubject : IStorageSubject
 
     public IReadOnlyList<string> RequiredProbes { get; } =
     [
-        RotExplorer.NoticedProbe, "audit.batch-of-many", "audit.compressed", "audit.file-begun", "audit.plain-removed", "audit.poisoned",
-        "audit.retired",
+        RotExplorer.NoticedProbe, "audit.batch-of-many", "audit.compressed", "audit.file-begun", "audit.plain-removed", "audit.failed",
+        "audit.recovered", "audit.retired",
         "audit.tail-cut", "audit.torn-file-removed", "audit.useless-file-removed",
     ];
 

@@ -1,6 +1,6 @@
 // Crash tests of the audit log. After every crash, acknowledged events must be present, in order, chained and readable, with the number and
 // hash that were returned. Any prefix of the unacknowledged events may be present, and nothing else. Only retention removes events, from
-// the beginning, and it records where the chain then starts.
+// the beginning, and it records where the chain then starts. A log that has failed recovers once its disk works, and loses no event.
 
 using System.Globalization;
 using SimGraph.Runtime;
@@ -13,6 +13,8 @@ namespace SimGraph.Properties.Storage.Audit;
 /// <summary>Appends events, several at a time, while files are rotated, compressed and removed, and clocks jump.</summary>
 internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 {
+    // Far longer than any drawn fault lasts.
+    private const int RecoverySecondsMax = 600;
     private readonly List<Task> _appends = [];
     private AuditExpectation _expectation = AuditExpectation.Nothing;
     private WorkloadTrace? _trace;
@@ -55,7 +57,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
             _base = (ulong)_expectation.Certain.Count;
             foreach (AuditOperation operation in plan.Operations)
             {
-                if (_failed || stop.IsCancellationRequested)
+                if (stop.IsCancellationRequested)
                 {
                     break;
                 }
@@ -67,11 +69,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         if (!plan.StopsBusy)
         {
             await SettleAsync();
-        }
-
-        if (_failed)
-        {
-            await CheckRefusesAsync(log);
+            await CheckRecoversAsync(platform.Clock, log, stop);
         }
 
         await OrderlyEnd.StopAsync("audit", log.StopAsync, scope);
@@ -316,17 +314,22 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
         }
     }
 
-    private async Task CheckRefusesAsync(AuditLog log)
+    /// <summary>The number of the next event shows that each event that failed has been written, and only once.</summary>
+    private async Task CheckRecoversAsync(TimeProvider clock, AuditLog log, CancellationToken stop)
     {
-        try
+        for (int seconds = 0; _failed && await clock.TryDelayAsync(TimeSpan.FromSeconds(1), stop); seconds++)
         {
-            await log.AppendAsync(AuditTexts.Event("never", 0), CancellationToken.None);
-        }
-        catch (AuditException)
-        {
-            return;
-        }
+            if (seconds == RecoverySecondsMax)
+            {
+                throw new StorageViolationException("audit.stays-failed", $"the disk works, but the log reports: {log.Failure?.Message}");
+            }
 
-        throw new StorageViolationException("audit.accepts-after-failure", "the log failed, and then acknowledged an event");
+            if (log.Failure is null)
+            {
+                _failed = false;
+                Post(log, size: 0, stop);
+                await SettleAsync();
+            }
+        }
     }
 }

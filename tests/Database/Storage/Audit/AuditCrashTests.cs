@@ -28,9 +28,9 @@ public sealed class AuditCrashTests
                 int last = run == 0 ? 9 : Events;
                 while (acknowledged < last)
                 {
+                    int first = acknowledged + 1;
                     Task<AuditPosition>[] batch =
-                        [.. Enumerable.Range(acknowledged + 1, Math.Min(1 + (acknowledged % 3), last - acknowledged))
-                            .Select(log.AppendAsync)];
+                        [.. Enumerable.Range(first, Math.Min(1 + (acknowledged % 3), last - acknowledged)).Select(log.AppendAsync)];
                     foreach (Task<AuditPosition> append in batch)
                     {
                         AuditPosition position;
@@ -40,7 +40,7 @@ public sealed class AuditCrashTests
                         }
                         catch (AuditException)
                         {
-                            await KeepAppendingAsync(log);
+                            await KeepAppendingAsync(log, first + batch.Length);
                             throw;
                         }
 
@@ -60,13 +60,13 @@ public sealed class AuditCrashTests
     }
 
     // A caller that ignores the failure and keeps appending must not be able to damage the log.
-    private static async Task KeepAppendingAsync(OpenedAudit log)
+    private static async Task KeepAppendingAsync(OpenedAudit log, int next)
     {
         for (int i = 0; i < 2; i++)
         {
             try
             {
-                await log.AppendAsync(Events + 1);
+                await log.AppendAsync(next + i);
             }
             catch (AuditException)
             {

@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Audit;
 using Xunit;
 
@@ -155,7 +156,7 @@ public sealed class AuditStopTests
     }
 
     [Fact]
-    public async Task A_poisoned_log_refuses_writes_can_be_stopped_and_keeps_acknowledged_events()
+    public async Task A_failed_log_reports_errors_and_writes_its_events_when_it_stops()
     {
         for (int call = 1; call <= 2; call++)
         {
@@ -165,22 +166,20 @@ public sealed class AuditStopTests
                 await log.AppendAsync(1, 2);
                 disk.FailAt = disk.Calls + call;
                 await Assert.ThrowsAsync<AuditException>(() => log.AppendAsync(3));
-                AuditException failure = await Assert.ThrowsAsync<AuditException>(() => log.AppendAsync(4));
-                Assert.Contains("start it again", failure.Message, StringComparison.Ordinal);
+                await Assert.ThrowsAsync<AuditException>(() => log.AppendAsync(4));
                 await Assert.ThrowsAsync<AuditException>(() => log.Log.RotateAsync(CancellationToken.None));
+                Assert.IsType<DiskException>(log.Log.Failure);
                 Assert.Equal(Enumerable.Range(1, 2), await log.ReadNumbersAsync());
                 await log.Log.StopAsync();
-                await Assert.ThrowsAsync<AuditException>(() => log.AppendAsync(5));
-                Assert.Equal(1, log.Platform.Count("audit.poisoned"));
+                await Assert.ThrowsAsync<AuditClosedException>(() => log.AppendAsync(5));
+                Assert.Equal(1, log.Platform.Count("audit.failed"));
             }
 
-            // The failed write left half a line. Recovery truncates it, so the next line is not appended to the fragment.
+            // The failed write left half a line, which the log has removed before it continued.
             await using OpenedAudit again = await OpenedAudit.OpenAsync(disk);
-            Assert.Equal(call == 1, again.Log.RecoveredBytesCut > 0);
-            int[] found = await again.ReadNumbersAsync();
-            Assert.Equal([1, 2], found.Take(2));
-            await again.AppendAsync(6);
-            await again.AssertSoundAsync((ulong)found.Length + 1);
+            Assert.Equal(0, again.Log.RecoveredBytesCut);
+            Assert.Equal(Enumerable.Range(1, 4), await again.ReadNumbersAsync());
+            await again.AssertSoundAsync(4);
         }
     }
 }
