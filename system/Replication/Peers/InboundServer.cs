@@ -214,6 +214,10 @@ internal sealed class InboundServer
             inbound.Connection.Abort();
             await inbound.Connection.DisposeAsync();
             _registry.Remove(inbound);
+            if (inbound.Peer is { } peer)
+            {
+                _directory.Disconnected(peer);
+            }
         }
 
         ReplicationLog.InboundEnded(_logger, inbound.Connection.RemoteAddress, reason);
@@ -354,7 +358,7 @@ internal sealed class InboundServer
         if (!_directory.TryLearn(from, hello.Address))
         {
             return (HandshakeVerdict.Busy,
-                $"'{hello.Address}' is not an address, or too many non-members have contacted this node");
+                $"'{hello.Address}' is not an address, or too many non-members are connected to this node");
         }
 
         if (_registry.BecomePeer(inbound, from) is { } replaced)

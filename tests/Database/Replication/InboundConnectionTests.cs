@@ -25,26 +25,45 @@ public sealed class InboundConnectionTests
     }
 
     [Fact]
-    public void At_most_sixty_four_non_members_are_remembered()
+    public void At_most_sixty_four_non_members_are_connected()
     {
         Run(async platform =>
         {
-            for (int stranger = 2; stranger <= 66; stranger++)
+            var connections = new List<DialledConnection>();
+            for (int stranger = 2; stranger <= 65; stranger++)
             {
-                var hello = new HandshakeRequest(
-                    HandshakeRequest.CurrentVersion, HandshakeRole.Peer, stranger, 1, "simgraph", $"n{stranger}:7000");
-                Task<DialledConnection> dialling = DialAsync(platform, hello);
-                if (stranger <= 65)
-                {
-                    await (await dialling).Connection.DisposeAsync();
-                }
-                else
-                {
-                    Assert.False((await Assert.ThrowsAsync<HandshakeRefusedException>(() => dialling)).IsFinal);
-                }
+                connections.Add(await DialAsync(platform, HelloOf(stranger)));
+            }
+
+            Assert.False((await Assert.ThrowsAsync<HandshakeRefusedException>(() => DialAsync(platform, HelloOf(66)))).IsFinal);
+            foreach (DialledConnection connection in connections)
+            {
+                await connection.Connection.DisposeAsync();
             }
         });
     }
+
+    [Fact]
+    public void Former_members_and_former_callers_do_not_keep_a_new_node_out() => SimulatedCluster.Run(1, async cluster =>
+    {
+        await cluster.LeaderAsync();
+        await cluster.AdministerAsync(async administrator =>
+        {
+            for (int former = 100; former < 170; former++)
+            {
+                await administrator.AddLearnerAsync(new NodeId(former), SimulatedCluster.AddressOf(former), 0, CancellationToken.None);
+                await administrator.RemoveAsync(new NodeId(former), CancellationToken.None);
+            }
+        });
+        await cluster.UseAsync(async (_, platform) =>
+        {
+            for (int stranger = 2; stranger < 72; stranger++)
+            {
+                DialledConnection accepted = await DialAsync(platform, HelloOf(stranger));
+                await accepted.Connection.DisposeAsync();
+            }
+        });
+    });
 
     [Fact]
     public void Connections_are_admitted_up_to_the_limits_and_their_slots_are_reused()
@@ -77,6 +96,9 @@ public sealed class InboundConnectionTests
         await cluster.LeaderAsync();
         await cluster.UseAsync((_, platform) => caller(platform));
     });
+
+    private static HandshakeRequest HelloOf(int node) =>
+        new(HandshakeRequest.CurrentVersion, HandshakeRole.Peer, node, 1, "simgraph", $"n{node}:7000");
 
     private static Task<DialledConnection> DialAsync(IPlatform platform, HandshakeRequest hello)
     {
