@@ -41,7 +41,7 @@ internal sealed class ExportCommand : Command
         string[] files = parsed.GetValue(_files) ?? [];
         if (files.Length == 0)
         {
-            await using Stream output = Console.OpenStandardOutput();
+            await using Stream output = new NamedOutput(Console.OpenStandardOutput(), "standard output");
             await ExportAsync(parsed, FileFormat.JsonLines, [output], cancellationToken);
             return;
         }
@@ -53,10 +53,10 @@ internal sealed class ExportCommand : Command
         }
 
         // Write under a temporary name, so that a file with the final name is always complete, even after a power failure.
-        List<FileStream> targets = [];
+        List<Stream> targets = [];
         try
         {
-            targets.AddRange(files.Select(static file => File.Create(file + Unfinished)));
+            targets.AddRange(files.Select(static file => new NamedOutput(File.Create(file + Unfinished), file + Unfinished)));
             await ExportAsync(parsed, formats[0], targets, cancellationToken);
             await EndAsync(targets);
             foreach (string file in files)
@@ -66,8 +66,16 @@ internal sealed class ExportCommand : Command
         }
         catch
         {
-            await EndAsync(targets);
-            Array.ForEach(files, static file => File.Delete(file + Unfinished));
+            try
+            {
+                // Closing a file writes its buffer, which fails again on a full disk.
+                await EndAsync(targets);
+            }
+            finally
+            {
+                Array.ForEach(files, static file => File.Delete(file + Unfinished));
+            }
+
             throw;
         }
 
@@ -82,7 +90,7 @@ internal sealed class ExportCommand : Command
         await file.FlushAsync(cancellationToken);
     }
 
-    private static async Task EndAsync(List<FileStream> targets)
+    private static async Task EndAsync(List<Stream> targets)
     {
         foreach (Stream target in targets)
         {

@@ -1,7 +1,10 @@
 // Shared by all long-running processes: signals are handled from the start, a signal during startup aborts it, opened resources are always
 // closed, and a failure becomes one line of output and an exit code.
+//
+// A file that reaches a size limit ends the process like a failure, whichever component has written it. Some of them would retry for ever.
 
 using Microsoft.Extensions.Logging;
+using SimGraph.Runtime.Production;
 
 namespace SimGraph.Server;
 
@@ -10,10 +13,12 @@ internal static class HostedProcess
 {
     /// <summary>Returns the exit code.</summary>
     /// <param name="options">The logging options.</param>
+    /// <param name="dataDirectory">The root of the component's disk.</param>
     /// <param name="serve">Runs the component until the given task completes or the component fails.</param>
     /// <param name="cancellationToken">Treated as SIGINT.</param>
     public static async Task<int> RunAsync(
-        ProcessOptions options, Func<ILoggerFactory, Task, Task> serve, CancellationToken cancellationToken)
+        ProcessOptions options, string dataDirectory, Func<ILoggerFactory, FileSystemDisk, Task, Task> serve,
+        CancellationToken cancellationToken)
     {
         using ILoggerFactory logging = options.Logging.Create();
         using var signals = new ProcessSignals(cancellationToken);
@@ -25,8 +30,9 @@ internal static class HostedProcess
 
         try
         {
-            await serve(logging, signals.First);
-            return await signals.First;
+            var disk = new FileSystemDisk(dataDirectory);
+            await serve(logging, disk, Task.WhenAny(signals.First, disk.SizeLimitReached));
+            return disk.SizeLimitReached.IsCompleted ? throw await disk.SizeLimitReached : await signals.First;
         }
 #pragma warning disable CA1031 // The top-level handler; the failure is reported through the exit code.
         catch (Exception exception)

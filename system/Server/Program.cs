@@ -29,4 +29,7 @@ if (parsed.Errors.Count > 0)
 PoolTaskHost.ReserveThreads();
 
 // The host handles signals itself: a stop must be graceful, not a kill after two seconds.
-return await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = null });
+IDisposable? fileSizeLimit = ProcessSignals.IgnoreFileSizeLimit();
+int exitCode = await parsed.InvokeAsync(new InvocationConfiguration { ProcessTerminationTimeout = null });
+GC.KeepAlive(fileSizeLimit);
+return exitCode;

@@ -21,13 +21,14 @@ internal sealed class ReadReplicaHost(
     private static readonly TimeSpan ShowInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the exit code.</summary>
-    public Task<int> RunAsync(CancellationToken cancellationToken) => HostedProcess.RunAsync(process, ServeAsync, cancellationToken);
+    public Task<int> RunAsync(CancellationToken cancellationToken) =>
+        HostedProcess.RunAsync(process, dataDirectory, ServeAsync, cancellationToken);
 
-    private async Task ServeAsync(ILoggerFactory logging, Task signalled)
+    private async Task ServeAsync(ILoggerFactory logging, FileSystemDisk disk, Task signalled)
     {
         await using var sockets = new ZeroMqSockets(keys);
         INetwork network = await TlsArguments.OpenAsync(tls, logging, CancellationToken.None);
-        var platform = new ProductionPlatform(options.Name, network, new FileSystemDisk(dataDirectory), logging, sockets.Sockets);
+        var platform = new ProductionPlatform(options.Name, network, disk, logging, sockets.Sockets);
         await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "server"), applied: 0, new ChangeFeedOptions());
         var replica = new ReadReplica(platform, options, new FollowerTap(changes));
         await using var telemetry = new ProcessTelemetry(platform, process, (meter, tasks) => new FollowerMetrics(meter, replica, tasks));

@@ -19,15 +19,15 @@ internal sealed class ServerHost(
     string dataDirectory)
 {
     /// <summary>Returns the exit code.</summary>
-    public Task<int> RunAsync(CancellationToken cancellationToken) => HostedProcess.RunAsync(process, ServeAsync, cancellationToken);
+    public Task<int> RunAsync(CancellationToken cancellationToken) =>
+        HostedProcess.RunAsync(process, dataDirectory, ServeAsync, cancellationToken);
 
-    private async Task ServeAsync(ILoggerFactory logging, Task signalled)
+    private async Task ServeAsync(ILoggerFactory logging, FileSystemDisk disk, Task signalled)
     {
         INetwork network = await TlsArguments.OpenAsync(tls, logging, CancellationToken.None);
         ILogger logger = logging.CreateLogger("SimGraph.Server");
         await new PortWarnings(options, publishing, hasTls: tls is not null, hasTokens: http?.TokensPath is not null)
             .LogAsync(logger, new DnsNameResolver(), TimeProvider.System);
-        var disk = new FileSystemDisk(dataDirectory);
         if (publishing is null)
         {
             await ServeAsync(new ProductionPlatform(Name, network, disk, logging), null, signalled);

@@ -14,6 +14,7 @@ namespace SimGraph.Runtime.Production;
 public sealed class FileSystemDisk : IDisk
 {
     private readonly string _root;
+    private readonly TaskCompletionSource<DiskException> _sizeLimit = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>Opens the disk, creating the folder durably if it does not exist.</summary>
     /// <param name="rootDirectory">
@@ -36,6 +37,12 @@ public sealed class FileSystemDisk : IDisk
 
     /// <summary>The absolute path of the root folder.</summary>
     public string RootDirectory => _root;
+
+    /// <summary>
+    /// Completes when a file first reaches the size limit of the process or the file system. That call fails with
+    /// <see cref="DiskError.Full"/>, but unlike on a full disk, a retry is pointless.
+    /// </summary>
+    public Task<DiskException> SizeLimitReached => _sizeLimit.Task;
 
     /// <inheritdoc/>
     public async ValueTask<IFile> OpenAsync(string path, FileOpenMode mode, CancellationToken cancellationToken)
@@ -118,7 +125,7 @@ public sealed class FileSystemDisk : IDisk
 
     // Fully shared, including deletion: an open file survives a rename or deletion, and several handles may be open at once.
     private FileSystemFile Open(string path, FileOpenMode mode) =>
-        new(path, OpenHandle(path, mode, FileShare.ReadWrite | FileShare.Delete, FileOptions.Asynchronous));
+        new(path, OpenHandle(path, mode, FileShare.ReadWrite | FileShare.Delete, FileOptions.Asynchronous), _sizeLimit);
 
     private FileSystemLock Lock(string path)
     {

@@ -9,6 +9,7 @@ internal static class FileSystemFailure
     private const int UnixNoEntry = 2;
     private const int UnixExists = 17;
     private const int UnixNotDirectory = 20;
+    private const int UnixTooLarge = 27;
     private const int UnixNoSpace = 28;
     private const int LinuxQuotaExceeded = 122;
     private const int MacQuotaExceeded = 69;
@@ -19,9 +20,17 @@ internal static class FileSystemFailure
     private const int WindowsSharingViolation = unchecked((int)0x80070020);
     private const int WindowsDiskFull = unchecked((int)0x80070070);
     private const int WindowsHandleDiskFull = unchecked((int)0x80070027);
+    private const int WindowsQuotaExceeded = unchecked((int)0x8007050F);
+    private const int WindowsTooLarge = unchecked((int)0x800700DF);
 
     /// <summary>True for file system failures; false for misuse, cancellation and exceptions that are already translated.</summary>
     internal static bool IsExpected(Exception failure) => failure is IOException and not DiskException or UnauthorizedAccessException;
+
+    /// <summary>
+    /// Whether a call with valid arguments has failed because its file may not grow. .NET reports EFBIG as an argument out of range.
+    /// </summary>
+    internal static bool IsSizeLimit(Exception failure) => failure is ArgumentOutOfRangeException
+        || (failure is IOException && failure.HResult == (OperatingSystem.IsWindows() ? WindowsTooLarge : UnixTooLarge));
 
     internal static DiskException Translate(Exception failure, string path, string what)
     {
@@ -37,7 +46,7 @@ internal static class FileSystemFailure
     private static DiskError OfWindows(int result) => result switch
     {
         WindowsFileExists or WindowsAlreadyExists => DiskError.AlreadyExists,
-        WindowsDiskFull or WindowsHandleDiskFull => DiskError.Full,
+        WindowsDiskFull or WindowsHandleDiskFull or WindowsQuotaExceeded => DiskError.Full,
         WindowsSharingViolation => DiskError.InUse,
         _ => DiskError.InputOutput,
     };

@@ -9,7 +9,7 @@ namespace SimGraph.Runtime.Production;
 /// thread instead. The same number of threads wait, and it saves two thread switches, which cost more than a read from the page cache.
 /// A call that has begun completes, as in the simulator: it checks its token only at the start, and keeps the handle open until its end.
 /// </remarks>
-internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
+internal sealed class FileSystemFile(string path, SafeFileHandle handle, TaskCompletionSource<DiskException> sizeLimit) : IFile
 {
     private volatile bool _isDisposed;
 
@@ -75,9 +75,9 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
                 await RandomAccess.WriteAsync(handle, buffer, offset, CancellationToken.None);
             }
         }
-        catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
+        catch (Exception failure) when (IsFailedChange(failure))
         {
-            throw FileSystemFailure.Translate(failure, Path, $"{buffer.Length} bytes at {offset} could not be written");
+            throw TranslateChange(failure, $"{buffer.Length} bytes at {offset} could not be written");
         }
     }
 
@@ -88,9 +88,9 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         {
             await Task.Run(() => FileSystemFlush.OfFile(handle), CancellationToken.None);
         }
-        catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
+        catch (Exception failure) when (IsFailedChange(failure))
         {
-            throw FileSystemFailure.Translate(failure, Path, "the flush failed: what was written since the last one may be lost");
+            throw TranslateChange(failure, "the flush failed: what was written since the last one may be lost");
         }
     }
 
@@ -116,9 +116,9 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
         {
             await Task.Run(() => RandomAccess.SetLength(handle, length), CancellationToken.None);
         }
-        catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
+        catch (Exception failure) when (IsFailedChange(failure))
         {
-            throw FileSystemFailure.Translate(failure, Path, $"the length could not be set to {length}");
+            throw TranslateChange(failure, $"the length could not be set to {length}");
         }
     }
 
@@ -139,9 +139,9 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
             RandomAccess.Write(handle, bytes, offset);
             FileSystemFlush.OfFile(handle);
         }
-        catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
+        catch (Exception failure) when (IsFailedChange(failure))
         {
-            throw FileSystemFailure.Translate(failure, Path, $"{bytes.Length} bytes at {offset} could not be written durably");
+            throw TranslateChange(failure, $"{bytes.Length} bytes at {offset} could not be written durably");
         }
     }
 
@@ -159,5 +159,21 @@ internal sealed class FileSystemFile(string path, SafeFileHandle handle) : IFile
     private readonly struct Call(SafeFileHandle handle) : IDisposable
     {
         public void Dispose() => handle.DangerousRelease();
+    }
+
+    private static bool IsFailedChange(Exception failure) =>
+        FileSystemFailure.IsExpected(failure) || FileSystemFailure.IsSizeLimit(failure);
+
+    private DiskException TranslateChange(Exception failure, string what)
+    {
+        if (!FileSystemFailure.IsSizeLimit(failure))
+        {
+            return FileSystemFailure.Translate(failure, Path, what);
+        }
+
+        var tooLarge = new DiskException(
+            DiskError.Full, Path, $"{what}: the file has reached the size limit of the process or the file system", failure);
+        sizeLimit.TrySetResult(tooLarge);
+        return tooLarge;
     }
 }
