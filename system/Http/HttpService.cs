@@ -15,6 +15,7 @@ using SimGraph.Http.Access;
 using SimGraph.Http.Audit;
 using SimGraph.Http.Endpoints;
 using SimGraph.Http.Json;
+using SimGraph.Http.Monitoring;
 using SimGraph.Http.Routing;
 using SimGraph.Query;
 using SimGraph.Runtime;
@@ -158,9 +159,11 @@ public sealed class HttpService
             ?? throw new ArgumentException("HTTP options: Cluster is null, and a node passes requests on to its cluster");
         var local = new LocalGraph(
             () => LocalProgress.Of(parts.Node.Status), () => parts.Node.Graph, _platform.Clock, _options.RequestLimit);
+        var readiness = new NodeReadiness(parts.Node, parts.Audit, _gate);
+        (parts.Metrics as NodeMetrics)?.Follow(readiness);
         return new RouteTable(
             [
-                .. new NodeEndpoints(parts.Node, _gate, _audit).Routes,
+                .. new NodeEndpoints(parts.Node, readiness).Routes,
                 .. new ProcessEndpoints(parts, _platform.Clock).Routes,
                 .. new WriteEndpoints(clients, _options.ForcedStepSize, _platform.Probes).Routes,
                 .. new ReadEndpoints((query, stop) => local.ForwardAsync(token => clients.AskAsync(query, token), stop)).Routes,

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Http.Monitoring;
 using SimGraph.Replication.Node;
 
 namespace SimGraph.Http;
@@ -7,6 +8,8 @@ namespace SimGraph.Http;
 /// <summary>The metrics of a node and its HTTP service. Thread-safe; disposing the meter ends the measurements.</summary>
 public sealed class NodeMetrics : RequestMetrics
 {
+    private volatile NodeReadiness _readiness;
+
     /// <param name="meter">The meter to create the instruments on.</param>
     /// <param name="node">Sampled whenever a listener collects metrics.</param>
     /// <param name="liveTasks">Returns the number of live tasks in this process.</param>
@@ -14,6 +17,8 @@ public sealed class NodeMetrics : RequestMetrics
         : base(meter, liveTasks)
     {
         ArgumentNullException.ThrowIfNull(node);
+        _readiness = new NodeReadiness(node, audit: null, gate: null);
+        meter.CreateObservableGauge("node.unready", Causes, "{node}", "1 while this node cannot serve, for each cause.");
         Observe(
             meter, node, "node.leader", "{node}", "1 while this node leads.",
             static status => status.Role == ConsensusRole.Leader ? 1 : 0);
@@ -37,6 +42,13 @@ public sealed class NodeMetrics : RequestMetrics
             "follower.lag.time", () => Lags(node, static lag => lag.Time.TotalSeconds), "s",
             "How long each follower lags the log, while this node leads.");
     }
+
+    /// <summary>Adds the causes that only the node's HTTP service knows.</summary>
+    internal void Follow(NodeReadiness readiness) => _readiness = readiness;
+
+    private IEnumerable<Measurement<int>> Causes() =>
+        [.. _readiness.Check().Select(
+            static one => new Measurement<int>(one.Reason is null ? 0 : 1, new KeyValuePair<string, object?>("cause", one.Cause)))];
 
     private static void Observe(
         Meter meter, ReplicaNode node, string name, string unit, string description, Func<ReplicaStatus, long> read) =>

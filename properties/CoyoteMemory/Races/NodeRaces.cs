@@ -33,7 +33,7 @@ public sealed class NodeRaces
     public void PublishedStatus_is_read_whole() => Race.Explore([typeof(PublishedStatus)], async () =>
     {
         ConsensusCore core = new NodeFixture().CreateCore();
-        var published = new PublishedStatus(Self);
+        var published = new PublishedStatus(Self, TimeSpan.MaxValue);
         await Race.RunAsync(() => published.Publish(core, appliedIndex: 1, new LogPosition(1, 1), 0, TimeSpan.Zero), () =>
         {
             ReplicaStatus status = published.Read(0, 0, refusal: null, TimeSpan.Zero);

@@ -11,6 +11,9 @@ public sealed partial class ConsensusCore
     /// <summary>Memory used by the log entries.</summary>
     public long LogBytes => _log.Bytes;
 
+    /// <summary>True from an entry that did not fit until the log is compacted.</summary>
+    public bool IsLogFull => _lacksRoom;
+
     /// <summary>
     /// True when the owner should soon make its state durable and compact the log up to it: the log is half full, or an entry did not fit.
     /// </summary>

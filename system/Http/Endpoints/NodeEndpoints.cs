@@ -1,14 +1,14 @@
 using System.Text.Json;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Http.Access;
-using SimGraph.Http.Audit;
+using SimGraph.Http.Monitoring;
 using SimGraph.Http.Routing;
 using SimGraph.Replication.Node;
 
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>Health and status of a node. Served from memory, regardless of the state of the cluster and the disk.</summary>
-internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAudit? audit)
+internal sealed class NodeEndpoints(ReplicaNode node, NodeReadiness readiness)
 {
     public IEnumerable<Route> Routes =>
     [
@@ -19,39 +19,7 @@ internal sealed class NodeEndpoints(ReplicaNode node, RequestGate gate, ChangeAu
 
     private Task LiveAsync(HttpCall call) => HealthAsync(call, node.Completion.IsCompleted ? ["the node has ended"] : []);
 
-    private Task ReadyAsync(HttpCall call)
-    {
-        ReplicaStatus status = node.Status;
-        var reasons = new List<string>();
-        if (node.Completion.IsCompleted)
-        {
-            reasons.Add("the node has ended");
-        }
-        else if (status.Membership is null)
-        {
-            reasons.Add("the node is not running yet");
-        }
-        else if (status.Leader is null)
-        {
-            reasons.Add("the node knows no leader");
-        }
-        else if (status.AppliedIndex == 0)
-        {
-            reasons.Add("the node has applied nothing yet");
-        }
-
-        if (audit is { HasFailed: true })
-        {
-            reasons.Add("the audit log has failed: changes are refused");
-        }
-
-        if (gate.IsClosed)
-        {
-            reasons.Add("the node is stopping");
-        }
-
-        return HealthAsync(call, reasons);
-    }
+    private Task ReadyAsync(HttpCall call) => HealthAsync(call, [.. readiness.Check().Select(static one => one.Reason).OfType<string>()]);
 
     /// <summary>Responds with 200, or with 503 and the reasons why the process is unhealthy.</summary>
     public static Task HealthAsync(HttpCall call, List<string> reasons) => call.RespondAsync(reasons.Count == 0 ? 200 : 503, writer =>

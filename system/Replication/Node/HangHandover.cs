@@ -23,6 +23,8 @@ internal sealed partial class HangHandover(ReplicaParts parts, StateWorker state
     /// <summary>Half the limit is enough, because a follower meets a stall that all replicas share later than its leader.</summary>
     public bool IsUnfitToLead => _stalledTicks >= _limitTicks / 2;
 
+    public bool IsStalled => _stalledTicks >= _limitTicks;
+
     public void Pass(int ticks)
     {
         if (ticks == 0)

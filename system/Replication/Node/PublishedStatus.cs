@@ -4,7 +4,9 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Node;
 
 /// <summary>A node's status, written by the loop at the end of each turn and readable from any thread.</summary>
-internal sealed class PublishedStatus(NodeId self)
+/// <param name="self">The node.</param>
+/// <param name="stallLimit">How long a wait for the disk, or for room in the log, is normal.</param>
+internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
 {
     private readonly object _gate = new();
     private readonly FollowerLags _lags = new();
@@ -20,11 +22,26 @@ internal sealed class PublishedStatus(NodeId self)
     private LogPosition _durable;
     private long _logBytes;
     private int _waitingRequests;
+    private bool _isStateStalled;
+    private TimeSpan? _turnBegan;
+    private TimeSpan? _logFullSince;
+
+    /// <summary>A turn that waits for the disk publishes nothing, so only its beginning shows the wait.</summary>
+    public void BeginTurn(bool isStateStalled, TimeSpan now)
+    {
+        lock (_gate)
+        {
+            _isStateStalled = isStateStalled;
+            _turnBegan = now;
+        }
+    }
 
     public void Publish(ConsensusCore core, ulong appliedIndex, LogPosition durable, int waitingRequests, TimeSpan now)
     {
         lock (_gate)
         {
+            _turnBegan = null;
+            _logFullSince = !core.IsLogFull ? null : core.Start == _logStart ? _logFullSince ?? now : now;
             _role = core.Role;
             _term = core.Term;
             _leader = core.Leader;
@@ -60,6 +77,9 @@ internal sealed class PublishedStatus(NodeId self)
                 UncertainTerm = _uncertainTerm,
                 Durable = _durable,
                 LogBytes = _logBytes,
+                IsLogFull = now - _logFullSince >= stallLimit,
+                IsStateStalled = _isStateStalled,
+                IsDiskStalled = now - _turnBegan >= stallLimit,
                 WaitingRequests = _waitingRequests,
                 QueuedEvents = queuedEvents,
                 QueuedBytes = queuedBytes,

@@ -41,6 +41,15 @@ public sealed record ReplicaStatus
     /// <summary>Memory used by the log entries, up to <see cref="ReplicaOptions.LogBytesMax"/>.</summary>
     public long LogBytes { get; init; }
 
+    /// <summary>Whether entries have not fitted into the log for several seconds, because the state does not become durable.</summary>
+    public bool IsLogFull { get; init; }
+
+    /// <summary>Whether entries or queries have waited for the state for several seconds, without progress.</summary>
+    public bool IsStateStalled { get; init; }
+
+    /// <summary>Whether the event loop has waited for the disk for several seconds. The other values are that old.</summary>
+    public bool IsDiskStalled { get; init; }
+
     /// <summary>Events queued for the loop.</summary>
     public int QueuedEvents { get; init; }
 

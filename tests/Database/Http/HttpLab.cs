@@ -45,6 +45,8 @@ internal sealed class HttpLab
     /// <summary>The valid tokens, or null if requests need no token.</summary>
     public AccessTokens? Tokens { get; private init; }
 
+    private Func<ReplicaOptions, ReplicaOptions> ConfigureNode { get; init; } = static options => options;
+
     public static HttpOptions Options(int members) => new()
     {
         Cluster = ClusterAround.Client(members),
@@ -60,11 +62,12 @@ internal sealed class HttpLab
     /// Runs the test once all nodes are ready. The run must end without a violation, and nothing may leak after the nodes stop.
     /// </summary>
     public static RunResult Run(
-        int size, Func<HttpLab, Task> test, Func<HttpOptions, HttpOptions>? configure = null, AccessTokens? tokens = null)
+        int size, Func<HttpLab, Task> test, Func<HttpOptions, HttpOptions>? configure = null, AccessTokens? tokens = null,
+        Func<ReplicaOptions, ReplicaOptions>? configureNode = null)
     {
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {
-            var lab = new HttpLab(world, harness, size) { Tokens = tokens };
+            var lab = new HttpLab(world, harness, size) { Tokens = tokens, ConfigureNode = configureNode ?? (static options => options) };
             for (int index = 0; index < size; index++)
             {
                 lab.Machines[index] = world.AddMachine($"n{index + 1}", StrictMachines.Options);
@@ -126,7 +129,7 @@ internal sealed class HttpLab
         {
             await using var changes = new ChangeFeed(
                 platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = 4 });
-            var node = new ReplicaNode(platform, ClusterAround.Options(index + 1, Machines.Length), new ChangeTap(changes));
+            var node = new ReplicaNode(platform, ConfigureNode(ClusterAround.Options(index + 1, Machines.Length)), new ChangeTap(changes));
             var scope = new TaskScope(platform.Tasks, "audit");
             AuditLog audit = await AuditLog.OpenAsync(platform, scope, new AuditOptions(), stop);
             var parts = new HttpParts(node, changes) { Audit = audit, Tokens = Tokens is { } tokens ? () => tokens : null };

@@ -92,6 +92,9 @@ public sealed class HttpServerTests : IDisposable
         }
 
         Assert.Equal("{\"nodes\":1}\n", await client.GetStringAsync("/count", Cancellation));
+        Assert.Contains(
+            "simgraph_node_unready{cause=\"audit-failed\"} 1", await client.GetStringAsync("/metrics", Cancellation),
+            StringComparison.Ordinal);
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
         Assert.Single(server.Output.Split('\n'), static line => line.Contains("[8003]", StringComparison.Ordinal));
     }
