@@ -26,6 +26,8 @@ internal sealed class HttpMember(
 
     private readonly List<Task<ProcessExit>> _exits = [];
     private readonly List<string> _guestRoles = [];
+    private readonly CutLogCheck _cuts = new(machine);
+    private bool _hasStoppedWithFailedAudit;
 
     public Machine Machine => machine;
 
@@ -34,8 +36,12 @@ internal sealed class HttpMember(
 
     public NetworkAddress Address => new(machine.Name, Port);
 
-    /// <summary>Whether all of its processes ended with a graceful stop.</summary>
-    public bool HasAlwaysStopped => _exits.TrueForAll(static exit => exit is { IsCompleted: true, Result.Kind: ProcessExitKind.Returned });
+    /// <summary>The audit log of the latest process.</summary>
+    public AuditLog? Audit { get; private set; }
+
+    /// <summary>Whether each of its processes ended with a graceful stop, at which its disk could take the remaining audit lines.</summary>
+    public bool HasAlwaysStopped => !_hasStoppedWithFailedAudit
+        && _exits.TrueForAll(static exit => exit is { IsCompleted: true, Result.Kind: ProcessExitKind.Returned });
 
     /// <summary>The roles that the guest's token has had on this member, in order.</summary>
     public IReadOnlyList<string> GuestRoles => _guestRoles;
@@ -43,6 +49,7 @@ internal sealed class HttpMember(
     public void Boot()
     {
         Node = null;
+        Audit = null;
         _exits.Add(machine.Boot(RunAsync).Exited);
     }
 
@@ -53,13 +60,14 @@ internal sealed class HttpMember(
         CommittedPublisher? publisher = plan.ReadReplica ? new CommittedPublisher(platform, cluster.Publisher(machine.Name)) : null;
         var watch = new StateWatch(graph);
         var tap = new ChangeTap(changes, publisher?.Tap(watch) ?? watch);
-        var node = new ReplicaNode(platform, cluster.Member(machine.Name), ReplicaTrace.Around(machine, tap));
+        ReplicaOptions options = cluster.Member(machine.Name);
+        var node = new ReplicaNode(platform, options, ReplicaTrace.Around(machine, _cuts.Watch(options, tap)));
         Node = node;
         var scope = new TaskScope(platform.Tasks, "audit");
         AuditLog log;
         try
         {
-            log = await AuditLog.OpenAsync(platform, scope, audit, stop);
+            Audit = log = await AuditLog.OpenAsync(platform, scope, audit, stop);
         }
         catch (OperationCanceledException) when (stop.IsCancellationRequested)
         {
@@ -100,6 +108,7 @@ internal sealed class HttpMember(
                 await node.StopAsync();
                 StateChecks.RequireReleased(machine, watch.State);
                 await log.StopAsync();
+                _hasStoppedWithFailedAudit |= log.Failure is not null;
                 await (file?.StopAsync() ?? Task.CompletedTask);
             },
             stop);

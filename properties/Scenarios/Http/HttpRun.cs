@@ -19,6 +19,7 @@ internal sealed class HttpRun : SupervisedRun
     private readonly List<HttpMember> _members = [];
     private readonly Machine[] _clients;
     private readonly HttpPlan _plan;
+    private readonly HttpMonitor? _monitor;
     private readonly List<HttpCounter> _counters = [];
     private readonly List<HttpReplicaClient> _replicaClients = [];
 
@@ -42,7 +43,7 @@ internal sealed class HttpRun : SupervisedRun
         if (DisksFail)
         {
             // Added first, so that it stops before the members do.
-            Add(new HttpMonitor(AddMachine("monitor"), plan, _members));
+            _monitor = Add(new HttpMonitor(AddMachine("monitor"), plan, _members));
         }
 
         HttpReplica? replica =
@@ -72,7 +73,7 @@ internal sealed class HttpRun : SupervisedRun
         }
 
         _clients = [.. Machines.TakeLast(clients.Length + (graph is null ? 0 : 1))];
-        RequireProgress(GoalOf(_clients[..clients.Length], [.. Machines.TakeWhile(machine => machine != _members[0].Machine)]));
+        RequireProgress(GoalOf(_clients[..clients.Length], replica is null ? [] : [replica.Machine]));
     }
 
     protected override async Task RecoverAsync()
@@ -80,6 +81,8 @@ internal sealed class HttpRun : SupervisedRun
         await UntilAsync(
             () => _members.TrueForAll(static member => ElectionRule.HasFullVote(member.Node)), "http.no-progress",
             static () => "a member does not start, or no leader repairs its torn log");
+        TimeSpan healed = World.Now;
+        await UntilAsync(() => _monitor?.FindUnreadySince(healed) is null, "http.stays-unready", () => _monitor!.FindUnreadySince(healed)!);
         Machine[] spare = _members.Count > 2 ? [.. _members.Select(static member => member.Machine)] : [];
         await DespiteAsync(_plan.Outage?.Faults, _plan.Outage?.Among(spare) ?? [], async () =>
         {
@@ -105,7 +108,7 @@ internal sealed class HttpRun : SupervisedRun
         }
 
         _counters.ForEach(_audit.Check);
-        if (!DisksFail && _members.TrueForAll(static member => member.HasAlwaysStopped))
+        if (_members.TrueForAll(static member => member.HasAlwaysStopped))
         {
             _counters.ForEach(_audit.CheckUnanswered);
         }
@@ -113,7 +116,7 @@ internal sealed class HttpRun : SupervisedRun
 
     /// <summary>The clients have one goal together, because a busy service does not refuse requests fairly.</summary>
     /// <param name="clients">The clients.</param>
-    /// <param name="needed">The machines that they need besides a majority: the monitor and the read replica.</param>
+    /// <param name="needed">The machines that they need besides a majority: the read replica.</param>
     private ProgressGoal GoalOf(Machine[] clients, Machine[] needed)
     {
         Machine[] servers = [.. needed, .. _members.Select(static member => member.Machine)];
