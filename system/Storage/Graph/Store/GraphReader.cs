@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Runtime.InteropServices;
 using SimGraph.Runtime;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Storage.Graph;
@@ -10,6 +11,9 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
 {
     // Most keys are shorter; the buffer grows for longer ones.
     private const int KeyBytes = 64;
+
+    // A page of elements ends when it has this size, because their number alone would allow gigabytes.
+    private const int PageBytes = 256 * 1024;
 
     private readonly PairBuffer _key = new(KeyBytes);
 
@@ -91,7 +95,8 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
     public async ValueTask<NodePage> ListNodesAsync(ElementId first, ElementId last, int limit, CancellationToken cancellation)
     {
         (ImmutableArray<GraphNode> nodes, bool more) = await ListAsync(
-            KeySpace.Node, first, last, limit, static (id, value) => ElementRecord.ReadNode(id, value.Span, names: null), cancellation);
+            KeySpace.Node, first, last, limit, static (id, value) => ElementRecord.ReadNode(id, value.Span, names: null),
+            MemorySize.Of, cancellation);
         return new NodePage(nodes, more);
     }
 
@@ -99,22 +104,25 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
     public async ValueTask<EdgePage> ListEdgesAsync(ElementId first, ElementId last, int limit, CancellationToken cancellation)
     {
         (ImmutableArray<GraphEdge> edges, bool more) = await ListAsync(
-            KeySpace.Edge, first, last, limit, static (id, value) => ElementRecord.ReadEdge(id, value.Span, names: null), cancellation);
+            KeySpace.Edge, first, last, limit, static (id, value) => ElementRecord.ReadEdge(id, value.Span, names: null),
+            MemorySize.Of, cancellation);
         return new EdgePage(edges, more);
     }
 
     private async ValueTask<(ImmutableArray<T> Elements, bool More)> ListAsync<T>(
-        KeySpace space, ElementId first, ElementId last, int limit, Func<ElementId, ReadOnlyMemory<byte>, T> read,
+        KeySpace space, ElementId first, ElementId last, int limit, Func<ElementId, ReadOnlyMemory<byte>, T> read, Func<T, long> sizeOf,
         CancellationToken cancellation)
     {
         List<T> elements = [];
+        long bytes = 0;
         byte[] start = _key.Begin(space).Id(first).CopyKey();
         byte[] end = _key.Begin(space).Id(last).Successor().CopyKey();
         await using LsmCursor cursor = tree.OpenCursor(new LsmRange(start, end), at);
         await cursor.MoveToFirstAsync(cancellation);
-        while (cursor.IsValid && elements.Count < limit)
+        while (cursor.IsValid && elements.Count < limit && bytes < PageBytes)
         {
             elements.Add(read(ElementRecord.ReadKeyId(cursor.Key.Span), cursor.Value));
+            bytes += sizeOf(elements[^1]);
             if (!cursor.TryMoveNext())
             {
                 await cursor.MoveNextAsync(cancellation);

@@ -195,7 +195,7 @@ public sealed class GraphStore
     /// <summary>Lists the nodes with ids from <paramref name="first"/> to <paramref name="last"/>, inclusive.</summary>
     /// <param name="first">The first id; to continue, pass the id after the last node of the previous page.</param>
     /// <param name="last">The last id.</param>
-    /// <param name="limit">Maximum number of results, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
+    /// <param name="limit">The most results, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>; fewer if they are large.</param>
     /// <param name="at">The state to read.</param>
     /// <param name="cancellation">Cancels the reads.</param>
     public async ValueTask<NodePage> ListNodesAsync(
@@ -211,7 +211,7 @@ public sealed class GraphStore
     /// <summary>Lists the edges with ids from <paramref name="first"/> to <paramref name="last"/>, inclusive.</summary>
     /// <param name="first">The first id; to continue, pass the id after the last edge of the previous page.</param>
     /// <param name="last">The last id.</param>
-    /// <param name="limit">Maximum number of results, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>.</param>
+    /// <param name="limit">The most results, 1 to <see cref="GraphLimits.ElementsPerAnswerMax"/>; fewer if they are large.</param>
     /// <param name="at">The state to read.</param>
     /// <param name="cancellation">Cancels the reads.</param>
     public async ValueTask<EdgePage> ListEdgesAsync(

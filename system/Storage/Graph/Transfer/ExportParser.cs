@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using SimGraph.Storage.Budgets;
 
 namespace SimGraph.Storage.Graph;
 
@@ -7,6 +8,9 @@ namespace SimGraph.Storage.Graph;
 /// <param name="unknownMember">Receives the name of each JSON member that the format does not have.</param>
 internal sealed class ExportParser(Action<string>? unknownMember = null)
 {
+    // Measuring costs a pass over the line, and a shorter one needs little memory whatever it holds.
+    private const int MeasuredBytesMin = 128 * 1024;
+
     private static readonly JsonDocumentOptions Options = new() { AllowDuplicateProperties = false };
 
     private Counts? _announced;
@@ -18,6 +22,7 @@ internal sealed class ExportParser(Action<string>? unknownMember = null)
     {
         try
         {
+            using JsonFootprint footprint = line.Length > MeasuredBytesMin ? JsonFootprint.Of(line.Span) : default;
             using JsonDocument document = JsonDocument.Parse(line, Options);
             JsonElement root = document.RootElement;
             if (root.ValueKind != JsonValueKind.Object)
