@@ -51,7 +51,7 @@ public sealed class CommittedPublisher
         _platform = platform;
         _options = options;
         _logger = platform.Logging.CreateLogger("SimGraph.Replication.Fanout");
-        _feed = new PublishFeed(options.QueueMax, platform.Probes);
+        _feed = new PublishFeed(options.QueueMax, platform.Probes, options.BacklogBytesMax, options.PublishedEntryBytesMax);
         _monitor = new HealthMonitor(options.Health);
         _scope = new TaskScope(platform.Tasks, "publisher");
     }

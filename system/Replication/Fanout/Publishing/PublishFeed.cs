@@ -8,17 +8,18 @@ using SimGraph.Storage.Log;
 namespace SimGraph.Replication.Fanout.Publishing;
 
 /// <summary>Applied entries that wait to be published, in order. Thread-safe, one reader.</summary>
-internal sealed class PublishFeed(int entriesMax, IProbes probes)
+internal sealed class PublishFeed(
+    int entriesMax, IProbes probes, long bytesMax = PublishFeed.DefaultBytesMax, long entryBytesMax = long.MaxValue)
 {
     /// <summary>Entries may be large, so the queue is bounded by bytes as well as by count.</summary>
-    private const long BytesMax = 64L * 1024 * 1024;
+    public const long DefaultBytesMax = 64L * 1024 * 1024;
 
     // A replica that keeps up is at one of this many last entries.
     private const int RecentMax = 1024;
 
     private readonly object _gate = new();
     private readonly HistoryPosition[] _recent = new HistoryPosition[RecentMax];
-    private readonly Mailbox<FeedItem> _items = new(entriesMax, BytesMax, static item => item.Entry?.Payload.Length ?? 0);
+    private readonly Mailbox<FeedItem> _items = new(entriesMax, bytesMax, static item => item.Entry?.Payload.Length ?? 0);
     private LogPosition _last;
     private long _overruns;
 
@@ -38,13 +39,14 @@ internal sealed class PublishFeed(int entriesMax, IProbes probes)
     public long Overruns => Interlocked.Read(ref _overruns);
 
     /// <summary>The entries for replicas that receive a state.</summary>
-    public TransferBacklog Backlog { get; } = new(BytesMax);
+    public TransferBacklog Backlog { get; } = new(bytesMax);
 
     public void Add(LogEntry entry, UInt128? digest = null)
     {
         Backlog.Add(entry);
         var position = new LogPosition(entry.Index, entry.Term);
-        if (!_items.TryPost(new FeedItem(entry, position)) && !_items.IsClosed)
+        LogEntry? published = entry.Payload.Length <= entryBytesMax ? entry : null;
+        if (!_items.TryPost(new FeedItem(published, position)) && !_items.IsClosed)
         {
             Interlocked.Increment(ref _overruns);
             probes.Reachable("fanout.publisher-overrun");

@@ -66,6 +66,12 @@ public sealed record PublisherOptions
     /// <summary>How long a stop waits for each of its parts. Default 5 s.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>Maximum size of the entries that wait to be published, and of those kept during a state transfer.</summary>
+    internal long BacklogBytesMax { get; init; } = PublishFeed.DefaultBytesMax;
+
+    /// <summary>A larger entry is only announced, and replicas fetch it: the queue to a slow replica counts messages, not bytes.</summary>
+    internal long PublishedEntryBytesMax { get; init; } = long.MaxValue;
+
     internal byte[] Topic => FanoutTopic.Of(Cluster.ClusterId);
 
     /// <summary>Throws if the options are invalid.</summary>
