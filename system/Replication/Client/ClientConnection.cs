@@ -13,6 +13,9 @@ namespace SimGraph.Replication.Client;
 internal sealed class ClientConnection(
     DialledConnection dialled, NetworkAddress address, FrameWriter writer, TimeSpan openedAt, TimeSpan ageTimeout) : IClientConnection
 {
+    /// <summary>A process may have many idle clients, so none keeps a larger buffer after a request.</summary>
+    public const int KeptBytesMax = 128 * 1024;
+
     private readonly TimeSpan _openedAt = openedAt;
     private TimeSpan _usedAt = openedAt;
 
@@ -46,6 +49,8 @@ internal sealed class ClientConnection(
         writer.Clear();
         writer.Write(request);
         await dialled.Connection.WriteAsync(writer.Written, cancellationToken);
+        writer.Clear(KeptBytesMax);
+        dialled.Reader.KeptCapacity = KeptBytesMax;
         FrameKind kind;
         ReadOnlyMemory<byte> payload;
         while (!dialled.Reader.TryRead(out kind, out payload))
@@ -58,6 +63,7 @@ internal sealed class ClientConnection(
         }
 
         ClientResponse response = DecodeResponse(address, kind, payload);
+        dialled.Reader.Trim();
         return response.Id == request.Id
             ? response
             : throw new ProtocolException($"{address} answered request {response.Id} where request {request.Id} is open");

@@ -24,7 +24,7 @@ public sealed class GraphClient
     private readonly ClusterCaller _smallWrites;
     private readonly OperationTurns _turns;
     private readonly WriteSession _session;
-    private readonly ArrayBufferWriter<byte> _encoded = new();
+    private ArrayBufferWriter<byte> _encoded = new();
 
     /// <param name="platform">Clock, network and randomness.</param>
     /// <param name="options">Validated here.</param>
@@ -138,7 +138,9 @@ public sealed class GraphClient
             {
                 _encoded.ResetWrittenCount();
                 command.Encode(_encoded);
-                return _session.WriteAsync(kind, _encoded.WrittenMemory, attempts, token);
+                ReadOnlyMemory<byte> encoded = _encoded.WrittenMemory;
+                _encoded = _encoded.Capacity > ClientConnection.KeptBytesMax ? new() : _encoded;
+                return _session.WriteAsync(kind, encoded, attempts, token);
             },
             cancellationToken);
     }

@@ -15,7 +15,7 @@ namespace SimGraph.Replication.Client;
 /// <summary>Provides exactly-once writes on top of a delegate that submits commands to the cluster.</summary>
 internal sealed class WriteSession(WriteSession.Submission submit)
 {
-    private readonly ArrayBufferWriter<byte> _command = new();
+    private ArrayBufferWriter<byte> _command = new();
 
     /// <summary>
     /// Submits a command until it is answered, and records in the attempts whether it may have been applied without a response. The bytes
@@ -128,6 +128,8 @@ internal sealed class WriteSession(WriteSession.Submission submit)
     {
         _command.ResetWrittenCount();
         command.Encode(_command);
-        return submit(kind, _command.WrittenMemory, attempts, cancellationToken);
+        ReadOnlyMemory<byte> encoded = _command.WrittenMemory;
+        _command = _command.Capacity > ClientConnection.KeptBytesMax ? new() : _command;
+        return submit(kind, encoded, attempts, cancellationToken);
     }
 }

@@ -22,7 +22,6 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
 {
     // Bounds the applied writes that an absent member would let pile up until AcknowledgeAllLimit expires.
     private const int AwaitingAllMax = 4096;
-    private const long AwaitingAllBytesMax = 64L * 1024 * 1024;
 
     private readonly object _gate = new();
     private readonly Queue<PendingWrite> _unpersisted = new();
@@ -51,7 +50,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
         {
             lock (_gate)
             {
-                return _awaitingAll.Count >= AwaitingAllMax || _awaitingAllBytes >= AwaitingAllBytesMax;
+                return _awaitingAll.Count >= AwaitingAllMax || _awaitingAllBytes >= parts.Options.InboxBytesMax;
             }
         }
     }

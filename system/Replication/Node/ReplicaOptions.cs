@@ -162,7 +162,10 @@ public sealed record ReplicaOptions
     /// <summary>Maximum number of events queued for the loop; at the limit, producers wait. Default 1,024.</summary>
     public int InboxEventsMax { get; init; } = 1024;
 
-    /// <summary>Maximum size of the requests and messages queued for the loop; at the limit, producers wait. Default 64 MiB.</summary>
+    /// <summary>
+    /// Maximum size of the requests and messages queued for the loop; at the limit, producers wait. It also limits the unanswered queries,
+    /// and the results that wait for all members. Default 64 MiB.
+    /// </summary>
     public long InboxBytesMax { get; init; } = 64L * 1024 * 1024;
 
     /// <summary>Maximum bytes queued for one peer; further messages are dropped. Default 8 MiB.</summary>
@@ -185,6 +188,14 @@ public sealed record ReplicaOptions
 
     /// <summary>The state machine and its tree on the platform's disk.</summary>
     public StateMachineOptions State { get; init; } = new();
+
+    /// <summary>
+    /// Memory for the large frames of all client connections. At the limit, a request waits unread, and a query is answered with "busy".
+    /// </summary>
+    internal long ClientBytesMax { get; init; } = 256L * 1024 * 1024;
+
+    /// <summary>The size of the buffers that a client connection keeps, outside <see cref="ClientBytesMax"/>.</summary>
+    internal int ClientBufferBytes => (int)Math.Clamp(ClientBytesMax / ClientConnectionsMax, 1024, 64 * 1024);
 
     /// <summary>The consensus core's unit of time: half a heartbeat.</summary>
     public TimeSpan TickInterval => HeartbeatInterval / HeartbeatTicks;

@@ -18,6 +18,8 @@ internal sealed class ClientLink : ILentConnection
     // Larger answers are written at once: they gain little from batching, and would fill the outbox.
     private const int BatchedBytesMax = 256;
 
+    private static readonly byte[] NoRoomText = "the node has no memory for the answer: retry later"u8.ToArray();
+
     private readonly object _gate = new();
     private readonly IConnection _connection;
     private readonly TimeProvider _clock;
@@ -35,14 +37,15 @@ internal sealed class ClientLink : ILentConnection
     /// <param name="clock">Measures stalls.</param>
     /// <param name="pipelinedMax">Maximum number of unanswered requests.</param>
     /// <param name="framePayloadMax">Largest answer.</param>
-    public ClientLink(IConnection connection, TimeProvider clock, int pipelinedMax, int framePayloadMax)
+    /// <param name="memory">Limits the answers of all connections together; null for no such limit.</param>
+    public ClientLink(IConnection connection, TimeProvider clock, int pipelinedMax, int framePayloadMax, BufferLease? memory = null)
     {
         _connection = connection;
         _clock = clock;
         _slots = pipelinedMax;
         _freeSlots = pipelinedMax;
         _responseBytesMax = framePayloadMax - ClientResponse.HeaderLength;
-        _outbox = new Outbox(2 * framePayloadMax);
+        _outbox = new Outbox(2 * framePayloadMax, memory);
     }
 
     /// <summary>The number of accepted requests that have no answer yet.</summary>
@@ -89,8 +92,10 @@ internal sealed class ClientLink : ILentConnection
     public void Refuse(ulong requestId, ReadOnlyMemory<byte> reason) =>
         _outbox.TryAdd(new ClientResponse(requestId, ResponseStatus.Stopping, reason));
 
-    /// <summary>Answers one request. Never fails: if the response cannot be queued, the connection is aborted.</summary>
-    public void Reply(ulong requestId, ResponseStatus status, ReadOnlyMemory<byte> body)
+    /// <summary>
+    /// Answers one request. Never fails: if the response cannot be queued, a read is answered with "busy", or the connection is aborted.
+    /// </summary>
+    public void Reply(ulong requestId, ResponseStatus status, ReadOnlyMemory<byte> body, bool isRead = false)
     {
         if (body.Length > _responseBytesMax)
         {
@@ -99,7 +104,9 @@ internal sealed class ClientLink : ILentConnection
         }
 
         bool expectsMore = body.Length <= BatchedBytesMax && _slots - Volatile.Read(ref _freeSlots) > 1;
-        if (!_outbox.TryAdd(new ClientResponse(requestId, status, body), expectsMore) && !_outbox.IsClosed)
+        bool isQueued = _outbox.TryAdd(new ClientResponse(requestId, status, body), expectsMore)
+            || (isRead && _outbox.TryAdd(new ClientResponse(requestId, ResponseStatus.Busy, NoRoomText)));
+        if (!isQueued && !_outbox.IsClosed)
         {
             _connection.Abort();
         }
@@ -135,6 +142,11 @@ internal sealed class ClientLink : ILentConnection
         {
             // The client is gone; its reader ends with the connection.
             _connection.Abort();
+        }
+        finally
+        {
+            // Unanswered requests may refer to this link for much longer.
+            _outbox.Discard();
         }
     }
 

@@ -8,8 +8,8 @@ namespace SimGraph.Replication.Peers;
 
 /// <summary>Reads the requests of one client connection, pipelined up to a bound, and owns the task that writes the answers.</summary>
 internal sealed class InboundClient(
-    ReplicaInbox inbox, InboundConnection inbound, FrameReader reader, BackupRequestHandler backups, TaskScope scope,
-    WriteAcknowledgement byDefault)
+    ReplicaInbox inbox, InboundConnection inbound, FrameReader reader, BufferLease memory, BackupRequestHandler backups,
+    TaskScope scope, WriteAcknowledgement byDefault)
 {
     private static readonly byte[] RetiredText = "the connection has reached its age: open another one"u8.ToArray();
 
@@ -18,6 +18,7 @@ internal sealed class InboundClient(
     {
         ClientLink? link = inbound.Client;
         Invariant.Check(link is not null, "a client connection is registered with its link");
+        reader.KeptCapacity = memory.OwnBytes;
         ScopedTask writing = scope.Run("client.write", link.WriteAsync);
         try
         {
@@ -70,8 +71,25 @@ internal sealed class InboundClient(
                     link.Reply(request.Id, ResponseStatus.Stopping, "the node is stopping"u8.ToArray());
                 }
             }
+
+            await MakeRoomAsync(cancellationToken);
         }
         while (reader.EndFillUnlessCancelled(await reader.BeginFillAsync(cancellationToken)));
+    }
+
+    /// <summary>Holds memory for a large request from its first bytes until it is in the inbox. Without memory, it stays unread.</summary>
+    private async ValueTask MakeRoomAsync(CancellationToken cancellationToken)
+    {
+        long needed = memory.CostOf(reader.NextFrameBytes);
+        if (needed != memory.Lease.Bytes)
+        {
+            inbound.HoldsMemory = false;
+            reader.Trim();
+            memory.Lease.Release(memory.Lease.Bytes);
+            await memory.Lease.ReserveAsync(needed, cancellationToken);
+            inbound.Touch();
+            inbound.HoldsMemory = needed > 0;
+        }
     }
 
     private static ReplicaEventKind KindOf(RequestKind request) => request switch

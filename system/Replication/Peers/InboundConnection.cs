@@ -10,6 +10,7 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
     private readonly long _accepted = clock.GetTimestamp();
     private long _lastActivity = clock.GetTimestamp();
     private volatile bool _holdsState;
+    private volatile bool _holdsMemory;
     private volatile ClientLink? _client;
 
     public IConnection Connection => connection;
@@ -34,6 +35,13 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
         set => _holdsState = value;
     }
 
+    /// <summary>Whether a request that is still arriving holds memory for which other clients may wait.</summary>
+    public bool HoldsMemory
+    {
+        get => _holdsMemory;
+        set => _holdsMemory = value;
+    }
+
     /// <summary>Records activity from the other end.</summary>
     public void Touch() => Volatile.Write(ref _lastActivity, clock.GetTimestamp());
 
@@ -49,7 +57,7 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
         if (Client is { } client)
         {
             client.AbortIfStalled(options.WriteLimit, options.ConnectionRenewalLimit);
-            if (HoldsState && silence > options.SnapshotKeepLimit)
+            if ((HoldsState && silence > options.SnapshotKeepLimit) || (HoldsMemory && silence > options.WriteLimit))
             {
                 connection.Abort();
             }

@@ -15,6 +15,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Budgets;
 
 namespace SimGraph.Replication.Peers;
 
@@ -34,6 +35,7 @@ internal sealed class InboundServer
     private readonly PeerDirectory _directory;
     private readonly PartialSnapshot _partials;
     private readonly BackupSlots _backups;
+    private readonly MemoryBudget _clientMemory;
     private volatile ReplicatedStateMachine? _machine;
 
     private InboundServer(
@@ -49,6 +51,7 @@ internal sealed class InboundServer
         _directory = directory;
         _partials = new PartialSnapshot(platform.Clock, options.SnapshotKeepLimit);
         _backups = new BackupSlots(options.BackupsMax);
+        _clientMemory = new MemoryBudget(options.ClientBytesMax);
         _platform = platform;
         _options = options;
         _inbox = inbox;
@@ -243,7 +246,9 @@ internal sealed class InboundServer
         {
             reader.PayloadMax = _options.RequestBytesMax + ClientRequest.HeaderLength;
             var backups = new BackupRequestHandler(_options, _inbox, inbound, _backups, _folders, _platform.Probes);
-            var client = new InboundClient(_inbox, inbound, reader, backups, _scope, _options.DefaultAcknowledgement);
+            using MemoryLease lease = _clientMemory.Open();
+            var memory = new BufferLease(lease, _options.ClientBufferBytes);
+            var client = new InboundClient(_inbox, inbound, reader, memory, backups, _scope, _options.DefaultAcknowledgement);
             await client.ServeAsync(cancellationToken);
         }
     }
@@ -374,7 +379,8 @@ internal sealed class InboundServer
     private (HandshakeVerdict Verdict, string Reason) JudgeClient(InboundConnection inbound)
     {
         int pipelinedMax = _platform.Probes.Buggify("repl.one-request-at-a-time") ? 1 : _options.PipelinedRequestsMax;
-        var link = new ClientLink(inbound.Connection, _platform.Clock, pipelinedMax, _options.FramePayloadMax);
+        var memory = new BufferLease(_clientMemory.Open(), _options.ClientBufferBytes / 2);
+        var link = new ClientLink(inbound.Connection, _platform.Clock, pipelinedMax, _options.FramePayloadMax, memory);
         return _registry.TryBecomeClient(inbound, link) ? (HandshakeVerdict.Accepted, string.Empty)
             : (HandshakeVerdict.Busy, "too many clients");
     }

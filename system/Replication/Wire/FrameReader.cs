@@ -1,5 +1,5 @@
 // Splits a byte stream into frames. Fault model: the stream may end or fail anywhere, deliver any number of bytes at a time, and contain
-// garbage. Memory grows with the bytes received, never with the length that a frame claims.
+// garbage. Memory grows with the bytes received, never with the length that a frame claims, unless the owner opts for that.
 
 using System.Buffers.Binary;
 using SimGraph.Runtime;
@@ -31,6 +31,16 @@ internal sealed class FrameReader
 
     /// <summary>Largest payload accepted from here on.</summary>
     public int PayloadMax { get; set; }
+
+    /// <summary>
+    /// For connections that exist in large numbers: the capacity that the buffer keeps. A longer frame gets a buffer of exactly its
+    /// announced length, for which the owner makes room before the next read. Null for a buffer that grows with the bytes received.
+    /// </summary>
+    public int? KeptCapacity { get; set; }
+
+    /// <summary>The length of the incomplete frame, after <see cref="TryRead"/> has returned false; 0 if it is not known yet.</summary>
+    public int NextFrameBytes =>
+        _end - _start < sizeof(uint) ? 0 : (int)BinaryPrimitives.ReadUInt32LittleEndian(_buffer.AsSpan(_start)) + FrameFormat.Overhead;
 
     /// <summary>The reason why the connection broke; null if it has not, or if the other side closed it cleanly.</summary>
     public string? Failure => Error?.Message;
@@ -115,6 +125,15 @@ internal sealed class FrameReader
     public bool EndFillUnlessCancelled(Fallible<int> read) =>
         read.Failure is OperationCanceledException cancelled ? throw cancelled : EndFill(read);
 
+    /// <summary>Gives up a large buffer whose frames have all been read, without waiting for the next read.</summary>
+    public void Trim()
+    {
+        if (_start == _end && _buffer.Length > KeptCapacity)
+        {
+            (_buffer, _start, _end) = (new byte[InitialCapacity], 0, 0);
+        }
+    }
+
     private async ValueTask<Fallible<int>> CatchReadAsync(CancellationToken cancellationToken)
     {
         try
@@ -141,23 +160,34 @@ internal sealed class FrameReader
     private void MakeRoom()
     {
         int held = _end - _start;
-        if (held == 0 && _buffer.Length > RetainedCapacityMax)
+        int capacity = ChooseCapacity(held);
+        if (capacity != _buffer.Length || _start > 0)
         {
-            _buffer = new byte[InitialCapacity];
-        }
-        else if (held == _buffer.Length || (_end == _buffer.Length && _end < Math.Min(BatchCapacityMax, PayloadMax)))
-        {
-            int capacityMax = PayloadMax + FrameFormat.Overhead;
-            byte[] larger = new byte[Math.Max(Math.Min(_buffer.Length * 2, capacityMax), _buffer.Length + 1)];
-            _buffer.AsSpan(_start, held).CopyTo(larger);
-            _buffer = larger;
-        }
-        else if (_start > 0)
-        {
-            _buffer.AsSpan(_start, held).CopyTo(_buffer);
+            byte[] target = capacity == _buffer.Length ? _buffer : new byte[capacity];
+            _buffer.AsSpan(_start, held).CopyTo(target);
+            _buffer = target;
         }
 
         _start = 0;
         _end = held;
+    }
+
+    private int ChooseCapacity(int held)
+    {
+        if (KeptCapacity is { } kept && Math.Max(NextFrameBytes, _buffer.Length) > kept)
+        {
+            return Math.Max(NextFrameBytes, kept);
+        }
+
+        if (held == 0 && _buffer.Length > RetainedCapacityMax)
+        {
+            return InitialCapacity;
+        }
+
+        bool isFilledByBatch = _end == _buffer.Length && _end < Math.Min(KeptCapacity ?? BatchCapacityMax, PayloadMax);
+        int capacityMax = KeptCapacity ?? (PayloadMax + FrameFormat.Overhead);
+        return held == _buffer.Length || isFilledByBatch
+            ? Math.Max(Math.Min(_buffer.Length * 2, capacityMax), _buffer.Length + 1)
+            : _buffer.Length;
     }
 }

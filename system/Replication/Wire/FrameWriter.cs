@@ -41,11 +41,11 @@ internal sealed class FrameWriter : IBufferWriter<byte>
         End(length);
     }
 
-    public void Clear()
+    public void Clear(int retainedCapacityMax = RetainedCapacityMax)
     {
         _length = 0;
         Frames = 0;
-        if (_buffer.Length > RetainedCapacityMax)
+        if (_buffer.Length > retainedCapacityMax)
         {
             _buffer = new byte[InitialCapacity];
         }

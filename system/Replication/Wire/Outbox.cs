@@ -15,6 +15,7 @@ internal sealed class Outbox
     private readonly object _gate = new();
     private readonly AsyncSignal _ready = new();
     private readonly int _bytesMax;
+    private readonly BufferLease? _memory;
     private ILentConnection? _lent;
     private ValueTask? _unfinished;
     private bool _isInUse;
@@ -25,10 +26,12 @@ internal sealed class Outbox
     private bool _closed;
 
     /// <param name="bytesMax">Maximum queued bytes; one frame always fits into an empty outbox.</param>
-    public Outbox(int bytesMax)
+    /// <param name="memory">Is charged for frames until they are written, and needs <see cref="SendAllAsync"/> as the sender.</param>
+    public Outbox(int bytesMax, BufferLease? memory = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(bytesMax, 1);
         _bytesMax = bytesMax;
+        _memory = memory;
     }
 
     /// <summary>Queued bytes, excluding those being sent.</summary>
@@ -65,7 +68,8 @@ internal sealed class Outbox
         lock (_gate)
         {
             int queued = _filling.Length;
-            if (_closed || (queued > 0 && (long)queued + payload.Length + FrameFormat.Overhead > _bytesMax))
+            long total = (long)queued + payload.Length + FrameFormat.Overhead;
+            if (_closed || (queued > 0 && total > _bytesMax) || !TryReserve(queued, total))
             {
                 return false;
             }
@@ -142,7 +146,7 @@ internal sealed class Outbox
             {
                 _unfinished = null;
                 await unfinished;
-                connection.EndWrite();
+                EndWrite(connection);
             }
         }
     }
@@ -164,7 +168,7 @@ internal sealed class Outbox
             if (Take() is { } frames)
             {
                 await connection.BeginWriteAsync(frames);
-                connection.EndWrite();
+                EndWrite(connection);
             }
             else if (isClosed)
             {
@@ -191,6 +195,18 @@ internal sealed class Outbox
         _ready.Set();
     }
 
+    /// <summary>Closes the outbox, drops its frames and returns their memory. For the sender, when it has ended.</summary>
+    public void Discard()
+    {
+        lock (_gate)
+        {
+            _closed = true;
+            (_filling, _sending) = (new FrameWriter(), new FrameWriter());
+        }
+
+        _memory?.Lease.Dispose();
+    }
+
     // Runs on the task that added a frame: writes the queued frames, and any that other tasks add meanwhile.
     private void WriteAll()
     {
@@ -203,7 +219,20 @@ internal sealed class Outbox
                 return;
             }
 
-            connection.EndWrite();
+            EndWrite(connection);
+        }
+    }
+
+    private bool TryReserve(long queued, long total) =>
+        _memory is null || _memory.Lease.TryReserve(_memory.CostOf(total) - _memory.CostOf(queued));
+
+    private void EndWrite(ILentConnection connection)
+    {
+        connection.EndWrite();
+        if (_memory is not null)
+        {
+            _memory.Lease.Release(_memory.CostOf(_sending.Length));
+            _sending.Clear(_memory.OwnBytes);
         }
     }
 
