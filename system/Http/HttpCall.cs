@@ -6,9 +6,11 @@ using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using SimGraph.Http.Access;
 using SimGraph.Http.Json;
 using SimGraph.Http.Routing;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http;
@@ -18,15 +20,28 @@ namespace SimGraph.Http;
 /// <param name="route">The matched route.</param>
 /// <param name="target">The parsed path and query string.</param>
 /// <param name="bodyBytesMax">The maximum body size.</param>
+/// <param name="reader">Reads the local graph, and has the memory of the request.</param>
 /// <param name="cancellation">Cancelled when the client disconnects, the request times out or the node stops.</param>
 /// <param name="closing">Cancelled as soon as shutdown begins, because shutdown does not wait for the rest of a body.</param>
 internal sealed class HttpCall(
-    IHttpExchange exchange, Route route, RequestTarget target, int bodyBytesMax, CancellationToken cancellation, CancellationToken closing)
+    IHttpExchange exchange, Route route, RequestTarget target, int bodyBytesMax, BudgetedReader reader, CancellationToken cancellation,
+    CancellationToken closing)
 {
     public IHttpExchange Exchange { get; } = exchange;
 
     /// <summary>The response writer for streaming routes.</summary>
-    public JsonLines Lines { get; } = new(exchange);
+    public JsonLines Lines { get; } = new(exchange, reader.Memory);
+
+    public BudgetedReader Reader => reader;
+
+    /// <summary>Whatever grows with the request or its response is reserved here first. It is returned when the request ends.</summary>
+    public MemoryLease Memory => reader.Memory;
+
+    /// <summary>
+    /// A health check must not be refused, and neither must the response to a change that has been made. The reservation for a command
+    /// also covers its response.
+    /// </summary>
+    private MemoryLease ResponseMemory => route.IsUrgent || route.Role == AccessRole.Write ? MemoryLease.Unlimited : Memory;
 
     public CancellationToken Cancellation { get; } = cancellation;
 
@@ -106,6 +121,8 @@ internal sealed class HttpCall(
     public async Task<T> ReadAsync<T>(Func<JsonElement, T> read)
     {
         ReadOnlyMemory<byte> body = await ReceiveAsync(ReadWholeAsync, Cancellation);
+        using JsonFootprint footprint = ReserveForParsing(body);
+        EscapedText.Check(body.Span);
         JsonDocument document;
         try
         {
@@ -123,7 +140,7 @@ internal sealed class HttpCall(
     }
 
     public Task RespondAsync(int status, Action<Utf8JsonWriter> write, params ImmutableArray<KeyValuePair<string, string>> headers) =>
-        RespondAsync(Exchange, status, "application/json", write, headers, Cancellation);
+        RespondAsync(Exchange, status, "application/json", write, headers, ResponseMemory, Cancellation);
 
     /// <summary>Responds with 204 No Content.</summary>
     public async Task RespondAsync(params ImmutableArray<KeyValuePair<string, string>> headers) =>
@@ -132,9 +149,9 @@ internal sealed class HttpCall(
     /// <summary>Responds with a JSON object.</summary>
     public static async Task RespondAsync(
         IHttpExchange exchange, int status, string contentType, Action<Utf8JsonWriter> write,
-        ImmutableArray<KeyValuePair<string, string>> headers, CancellationToken cancellation)
+        ImmutableArray<KeyValuePair<string, string>> headers, MemoryLease memory, CancellationToken cancellation)
     {
-        var body = new ArrayBufferWriter<byte>();
+        var body = new LeasedBuffer(memory, LargeIntegers.CopiesFor(exchange));
         using (var writer = new Utf8JsonWriter(body, JsonLines.WriterOptions))
         {
             writer.WriteStartObject();
@@ -165,13 +182,9 @@ internal sealed class HttpCall(
     public Task<ReadOnlyMemory<byte>> ReadPartAsync(long offset, CancellationToken deadline) =>
         ReceiveAsync(token => Exchange.ReadBodyPartAsync(offset, token), deadline);
 
-    private async ValueTask<ReadOnlyMemory<byte>> ReadWholeAsync(CancellationToken token)
-    {
-        ReadOnlyMemory<byte> body = await Exchange.ReadBodyAsync(bodyBytesMax, token)
+    private async ValueTask<ReadOnlyMemory<byte>> ReadWholeAsync(CancellationToken token) =>
+        await Exchange.ReadBodyAsync(bodyBytesMax, token)
             ?? throw new HttpProblemException(413, "body-too-long", $"the body has more than {bodyBytesMax} bytes: split the command");
-        EscapedText.Check(body.Span);
-        return body;
-    }
 
     private async Task<ReadOnlyMemory<byte>> ReceiveAsync(
         Func<CancellationToken, ValueTask<ReadOnlyMemory<byte>>> read, CancellationToken deadline)
@@ -197,10 +210,17 @@ internal sealed class HttpCall(
         }
     }
 
+    private JsonFootprint ReserveForParsing(ReadOnlyMemory<byte> body)
+    {
+        JsonFootprint footprint = ConvertJson(body, static json => JsonFootprint.Of(json.Span), "body");
+        Memory.Reserve(footprint.Bytes);
+        return footprint;
+    }
+
     private static HttpProblemException TooSlow(string reason) =>
         new(408, "body-too-slow", $"the client sent its body too slowly: {reason}; nothing was applied");
 
-    private static T ConvertJson<T>(JsonElement json, Func<JsonElement, T> read, string what)
+    private static T ConvertJson<TJson, T>(TJson json, Func<TJson, T> read, string what)
     {
         try
         {

@@ -73,6 +73,15 @@ public sealed record HttpOptions
     /// </summary>
     internal int ExportChunkBytes { get; init; } = 32 * 1024;
 
+    /// <summary>
+    /// Memory for all requests together: bodies, queries, imports and responses. Beyond it they get a 503. Change streams have a quarter of
+    /// it in addition. Default 2 GiB.
+    /// </summary>
+    internal long MemoryBytesMax { get; init; } = 2L << 30;
+
+    /// <summary>Concurrent reads of the local graph. At worst, each holds a block of 1 MiB for every table that it merges.</summary>
+    internal int ReadsMax => (int)Math.Clamp(MemoryBytesMax / (32 << 20), 2, 1024);
+
     /// <summary>The worker pool for parallel queries.</summary>
     public WorkerPoolOptions Workers { get; init; } = new();
 

@@ -7,6 +7,7 @@ using SimGraph.Query;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime.Disk;
 using SimGraph.Storage.Audit;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
@@ -16,8 +17,10 @@ namespace SimGraph.Http;
 /// <param name="status">The HTTP status code.</param>
 /// <param name="code">A stable, machine-readable error code.</param>
 /// <param name="detail">A human-readable description of the error and its remedy.</param>
-internal sealed class HttpProblemException(int status, string code, string detail) : Exception(detail)
+internal sealed class HttpProblemException(int status, string code, string detail) : Exception(Shortened(detail))
 {
+    private const int DetailLengthMax = 2000;
+
     public int Status { get; } = status;
 
     public string Code { get; } = code;
@@ -91,6 +94,10 @@ internal sealed class HttpProblemException(int status, string code, string detai
         NodeNotFoundException => new HttpProblemException(404, "no-such-node", exception.Message),
         InvalidWeightException => new HttpProblemException(422, "invalid-weight", exception.Message),
         QueryLimitException => new HttpProblemException(422, "query-limit", exception.Message),
+        MemoryRefusedException { IsTemporary: true } =>
+            new HttpProblemException(503, "busy", "other requests are using this node's memory: try again, or ask another node"),
+        MemoryRefusedException => new HttpProblemException(
+            422, "memory-limit", $"the request is too large for this node, because {exception.Message}: split it, or enlarge the heap"),
         AuditException or AuditClosedException =>
             new HttpProblemException(
                 504, "outcome-unknown",
@@ -102,4 +109,8 @@ internal sealed class HttpProblemException(int status, string code, string detai
             new HttpProblemException(503, "disk-failed", $"this node cannot read its state: {exception.Message}; ask another one"),
         _ => null,
     };
+
+    /// <summary>A detail may quote a name of any length from the request.</summary>
+    private static string Shortened(string detail) =>
+        detail.Length <= DetailLengthMax ? detail : $"{detail[..(DetailLengthMax / 2)]}...{detail[^(DetailLengthMax / 2)..]}";
 }

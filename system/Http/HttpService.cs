@@ -23,6 +23,7 @@ using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Audit;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Importing;
 
@@ -39,6 +40,7 @@ public sealed class HttpService
     private readonly TaskScope _scope;
     private readonly CancellationTokenSource _closing = new();
     private readonly RequestGate _gate;
+    private readonly Mailbox<bool> _reads;
     private readonly ClientPool? _clients;
     private readonly RouteTable _routes;
     private readonly ForeignPages _pages;
@@ -81,6 +83,9 @@ public sealed class HttpService
         _audit = audit is null ? null : new ChangeAudit(audit, _logger);
         _scope = new TaskScope(platform.Tasks, "http");
         _gate = new RequestGate(options.RequestsMax);
+        Memory = new MemoryBudget(options.MemoryBytesMax);
+        StreamMemory = new MemoryBudget(options.MemoryBytesMax / 4);
+        _reads = new Mailbox<bool>(options.ReadsMax);
         _pages = new ForeignPages(options.HostNames);
         _access = new AccessControl(parts.Tokens);
         _cluster = parts is FollowerParts { Replica: var replica }
@@ -90,18 +95,25 @@ public sealed class HttpService
         _routes = findRoutes(this);
     }
 
+    /// <summary>The memory that all requests share.</summary>
+    internal MemoryBudget Memory { get; }
+
+    /// <summary>Endless streams have their own, or subscribers that do not read would keep out the writes that they follow.</summary>
+    internal MemoryBudget StreamMemory { get; }
+
     /// <summary>
     /// Serves a request. Returns when the response is sent or the client has disconnected. A bad request never causes an exception.
     /// </summary>
     public async Task ServeAsync(IHttpExchange exchange)
     {
         ArgumentNullException.ThrowIfNull(exchange);
-        exchange = new DecodedExchange(exchange);
+        using MemoryLease memory = Memory.Open();
+        exchange = new DecodedExchange(exchange, memory);
         AccessToken? token = _access.Identify(exchange);
         AuditedExchange? audited = _audit is not null && exchange.AsksForChange
             ? new AuditedExchange(exchange, _audit, token?.Owner) : null;
         var answered = new AnsweredExchange(audited ?? exchange, _platform.Clock, _options.WriteLimit);
-        var request = new ServedRequest(answered, token, audited, _platform.Clock.Elapsed());
+        var request = new ServedRequest(answered, token, audited, _platform.Clock.Elapsed(), memory);
         try
         {
             await _scope.Run("request", stopping => AnswerAsync(request, stopping)).Completion;
@@ -166,12 +178,15 @@ public sealed class HttpService
                 .. new NodeEndpoints(parts.Node, readiness).Routes,
                 .. new ProcessEndpoints(parts, _platform.Clock).Routes,
                 .. new WriteEndpoints(clients, _options.ForcedStepSize, _platform.Probes).Routes,
-                .. new ReadEndpoints((query, stop) => local.ForwardAsync(token => clients.AskAsync(query, token), stop)).Routes,
+                .. new ReadEndpoints(ForwardAsync).Routes,
                 .. QueryRoutes(local, parts.Changes),
                 .. new AuditEndpoints(parts.Audit).Routes,
                 .. new ImportEndpoints(_platform, clients, _options).Routes,
             ],
             isOfReadReplica: false);
+
+        Task<GraphAnswer> ForwardAsync(HttpCall call, GraphQuery query) =>
+            local.ForwardAsync(token => clients.AskAsync(query, token), call.Cancellation);
     }
 
     private RouteTable RoutesOf(FollowerParts parts)
@@ -187,10 +202,11 @@ public sealed class HttpService
             ],
             isOfReadReplica: true);
 
-        async Task<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation)
+        async Task<GraphAnswer> AskAsync(HttpCall call, GraphQuery query)
         {
             local.RequireState();
-            return (await parts.Replica.AskAsync(query, cancellation)).Answer;
+            return await call.Reader.ReadAsync(
+                parts.Replica, async (replica, token) => (await replica.AskAsync(query, token)).Answer, MemorySize.Of, call.Cancellation);
         }
     }
 
@@ -218,7 +234,10 @@ public sealed class HttpService
             CheckParameters(route, target);
             using var either = new LinkedCancellation(exchange.Aborted, route.IsEndless ? _closing.Token : stopping);
             using Deadline? deadline = route.IsStream ? null : Deadline.After(_platform.Clock, _options.RequestLimit, either.Token);
-            request.Call = new HttpCall(exchange, route, target, _options.BodyBytesMax, deadline?.Token ?? either.Token, _closing.Token);
+            using MemoryLease? streamMemory = route.IsEndless ? StreamMemory.Open() : null;
+            var reader = new BudgetedReader(streamMemory ?? request.Memory, _reads);
+            request.Call = new HttpCall(
+                exchange, route, target, _options.BodyBytesMax, reader, deadline?.Token ?? either.Token, _closing.Token);
             await EnterAsync(request.Call, route);
         }
         catch (OperationCanceledException) when (exchange.IsHeadAnswered)
@@ -305,7 +324,8 @@ public sealed class HttpService
             }
 
             await HttpCall.RespondAsync(
-                request.Exchange, problem.Status, "application/problem+json", problem.Write, problem.Headers, deadline.Token);
+                request.Exchange, problem.Status, "application/problem+json", problem.Write, problem.Headers, MemoryLease.Unlimited,
+                deadline.Token);
         }
         catch (OperationCanceledException)
         {

@@ -1,12 +1,17 @@
 using SimGraph.Http.Access;
 using SimGraph.Http.Audit;
 using SimGraph.Http.Routing;
+using SimGraph.Storage.Budgets;
 
 namespace SimGraph.Http;
 
 /// <summary>The state of a request while it is being served.</summary>
-internal sealed class ServedRequest(AnsweredExchange exchange, AccessToken? token, AuditedExchange? audited, TimeSpan begun)
+internal sealed class ServedRequest(
+    AnsweredExchange exchange, AccessToken? token, AuditedExchange? audited, TimeSpan begun, MemoryLease memory)
 {
+    /// <summary>Holds everything that grows with the size of the request or of its response.</summary>
+    public MemoryLease Memory { get; } = memory;
+
     public AnsweredExchange Exchange { get; } = exchange;
 
     /// <summary>The request's token; null if it is missing or invalid.</summary>

@@ -58,7 +58,7 @@ internal sealed class FanoutArguments
             Cluster = NodeArguments.OwnCluster(node),
         };
         options.Validate();
-        return new Publishing(options, keys);
+        return new Publishing(MemoryShares.OfProcess().Fit(options), keys);
     }
 
     /// <summary>Parses the --publish addresses of members.</summary>

@@ -71,6 +71,7 @@ internal sealed class ReadReplicaCommand : Command
                 Sources = FanoutArguments.ReadSources("--from", parsed.GetValue(_from)!),
                 ClusterId = parsed.GetValue(_cluster)!,
             };
+            options = MemoryShares.OfProcess().Fit(options);
             options.Validate();
             keys = _curve.Read(parsed);
             http = _http.Read(parsed);

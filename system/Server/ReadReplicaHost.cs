@@ -29,7 +29,8 @@ internal sealed class ReadReplicaHost(
         await using var sockets = new ZeroMqSockets(keys);
         INetwork network = await TlsArguments.OpenAsync(tls, logging, CancellationToken.None);
         var platform = new ProductionPlatform(options.Name, network, disk, logging, sockets.Sockets);
-        await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "server"), applied: 0, new ChangeFeedOptions());
+        await using var changes = new ChangeFeed(
+            platform, new TaskScope(platform.Tasks, "server"), applied: 0, MemoryShares.OfProcess().Changes);
         var replica = new ReadReplica(platform, options, new FollowerTap(changes));
         await using var telemetry = new ProcessTelemetry(platform, process, (meter, tasks) => new FollowerMetrics(meter, replica, tasks));
 

@@ -123,7 +123,7 @@ internal sealed class ServerCommand
         ProcessOptions process;
         try
         {
-            options = Read(parsed);
+            options = MemoryShares.OfProcess().Fit(Read(parsed));
             options.Validate();
             http = _http.Read(parsed);
             tls = _tls.Read(parsed);

@@ -48,7 +48,8 @@ internal sealed class ServerHost(
 
     private async Task ServeAsync(ProductionPlatform platform, CommittedPublisher? publisher, Task signalled)
     {
-        await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "server"), applied: 0, new ChangeFeedOptions());
+        await using var changes = new ChangeFeed(
+            platform, new TaskScope(platform.Tasks, "server"), applied: 0, MemoryShares.OfProcess().Changes);
         var node = new ReplicaNode(platform, options, new ChangeTap(changes, publisher?.Tap()));
         await node.TakeFolderAsync(CancellationToken.None);
         try

@@ -8,6 +8,9 @@ namespace SimGraph.Http.Endpoints;
 /// <summary>Exports and verifies this node's audit log.</summary>
 internal sealed class AuditEndpoints(AuditLog? log)
 {
+    // A compressed member of a file, its plain text, the lines in it, and a piece of the response.
+    private const int ReaderBytes = 1024 * 1024;
+
     public IEnumerable<Route> Routes =>
     [
         new("GET", "/audit", ExportAsync)
@@ -44,7 +47,7 @@ internal sealed class AuditEndpoints(AuditLog? log)
         bool hasBegun = false;
         try
         {
-            await ReadAsync(audit => audit.ExportAsync(
+            await ReadAsync(call, audit => audit.ExportAsync(
                 filter,
                 format,
                 async (piece, cancellation) =>
@@ -73,7 +76,7 @@ internal sealed class AuditEndpoints(AuditLog? log)
 
     private async Task VerifyAsync(HttpCall call)
     {
-        AuditVerification found = await ReadAsync(audit => audit.VerifyAsync(call.Cancellation));
+        AuditVerification found = await ReadAsync(call, audit => audit.VerifyAsync(call.Cancellation));
         await call.RespondAsync(200, writer =>
         {
             writer.WriteBoolean("sound", found.IsSound);
@@ -87,8 +90,9 @@ internal sealed class AuditEndpoints(AuditLog? log)
         });
     }
 
-    private async Task<T> ReadAsync<T>(Func<AuditLog, Task<T>> read)
+    private async Task<T> ReadAsync<T>(HttpCall call, Func<AuditLog, Task<T>> read)
     {
+        call.Memory.Reserve(ReaderBytes);
         try
         {
             return await read(log ?? throw new HttpProblemException(404, "not-audited", "this node keeps no audit log"));

@@ -4,6 +4,7 @@ using SimGraph.Http.Routing;
 using SimGraph.Query;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Budgets;
 
 namespace SimGraph.Http.Endpoints;
 
@@ -22,14 +23,14 @@ internal sealed class ChangeEndpoints(
     private async Task FollowAsync(HttpCall call)
     {
         graph.RequireState();
-        var notices = new Mailbox<ChangeNotice>(NoticesMax);
+        var notices = new Mailbox<ChangeNotice>(NoticesMax, BudgetedReader.QueuedBytesMax, static notice => notice.Bytes);
         await using Subscription subscription = changes.Subscribe(
-            "http", async (notice, stopping) => await notices.PostAsync(notice, stopping));
+            "http", async (notice, stopping) => await notices.PostAsync(Reserved(call, notice), stopping));
         ulong last = subscription.After;
         await call.Lines.AddAsync(writer => WriteHeartbeat(writer, last), call.Cancellation);
         while (true)
         {
-            await call.Lines.SendAsync(call.Cancellation);
+            await call.Lines.PauseAsync(call.Cancellation);
             if (!await WaitForNoticeAsync(notices, call.Cancellation))
             {
                 // A heartbeat says that nothing has changed, which a replica that refuses its source cannot know.
@@ -40,9 +41,28 @@ internal sealed class ChangeEndpoints(
             while (notices.TryReceive(out ChangeNotice notice))
             {
                 last = notice.Last;
-                await call.Lines.AddAsync(writer => ChangeWriter.Write(writer, notice), call.Cancellation);
+                await WriteAsync(call, notice);
             }
         }
+    }
+
+    /// <summary>A change that has left the feed's queue counts against this stream. Without memory for it, the client misses it.</summary>
+    private static ChangeNotice Reserved(HttpCall call, ChangeNotice notice) =>
+        call.Memory.TryReserve(notice.Bytes) ? notice : ChangeNotice.Missed(notice.First, notice.Last);
+
+    private static async ValueTask WriteAsync(HttpCall call, ChangeNotice notice)
+    {
+        try
+        {
+            await call.Lines.AddAsync(writer => ChangeWriter.Write(writer, notice), call.Cancellation);
+        }
+        catch (MemoryRefusedException)
+        {
+            ChangeNotice missed = ChangeNotice.Missed(notice.First, notice.Last);
+            await call.Lines.AddAsync(writer => ChangeWriter.Write(writer, missed), call.Cancellation);
+        }
+
+        call.Memory.Release(notice.Bytes);
     }
 
     private static void WriteHeartbeat(Utf8JsonWriter writer, ulong last) => writer.WriteNumber("index", last);

@@ -55,7 +55,7 @@ internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, Http
 
         try
         {
-            var scan = new GraphScan(store, snapshot, () => SendAsync(options.ExportChunkBytes));
+            var scan = new GraphScan(store, snapshot, () => SendAsync(options.ExportChunkBytes), call.Reader);
             await scan.WriteAsync(GraphFileWriter.Of(format, targets), call.Cancellation);
         }
         catch (ArgumentException exception) when (format == FileFormat.GraphMl)

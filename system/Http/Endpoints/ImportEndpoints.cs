@@ -31,7 +31,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
         try
         {
             ImportSummary summary;
-            await using (Upload upload = await Upload.CreateAsync(platform, options, slot, call.Cancellation))
+            await using (Upload upload = await Upload.CreateAsync(platform, options, slot, call.Memory, call.Cancellation))
             {
                 ImportFile[] files = await upload.ReceiveAsync(call, format, running);
                 var importer = new GraphImporter([connection], running, options.ImportBatchSize) { IdBytesMax = options.ImportIdBytesMax };

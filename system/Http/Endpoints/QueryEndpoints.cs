@@ -130,5 +130,5 @@ internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, Wor
         writer.WriteNumber("index", view.Index);
     }
 
-    private async Task<GraphView> ViewAsync(HttpCall call) => new(await graph.WaitAsync(call, call.Cancellation));
+    private async Task<GraphView> ViewAsync(HttpCall call) => new(await graph.WaitAsync(call, call.Cancellation), call.Reader);
 }

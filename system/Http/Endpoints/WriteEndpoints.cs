@@ -14,6 +14,9 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
 {
     private const string Acknowledgement = "acknowledgement";
 
+    // The client encodes a command, wraps it for its session and frames it, in buffers that double as they grow.
+    private const int EncodedCopies = 5;
+
     public IEnumerable<Route> Routes =>
     [
         Write("POST", "/commands", call => call.ReadAsync(CommandJson.Read), RespondAsync),
@@ -99,6 +102,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
             ("quorum", WriteAcknowledgement.Quorum),
             ("all", WriteAcknowledgement.All));
         GraphCommand command = await read(call);
+        call.Memory.Reserve(EncodedCopies * command.Operations.Sum(static operation => (long)operation.BodyBytes));
         var change = new SteppedChange(clients, forcedStepSize, acknowledgement, probes, call.Cancellation);
         WriteAnswer answer = await change.ApplyAsync(command);
         try

@@ -4,6 +4,7 @@ using SimGraph.Http.Json;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer;
 using SimGraph.Transfer.Importing;
@@ -12,7 +13,7 @@ using SimGraph.Transfer.Spooling;
 namespace SimGraph.Http.Imports;
 
 /// <summary>The body of an import in a temporary file, which disposal deletes.</summary>
-internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file) : IAsyncDisposable
+internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file, ImportMemory memory) : IAsyncDisposable
 {
     private const string Folder = "uploads";
     private const string BodyName = "body";
@@ -20,12 +21,14 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
     private static ReadOnlySpan<byte> EndMarker => "end of upload"u8;
 
     /// <summary>Creates the file. It is named after the slot, so files left over from crashes do not accumulate.</summary>
-    public static async Task<Upload> CreateAsync(IPlatform platform, HttpOptions options, int slot, CancellationToken cancellation)
+    public static async Task<Upload> CreateAsync(
+        IPlatform platform, HttpOptions options, int slot, MemoryLease memory, CancellationToken cancellation)
     {
         string path = DiskPath.Join(Folder, $"{slot}.tmp");
         await platform.Disk.CreateDirectoryAsync(Folder, cancellation);
         await platform.Disk.DeleteAsync(path, cancellation);
-        return new Upload(platform, options, await platform.Disk.OpenAsync(path, FileOpenMode.OpenOrCreate, cancellation));
+        IFile file = await platform.Disk.OpenAsync(path, FileOpenMode.OpenOrCreate, cancellation);
+        return new Upload(platform, options, file, new ImportMemory(memory));
     }
 
     /// <summary>Stores the body, and returns the files in it.</summary>
@@ -53,7 +56,7 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
     private ImportFile FileOf(UploadPart part, FileFormat format, string? tag)
     {
         string? name = tag is null ? null : HttpCall.Checked(() => LabelSet.Of(tag)[0]);
-        var reader = new SpoolReader(part.Name, file, part.Start, part.End);
+        var reader = new SpoolReader(part.Name, file, part.Start, part.End, memory);
         return new ImportFile(part.Name, format, name, () => reader) { Spool = reader };
     }
 
@@ -91,7 +94,7 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
         }
 
         long end = file.Length;
-        using var packed = new SpoolReader(BodyName, file, start, end);
+        using var packed = new SpoolReader(BodyName, file, start, end, memory);
         using Stream plain = DecodedExchange.Decompressor(packed, encoding);
         byte[] block = new byte[SpoolReader.BlockBytes];
         await packed.RewindAsync(cancellation);

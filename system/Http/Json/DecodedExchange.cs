@@ -2,13 +2,16 @@
 // that the audit log records plain text and every limit counts the same bytes.
 
 using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
 using System.IO.Compression;
+using System.Runtime.InteropServices;
 using System.Text;
+using SimGraph.Storage.Budgets;
 
 namespace SimGraph.Http.Json;
 
-/// <summary>Wraps an exchange so that its body is plain UTF-8 text.</summary>
-internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
+/// <summary>Wraps an exchange so that its body is plain UTF-8 text. Each form of the body is reserved before it is made.</summary>
+internal sealed class DecodedExchange(IHttpExchange exchange, MemoryLease memory) : IHttpExchange
 {
     private const int ChunkBytes = 16 * 1024;
 
@@ -27,12 +30,13 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
 
     public async ValueTask<ReadOnlyMemory<byte>?> ReadBodyAsync(int bytesMax, CancellationToken cancellationToken)
     {
-        if (await exchange.ReadBodyAsync(bytesMax, cancellationToken) is not { } body)
+        if (await ReceiveAsync(bytesMax, cancellationToken) is not { } body)
         {
             return null;
         }
 
         string[] encodings = EncodingsOf(exchange);
+        LeasedBuffer? previous = null;
         for (int i = encodings.Length - 1; i >= 0; i--)
         {
             if (Decompress(body, encodings[i], bytesMax) is not { } plain)
@@ -40,7 +44,9 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
                 return null;
             }
 
-            body = plain;
+            previous?.Release();
+            previous = plain;
+            body = plain.WrittenMemory;
         }
 
         return WithoutMark(body);
@@ -69,25 +75,49 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
             $"Content-Encoding: {encoding} is not supported; use gzip, deflate, br or no encoding"),
     };
 
+    /// <summary>A body of known length is refused before it is sent; any other one is reserved as it arrives.</summary>
+    private async ValueTask<ReadOnlyMemory<byte>?> ReceiveAsync(int bytesMax, CancellationToken cancellationToken)
+    {
+        if (long.TryParse(exchange.Header("Content-Length"), NumberStyles.None, CultureInfo.InvariantCulture, out long announced))
+        {
+            memory.Reserve(announced <= bytesMax ? announced : 0);
+            return await exchange.ReadBodyAsync(bytesMax, cancellationToken);
+        }
+
+        var body = new LeasedBuffer(memory);
+        while (await exchange.ReadBodyPartAsync(body.WrittenCount, cancellationToken) is { IsEmpty: false } part)
+        {
+            if ((long)body.WrittenCount + part.Length > bytesMax)
+            {
+                return null;
+            }
+
+            Append(body, part.Span);
+        }
+
+        return body.WrittenMemory;
+    }
+
     /// <summary>Returns null if the result exceeds <paramref name="bytesMax"/>.</summary>
     [SuppressMessage("Performance", "CA1849", Justification = "Nothing waits: the stream is in memory.")]
-    private static ReadOnlyMemory<byte>? Decompress(ReadOnlyMemory<byte> body, string encoding, int bytesMax)
+    private LeasedBuffer? Decompress(ReadOnlyMemory<byte> body, string encoding, int bytesMax)
     {
-        using var packed = new MemoryStream(body.ToArray());
+        ArraySegment<byte> source = MemoryMarshal.TryGetArray(body, out ArraySegment<byte> array) ? array : body.ToArray();
+        using var packed = new MemoryStream(source.Array!, source.Offset, source.Count, writable: false);
         using Stream plain = Decompressor(packed, encoding);
-        using var target = new MemoryStream();
+        var target = new LeasedBuffer(memory);
         byte[] chunk = new byte[ChunkBytes];
         try
         {
             int read;
             while ((read = plain.Read(chunk)) > 0)
             {
-                if (target.Length + read > bytesMax)
+                if (target.WrittenCount + read > bytesMax)
                 {
                     return null;
                 }
 
-                target.Write(chunk, 0, read);
+                Append(target, chunk.AsSpan(0, read));
             }
         }
         catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException)
@@ -96,16 +126,28 @@ internal sealed class DecodedExchange(IHttpExchange exchange) : IHttpExchange
                 $"the body is truncated, or not {encoding} as Content-Encoding declares: {exception.Message}");
         }
 
-        return target.ToArray();
+        return target;
     }
 
-    private static ReadOnlyMemory<byte> WithoutMark(ReadOnlyMemory<byte> body)
+    private static void Append(LeasedBuffer target, ReadOnlySpan<byte> bytes)
+    {
+        bytes.CopyTo(target.GetSpan(bytes.Length));
+        target.Advance(bytes.Length);
+    }
+
+    private ReadOnlyMemory<byte> WithoutMark(ReadOnlyMemory<byte> body)
     {
         ReadOnlySpan<byte> bytes = body.Span;
         return bytes.StartsWith(Encoding.UTF8.Preamble) ? body[Encoding.UTF8.Preamble.Length..]
-            : bytes.StartsWith(Encoding.Unicode.Preamble) ? Encoding.UTF8.GetBytes(Encoding.Unicode.GetString(bytes[2..]))
-            : bytes.StartsWith(Encoding.BigEndianUnicode.Preamble)
-            ? Encoding.UTF8.GetBytes(Encoding.BigEndianUnicode.GetString(bytes[2..]))
+            : bytes.StartsWith(Encoding.Unicode.Preamble) ? ToUtf8(Encoding.Unicode, bytes[2..])
+            : bytes.StartsWith(Encoding.BigEndianUnicode.Preamble) ? ToUtf8(Encoding.BigEndianUnicode, bytes[2..])
             : body;
+    }
+
+    private byte[] ToUtf8(Encoding encoding, ReadOnlySpan<byte> bytes)
+    {
+        // The string, and up to three bytes for each of its characters.
+        memory.Reserve(bytes.Length + (3L * bytes.Length / 2));
+        return Encoding.UTF8.GetBytes(encoding.GetString(bytes));
     }
 }

@@ -11,9 +11,13 @@ internal static class LargeIntegers
 
     /// <summary>Converts complete JSON values to the form that the client requested.</summary>
     public static ReadOnlyMemory<byte> AsPreferred(IHttpExchange exchange, ReadOnlyMemory<byte> json) =>
-        !json.IsEmpty && exchange.Header("Prefer")?.Contains(Preference, StringComparison.OrdinalIgnoreCase) is true
-            ? Quote(json.Span)
-            : json;
+        !json.IsEmpty && AreQuoted(exchange) ? Quote(json.Span) : json;
+
+    /// <summary>The multiple of its size that the buffer of a response reserves, with room for the converted copy.</summary>
+    public static int CopiesFor(IHttpExchange exchange) => AreQuoted(exchange) ? 4 : 2;
+
+    private static bool AreQuoted(IHttpExchange exchange) =>
+        exchange.Header("Prefer")?.Contains(Preference, StringComparison.OrdinalIgnoreCase) is true;
 
     private static ReadOnlyMemory<byte> Quote(ReadOnlySpan<byte> json)
     {

@@ -12,6 +12,9 @@ public sealed record ChangeFeedOptions
     /// <summary>How long unsubscribing or stopping waits for running handlers. Default 10 s.</summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(10);
 
+    /// <summary>A subscriber misses a queued change once later changes of this size have been published. Default 64 MiB.</summary>
+    internal long QueueBytesMax { get; init; } = 64L << 20;
+
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()

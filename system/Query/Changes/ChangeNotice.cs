@@ -1,3 +1,4 @@
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
@@ -11,6 +12,7 @@ public sealed record ChangeNotice
         Last = last;
         Command = command;
         Outcome = outcome;
+        Bytes = command is null ? 0 : MemorySize.Of(command);
     }
 
     /// <summary>The index of the log entry; for a missed range, the first index that may hold a change.</summary>
@@ -30,6 +32,9 @@ public sealed record ChangeNotice
     /// cref="Last"/> or later.
     /// </summary>
     public bool IsMissed => Command is null;
+
+    /// <summary>The memory of the command and its outcome.</summary>
+    internal long Bytes { get; }
 
     public override string ToString() => IsMissed ? $"missed {First} to {Last}" : $"{First}: {Command}";
 

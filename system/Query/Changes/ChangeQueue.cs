@@ -1,16 +1,24 @@
 // A bounded queue. When it is full, new notices are dropped and their range is recorded as a gap. The gap is delivered in their place:
 // after the notices already queued and before any later ones.
+//
+// All queues of a feed share their notices. A limit on the bytes of each would multiply by their number, because subscribers stall at
+// different times. So a queue drops a notice once enough later ones were published: all queues together then hold only the newest notices.
 
 using SimGraph.Runtime.Concurrency;
 
 namespace SimGraph.Query;
 
 /// <summary>Carries notices from the publisher to one subscriber's task. Thread-safe, with a single reader.</summary>
-internal sealed class ChangeQueue(int capacity)
+internal sealed class ChangeQueue(int capacity, long bytesMax)
 {
     private readonly object _gate = new();
     private readonly Queue<ChangeNotice> _notices = new();
+
+    // For each queued notice, the bytes that had been offered when it was queued.
+    private readonly Queue<long> _offeredAt = new();
     private readonly AsyncSignal _signal = new();
+    private long _offered;
+    private ChangeNotice? _expired;
     private ChangeNotice? _gap;
     private bool _closed;
 
@@ -25,15 +33,17 @@ internal sealed class ChangeQueue(int capacity)
                 return true;
             }
 
+            _offered += notice.Bytes;
+            DropExpired();
             if (_gap is not null && _notices.Count < capacity)
             {
-                _notices.Enqueue(_gap);
+                Enqueue(_gap);
                 _gap = null;
             }
 
             if (_gap is null && _notices.Count < capacity)
             {
-                _notices.Enqueue(notice);
+                Enqueue(notice);
                 fits = true;
             }
             else
@@ -58,8 +68,15 @@ internal sealed class ChangeQueue(int capacity)
                     return null;
                 }
 
+                if (_expired is { } expired)
+                {
+                    _expired = null;
+                    return expired;
+                }
+
                 if (_notices.TryDequeue(out ChangeNotice? notice))
                 {
+                    _offeredAt.Dequeue();
                     return notice;
                 }
 
@@ -81,9 +98,26 @@ internal sealed class ChangeQueue(int capacity)
         {
             _closed = true;
             _notices.Clear();
+            _offeredAt.Clear();
             _gap = null;
         }
 
         _signal.Set();
+    }
+
+    private void Enqueue(ChangeNotice notice)
+    {
+        _notices.Enqueue(notice);
+        _offeredAt.Enqueue(_offered);
+    }
+
+    private void DropExpired()
+    {
+        while (_offeredAt.TryPeek(out long offeredAt) && _offered - offeredAt > bytesMax)
+        {
+            _offeredAt.Dequeue();
+            ChangeNotice dropped = _notices.Dequeue();
+            _expired = ChangeNotice.Missed(_expired?.First ?? dropped.First, dropped.Last);
+        }
     }
 }

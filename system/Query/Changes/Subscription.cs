@@ -19,7 +19,7 @@ public sealed class Subscription : IAsyncDisposable
     {
         _feed = feed;
         _scope = scope;
-        _queue = new ChangeQueue(feed.Options.QueueMax);
+        _queue = new ChangeQueue(feed.Options.QueueMax, feed.Options.QueueBytesMax);
         _handler = handler;
         Name = name;
         After = after;

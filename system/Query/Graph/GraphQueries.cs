@@ -1,4 +1,5 @@
 using SimGraph.Runtime.Tasks;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
@@ -8,6 +9,9 @@ public sealed class GraphQueries
 {
     // Several id ranges per worker balance the load: a worker with a sparse range moves on to another.
     private const int RangesPerWorker = 4;
+
+    // The nodes of the trees that count a label: that of one range, and that of the total.
+    private const int CountBytes = 2 * SearchBudget.EntryBytes;
 
     private readonly TaskScope _owner;
     private readonly QueryOptions _options;
@@ -34,7 +38,7 @@ public sealed class GraphQueries
         : this(owner, options)
     {
         ArgumentNullException.ThrowIfNull(changes);
-        _vectors = new VectorIndexCache(owner, changes);
+        _vectors = new VectorIndexCache(owner, changes, options.VectorIndexBytesMax);
     }
 
     /// <summary>All nodes, in ascending order of their ids.</summary>
@@ -167,7 +171,9 @@ public sealed class GraphQueries
             {
                 foreach (string label in node.Labels)
                 {
+                    int known = counts.Count;
                     Add(counts, label, 1);
+                    view.Reader.Memory.Reserve(counts.Count > known ? CountBytes + MemorySize.Of(label) : 0);
                 }
 
                 return ValueTask.CompletedTask;

@@ -1,3 +1,4 @@
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
@@ -12,8 +13,14 @@ public sealed class GraphView : IDisposable
     /// <summary>Takes a snapshot of the current graph.</summary>
     /// <exception cref="LsmClosedException">The store's tree is stopped.</exception>
     public GraphView(GraphStore store)
+        : this(store, BudgetedReader.Unlimited())
+    {
+    }
+
+    internal GraphView(GraphStore store, BudgetedReader reader)
     {
         ArgumentNullException.ThrowIfNull(store);
+        Reader = reader;
         _store = store;
         _snapshot = store.TakeSnapshot();
     }
@@ -23,8 +30,11 @@ public sealed class GraphView : IDisposable
 
     internal GraphStore Store => _store;
 
+    /// <summary>Every query on this view charges its memory here.</summary>
+    internal BudgetedReader Reader { get; }
+
     public ValueTask<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation) =>
-        _store.AskAsync(query, _snapshot, cancellation);
+        Reader.AskAsync(_store, query, _snapshot, cancellation);
 
     /// <summary>The indexes, including those that are still being built.</summary>
     public Task<IReadOnlyList<IndexStatus>> ListIndexesAsync(CancellationToken cancellation) =>
@@ -53,7 +63,7 @@ public sealed class GraphView : IDisposable
     }
 
     internal ValueTask<NodePage> ListNodesAsync(ElementId first, ElementId last, int limit, CancellationToken cancellation) =>
-        _store.ListNodesAsync(first, last, limit, _snapshot, cancellation);
+        Reader.ListNodesAsync(_store, first, last, limit, _snapshot, cancellation);
 
     /// <summary>A page of neighbours; null when there is no such node.</summary>
     internal async ValueTask<NeighboursAnswer?> ListNeighboursAsync(Neighbours query, CancellationToken cancellation) =>

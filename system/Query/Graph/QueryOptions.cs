@@ -28,6 +28,9 @@ public sealed record QueryOptions
     /// </summary>
     public string? HiddenLabel { get; init; }
 
+    /// <summary>The memory of all vector indexes together. A property whose index does not fit is searched without one.</summary>
+    internal long VectorIndexBytesMax { get; init; } = VectorIndexCache.DefaultBytesMax;
+
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()

@@ -9,6 +9,9 @@ namespace SimGraph.Query;
 /// <summary>One traversal; used once.</summary>
 internal sealed class Traversal(GraphView view, ElementId start, TraversalOptions traversal, QueryOptions options)
 {
+    // The entries of an id in a set and in a list, with their spare capacity.
+    private const int IdBytes = 48;
+
     private readonly HashSet<ElementId> _visited = [];
     private List<ElementId> _level = [];
 
@@ -40,6 +43,7 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
                 }
 
                 await MergeAsync(found, next, depth, writer, cancellation);
+                view.Reader.Memory.Release(found.Sum(static neighbours => (long)neighbours.Count) * IdBytes);
                 position += count;
             }
 
@@ -78,6 +82,7 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
                             + $"{nameof(QueryOptions.VisitedMax)}");
                 }
 
+                view.Reader.Memory.Reserve(IdBytes);
                 _visited.Add(neighbour);
                 next.Add(neighbour);
                 await writer.WriteAsync(new Visit(neighbour, depth), cancellation);
@@ -107,6 +112,7 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
                 after = neighbour.Edge;
                 if (distinct.Add(neighbour.Node))
                 {
+                    view.Reader.Memory.Reserve(IdBytes);
                     found.Add(neighbour.Node);
                     if (found.Count > options.VisitedMax)
                     {

@@ -5,7 +5,7 @@ namespace SimGraph.Query;
 /// <summary>Reads elements from one snapshot for one search, within its budget.</summary>
 internal sealed class ElementReader(GraphView view, QueryOptions options, CancellationToken cancellation)
 {
-    public SearchBudget Budget { get; } = new(options);
+    public SearchBudget Budget { get; } = new(options, view.Reader.Memory);
 
     /// <summary>The maximum number of index matches to collect.</summary>
     public int CollectedMax => options.VisitedMax;

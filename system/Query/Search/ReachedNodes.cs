@@ -15,8 +15,8 @@ internal sealed class ReachedNodes(ElementReader reader, EdgeStep step)
     /// <summary>Invokes a callback for each node, nearest first, until it returns false.</summary>
     public async Task ReadAsync(IReadOnlyList<ElementId> starts, Func<GraphElement, ValueTask<bool>> onNode)
     {
-        _starts.UnionWith(starts);
         reader.Budget.Remember((long)starts.Count * SearchBudget.EntryBytes);
+        _starts.UnionWith(starts);
         IReadOnlyList<ElementId> level = starts;
         for (int depth = 1; depth <= step.Depth && level.Count > 0; depth++)
         {

@@ -1,9 +1,12 @@
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
 /// <summary>Fails a search that reads too many elements or uses too much memory.</summary>
-internal sealed class SearchBudget(QueryOptions options)
+/// <param name="options">The limits of one search.</param>
+/// <param name="memory">The search's part of the memory that all requests share.</param>
+internal sealed class SearchBudget(QueryOptions options, MemoryLease memory)
 {
     /// <summary>The approximate size of a table entry for one id.</summary>
     public const int EntryBytes = 64;
@@ -25,6 +28,7 @@ internal sealed class SearchBudget(QueryOptions options)
 
     /// <summary>Charges for memory that the search retains.</summary>
     /// <exception cref="QueryLimitException">The memory limit is exceeded.</exception>
+    /// <exception cref="MemoryRefusedException">The shared memory is used up.</exception>
     public void Remember(long bytes)
     {
         _remembered += bytes;
@@ -33,9 +37,21 @@ internal sealed class SearchBudget(QueryOptions options)
             throw new QueryLimitException(
                 $"the query needs more than {options.MemoryMax} bytes of memory: add conditions or a limit, or use a smaller depth");
         }
+
+        memory.Reserve(bytes);
     }
 
-    public void Forget(long bytes) => _remembered -= bytes;
+    public void Forget(long bytes)
+    {
+        _remembered -= bytes;
+        memory.Release(bytes);
+    }
+
+    /// <summary>Charges only the shared memory, for the spare capacity of a collection and the array that it outgrows.</summary>
+    /// <exception cref="MemoryRefusedException">The shared memory is used up.</exception>
+    public void ReserveSpare(long bytes) => memory.Reserve(bytes);
+
+    public void ReleaseSpare(long bytes) => memory.Release(bytes);
 
     /// <summary>Estimates the memory that values occupy.</summary>
     public static long BytesOf(ReadOnlySpan<PropertyValue> values)

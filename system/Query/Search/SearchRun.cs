@@ -2,6 +2,7 @@
 // are collected, because the next step expands all of them together.
 
 using System.Collections.Immutable;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
@@ -100,6 +101,7 @@ internal sealed class SearchRun(
         await read(element =>
         {
             _reader.Budget.Remember(sizeof(ulong));
+            _reader.Budget.ReserveSpare(sizeof(ulong));
             ids.Add(element.Id);
             return ValueTask.FromResult(true);
         });
@@ -122,16 +124,20 @@ internal sealed class SearchRun(
 
     private async Task<SearchPath> LoadAsync(NodePath path)
     {
+        // A path may have any number of elements, so each is charged before the next is read.
+        long bytes = 0;
         ImmutableArray<GraphNode>.Builder nodes = ImmutableArray.CreateBuilder<GraphNode>(path.Nodes.Count);
         foreach (ElementId node in path.Nodes)
         {
             nodes.Add(await _reader.NodeAsync(node));
+            view.Reader.Hold(bytes += MemorySize.Of(nodes[^1]));
         }
 
         ImmutableArray<GraphEdge>.Builder edges = ImmutableArray.CreateBuilder<GraphEdge>(path.Edges.Count);
         foreach (ElementId edge in path.Edges)
         {
             edges.Add(await _reader.EdgeAsync(edge));
+            view.Reader.Hold(bytes += MemorySize.Of(edges[^1]));
         }
 
         return new SearchPath(nodes.MoveToImmutable(), edges.MoveToImmutable());

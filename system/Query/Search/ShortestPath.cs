@@ -18,6 +18,7 @@ internal sealed class ShortestPath(ElementReader reader, EdgeStep step)
     {
         foreach (ElementId start in starts)
         {
+            reader.Budget.ReserveSpare(SearchBudget.EntryBytes);
             _reached.Add(start, null);
             if (step.To!.IsMetBy(new GraphElement(await reader.NodeAsync(start), null)))
             {
@@ -51,6 +52,7 @@ internal sealed class ShortestPath(ElementReader reader, EdgeStep step)
             return true;
         }
 
+        reader.Budget.ReserveSpare(SearchBudget.EntryBytes / 2);
         reader.Budget.Remember(SearchBudget.EntryBytes);
         var node = new GraphElement(await reader.NodeAsync(edge.Node), null);
         if (step.To!.IsMetBy(node))

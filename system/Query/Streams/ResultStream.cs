@@ -11,6 +11,7 @@
 using System.Runtime.ExceptionServices;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Storage.Budgets;
 
 namespace SimGraph.Query;
 
@@ -27,7 +28,7 @@ public sealed class ResultStream<T> : IAsyncDisposable
     {
         Owner = owner;
         Options = options;
-        _items = new Mailbox<T>(options.Capacity);
+        _items = new Mailbox<T>(options.Capacity, BudgetedReader.QueuedBytesMax, ResultSize.Of);
         _scope = owner.CreateChild(name);
     }
 

@@ -3,7 +3,7 @@ namespace SimGraph.Query;
 /// <summary>The limits of a <see cref="ResultStream{T}"/>.</summary>
 public sealed record StreamOptions
 {
-    /// <summary>The number of buffered results at which the producer waits. Default 100.</summary>
+    /// <summary>The number of buffered results at which the producer waits; it waits earlier if elements are large. Default 100.</summary>
     public int Capacity { get; init; } = 100;
 
     /// <summary>How long a disposal waits for the producer to end. Default 10 s.</summary>

@@ -19,6 +19,9 @@ namespace SimGraph.Query;
 /// <summary>Vectors by id, linked so that near ones can be found without a full scan. The caller validates the vectors.</summary>
 internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measure)
 {
+    /// <summary>The memory of an entry besides its vector.</summary>
+    public const int LinkBytes = 1024;
+
     private const int LayersMax = 16;
     private const int WaypointsMin = 1000;
     private readonly Dictionary<ElementId, VectorEntry> _nodes = [];
@@ -29,6 +32,10 @@ internal sealed class HnswGraph(VectorIndexOptions options, VectorMeasure measur
 
     /// <summary>The number of searchable nodes.</summary>
     public int Count => _nodes.Count;
+
+    /// <summary>The memory of the entries, including waypoints, and of the nodes that share them.</summary>
+    public long Bytes =>
+        (_entries.Count * (LinkBytes + ((long)sizeof(float) * options.Dimensions))) + ((long)_nodes.Count * SearchBudget.EntryBytes);
 
     /// <summary>True once most entries are waypoints, which doubles search time and memory.</summary>
     public bool IsWorn => _waypoints > Math.Max(_entries.Count / 2, WaypointsMin);

@@ -1,14 +1,14 @@
 using SimGraph.Runtime.Disk;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Query;
 
 /// <summary>Builds a vector index and applies changes to it until it is closed or cannot keep up. Thread-safe.</summary>
-internal sealed class LiveVectorIndex(VectorTarget target)
+internal sealed class LiveVectorIndex(VectorTarget target, MemoryBudget budget)
 {
     private const int BytesMax = 256 << 20;
-    private const int LinkBytes = 1024;
     private readonly TaskCompletionSource _built = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private VectorIndex? _index;
@@ -27,12 +27,13 @@ internal sealed class LiveVectorIndex(VectorTarget target)
 
     public async Task RunAsync(GraphStore store, ChangeFeed changes, CancellationToken cancellation)
     {
+        using MemoryLease memory = budget.Open();
         try
         {
             // Subscribing before the snapshot leaves no gap between the two.
             await using Subscription subscription = changes.Subscribe("vector-index", ApplyAsync);
             await using CancellationTokenRegistration registration = cancellation.Register(Close);
-            await BuildAsync(store, changes, cancellation);
+            await BuildAsync(store, changes, memory, cancellation);
             await _closed.Task;
         }
         catch (Exception exception) when (exception is LsmException or DiskException
@@ -47,21 +48,23 @@ internal sealed class LiveVectorIndex(VectorTarget target)
         }
     }
 
-    private async Task BuildAsync(GraphStore store, ChangeFeed changes, CancellationToken cancellation)
+    private async Task BuildAsync(GraphStore store, ChangeFeed changes, MemoryLease memory, CancellationToken cancellation)
     {
         var options = new VectorIndexOptions
         {
             Dimensions = target.Vector.Length,
             Distance = target.Distance,
-            NodesMax = BytesMax / (LinkBytes + (sizeof(float) * target.Vector.Length)),
+            NodesMax = BytesMax / (HnswGraph.LinkBytes + (sizeof(float) * target.Vector.Length)),
         };
         try
         {
             using var view = new GraphView(store);
-            Volatile.Write(ref _index, await VectorIndex.BuildAsync(view, target.Key, options, cancellation));
+            Volatile.Write(ref _index, await VectorIndex.BuildAsync(view, target.Key, options, memory, cancellation));
         }
-        catch (QueryLimitException exception)
+        catch (Exception exception) when (exception is QueryLimitException or MemoryRefusedException)
         {
+            memory.Dispose();
+
             // Stay open without an index; otherwise every search would start the same build again.
             QueryLog.VectorIndexFailed(changes.Logger, target.Key, exception);
         }
@@ -81,7 +84,7 @@ internal sealed class LiveVectorIndex(VectorTarget target)
                 Close();
             }
         }
-        catch (QueryLimitException)
+        catch (Exception exception) when (exception is QueryLimitException or MemoryRefusedException)
         {
             Close();
         }

@@ -4,6 +4,7 @@
 // Concurrency model: one lock, held for one search or for the changes of one command. An index has no tasks, so it needs no shutdown.
 
 using SimGraph.Runtime.Probes;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
@@ -19,10 +20,12 @@ public sealed class VectorIndex
     private readonly VectorMeasure _measure;
     private readonly HnswGraph _graph;
     private readonly HashSet<ElementId> _unfit = [];
+    private readonly MemoryPeak _memory;
     private ulong _index;
 
-    private VectorIndex(string key, VectorIndexOptions options, ulong index)
+    private VectorIndex(string key, VectorIndexOptions options, ulong index, MemoryLease memory)
     {
+        _memory = new MemoryPeak(memory);
         _key = key;
         _options = options;
         _measure = new VectorMeasure(options.Distance, options.Dimensions);
@@ -74,14 +77,18 @@ public sealed class VectorIndex
     /// <param name="options">The dimensions, metric and link parameters.</param>
     /// <param name="cancellation">Cancels the build.</param>
     /// <exception cref="QueryLimitException">More than <see cref="VectorIndexOptions.NodesMax"/> nodes have the property.</exception>
-    public static async Task<VectorIndex> BuildAsync(
-        GraphView view, string key, VectorIndexOptions options, CancellationToken cancellation)
+    public static Task<VectorIndex> BuildAsync(GraphView view, string key, VectorIndexOptions options, CancellationToken cancellation) =>
+        BuildAsync(view, key, options, MemoryLease.Unlimited, cancellation);
+
+    /// <summary>Builds an index that charges its memory to a lease. After a refusal, here or later, the index must be dropped.</summary>
+    internal static async Task<VectorIndex> BuildAsync(
+        GraphView view, string key, VectorIndexOptions options, MemoryLease memory, CancellationToken cancellation)
     {
         ArgumentNullException.ThrowIfNull(view);
         ArgumentException.ThrowIfNullOrEmpty(key);
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
-        var index = new VectorIndex(key, options, view.Index);
+        var index = new VectorIndex(key, options, view.Index, memory);
         await view.ScanNodesAsync(
             default,
             new ElementId(ulong.MaxValue),
@@ -196,6 +203,7 @@ public sealed class VectorIndex
 
     private void Set(ElementId node, PropertyValue? value)
     {
+        _memory.Raise(_graph.Bytes + ((long)_unfit.Count * SearchBudget.EntryBytes));
         _unfit.Remove(node);
         if (value is { Kind: PropertyKind.Vector } present && present.AsVector() is var vector && _measure.FindFault(vector) is null)
         {

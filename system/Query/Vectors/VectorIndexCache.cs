@@ -1,14 +1,19 @@
 using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
 /// <summary>The most recently used vector indexes of one graph. They are closed when the owner scope stops. Thread-safe.</summary>
-internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes)
+internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes, long bytesMax = VectorIndexCache.DefaultBytesMax)
 {
+    /// <summary>Room for four indexes of the largest size.</summary>
+    public const long DefaultBytesMax = 1280L << 20;
+
     private const int IndexesMax = 4;
     private readonly object _gate = new();
+    private readonly MemoryBudget _memory = new(bytesMax);
 
     // The least recently used comes first.
     [LongLived(RetentionReason.VectorIndexes)]
@@ -38,7 +43,7 @@ internal sealed class VectorIndexCache(TaskScope owner, ChangeFeed changes)
                 _indexes[0].Close();
             }
 
-            added = new LiveVectorIndex(target);
+            added = new LiveVectorIndex(target, _memory);
             _indexes.Add(added);
         }
 

@@ -8,6 +8,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
+using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -23,6 +24,9 @@ namespace SimGraph.Server.Http;
 /// <summary>An open HTTP port.</summary>
 internal sealed class HttpFront : IAsyncDisposable
 {
+    // What a connection may buffer before the service reserves memory for it. The default of 1 MiB multiplies by the connections.
+    private const int ReceiveBufferBytes = 64 * 1024;
+
     // The service ends every request before the port closes, so open connections are idle or still receiving a request. A client gets this
     // long to read the last bytes of its response.
     private static readonly TimeSpan CloseTimeout = TimeSpan.FromSeconds(1);
@@ -48,11 +52,16 @@ internal sealed class HttpFront : IAsyncDisposable
         builder.Services.AddSingleton(logging);
         builder.Services.AddSingleton<IHostLifetime, SilentLifetime>();
         builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = CloseTimeout);
+        builder.Services.Configure<SocketTransportOptions>(static options => options.MaxReadBufferSize = ReceiveBufferBytes);
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(options =>
         {
             options.AddServerHeader = false;
             options.AllowHostHeaderOverride = true;
             options.Limits.MaxRequestBodySize = null;
+            options.Limits.MaxConcurrentConnections = MemoryShares.OfProcess().HttpConnectionsMax;
+            options.Limits.MaxRequestBufferSize = ReceiveBufferBytes;
+            options.Limits.Http2.InitialStreamWindowSize = ReceiveBufferBytes;
+            options.Limits.Http2.InitialConnectionWindowSize = 2 * ReceiveBufferBytes;
             options.Listen(local, address.Port, listen => Configure(listen, tls));
         });
         WebApplication application = builder.Build();

@@ -119,7 +119,8 @@ internal sealed class HttpHost : IAsyncDisposable
         };
         string? member = options.Members.GetValueOrDefault(options.Self).Host;
         ImmutableArray<string>? names = HostNames(options.ListenAddress?.Host, options.AdvertisedAddress?.Host, member);
-        return new HttpService(_platform, parts, new HttpOptions { Cluster = NodeArguments.OwnCluster(options), HostNames = names });
+        var http = new HttpOptions { Cluster = NodeArguments.OwnCluster(options), HostNames = names };
+        return new HttpService(_platform, parts, MemoryShares.OfProcess().Fit(http));
     }
 
     private HttpService ServiceOf(ReadReplica replica, ChangeFeed changes)
@@ -131,7 +132,7 @@ internal sealed class HttpHost : IAsyncDisposable
             Metrics = _metrics,
             MetricsPage = _page,
         };
-        return new HttpService(_platform, parts, new HttpOptions { Cluster = null, HostNames = HostNames() });
+        return new HttpService(_platform, parts, MemoryShares.OfProcess().Fit(new HttpOptions { Cluster = null, HostNames = HostNames() }));
     }
 
     /// <summary>Returns null under TLS, where the certificate proves the name.</summary>

@@ -31,8 +31,9 @@ internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
             return null;
         }
 
-        var body = new ArrayBufferWriter<byte>();
-        while (await ReadAsync(body.GetMemory(ReadBytes), cancellationToken) is > 0 and int read)
+        // One more byte, so that the read which finds the end does not make the buffer grow.
+        var body = new ArrayBufferWriter<byte>((int)(context.Request.ContentLength ?? ReadBytes) + 1);
+        while (await ReadAsync(body.GetMemory(), cancellationToken) is > 0 and int read)
         {
             body.Advance(read);
             if (body.WrittenCount > bytesMax)
@@ -46,7 +47,9 @@ internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
 
     public async ValueTask<ReadOnlyMemory<byte>> ReadBodyPartAsync(long offset, CancellationToken cancellationToken)
     {
-        _part ??= new byte[PartBytes];
+        // Most bodies without a length are short.
+        int size = offset < ReadBytes ? ReadBytes : PartBytes;
+        _part = _part?.Length == size ? _part : new byte[size];
         return _part.AsMemory(0, await ReadAsync(_part, cancellationToken));
     }
 
@@ -83,7 +86,12 @@ internal sealed class KestrelExchange(HttpContext context) : IHttpExchange
 
     public async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
     {
-        await context.Response.Body.WriteAsync(bytes, cancellationToken);
+        // Kestrel copies all that it is given before it waits for the client.
+        for (int at = 0; at < bytes.Length; at += PartBytes)
+        {
+            await context.Response.Body.WriteAsync(bytes[at..Math.Min(bytes.Length, at + PartBytes)], cancellationToken);
+        }
+
         await context.Response.Body.FlushAsync(cancellationToken);
     }
 

@@ -5,6 +5,7 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.Json;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Cells;
@@ -125,6 +126,7 @@ internal static class CellValue
 
     private static PropertyValue Json(string json)
     {
+        using JsonFootprint footprint = JsonFootprint.OfValue(json);
         using JsonDocument document = JsonDocument.Parse(json);
         return GraphJson.ReadValue(document.RootElement);
     }

@@ -10,9 +10,9 @@ internal sealed class CsvGraphWriter(Stream nodes, char nodeSeparator, Stream ed
     private readonly CsvTable _nodes = new(nodes, nodeSeparator, [":ID"], ":LABEL");
     private readonly CsvTable _edges = new(edges, edgeSeparator, [":START_ID", ":END_ID"], ":TYPE");
 
-    public override void Survey(GraphNode node) => _nodes.Survey(LabelCell.Write(node.Labels), node.Properties);
+    public override void Survey(GraphNode node) => _nodes.Survey(LabelCell.Write(node.Labels), node.Properties, ReserveColumn);
 
-    public override void Survey(GraphEdge edge) => _edges.Survey(edge.Type, edge.Properties);
+    public override void Survey(GraphEdge edge) => _edges.Survey(edge.Type, edge.Properties, ReserveColumn);
 
     public override void Begin(GraphContent content)
     {

@@ -11,6 +11,8 @@ internal sealed class CsvRows : IDisposable
     /// <summary>An element has at most 1 MiB of properties; quoting can double that, and JSON escapes can multiply it by six.</summary>
     private const int RowBytesMax = 8 * 1024 * 1024;
 
+    private const int ColumnBytes = 256;
+
     private readonly string _name;
     private readonly CsvLayout _layout;
     private readonly CsvReader _reader;
@@ -54,14 +56,16 @@ internal sealed class CsvRows : IDisposable
         : Encoding.UTF8.GetString(_isPadded ? raw.TrimStart((byte)' ') : raw);
 
     /// <summary>Reads the first row.</summary>
+    /// <param name="memory">Is charged for the columns; null for no limit.</param>
     /// <exception cref="ImportException">The row is not a valid header.</exception>
-    public CsvHeader ReadHeader()
+    public CsvHeader ReadHeader(ImportMemory? memory)
     {
         if (!Read())
         {
             throw new ImportException(_name, 1, "the file is empty: it needs a header");
         }
 
+        memory?.Header.Raise((long)ColumnBytes * Math.Min(Count, CsvHeader.ExportedColumnsMax));
         try
         {
             string[] cells = Count <= CsvHeader.ExportedColumnsMax

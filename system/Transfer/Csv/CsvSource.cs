@@ -22,7 +22,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
     {
         using Utf8Stream text = new(File);
         using CsvRows rows = Checked(1, () => new CsvRows(File.Name, text));
-        CsvHeader header = rows.ReadHeader();
+        CsvHeader header = rows.ReadHeader(File.Memory);
         _dialect = header.Dialect;
         ImpliesNodes = header.Dialect == CsvDialect.EdgeList;
         if (!(wantsEdges ? header.HasEdges : header.HasNodes))

@@ -26,7 +26,7 @@ internal sealed class CsvTable(Stream target, char separator, string[] idColumns
     private int _version = 1;
 
     /// <summary>Records the columns that an element needs, before anything is written.</summary>
-    public void Survey(string tag, PropertyMap properties)
+    public void Survey(string tag, PropertyMap properties, Action<string> onNewColumn)
     {
         Survey(tag, CellKind.Text);
         foreach (KeyValuePair<string, PropertyValue> property in properties)
@@ -34,6 +34,7 @@ internal sealed class CsvTable(Stream target, char separator, string[] idColumns
             CellKind kind = CellValue.KindOf(property.Value);
             if (_numbers.TryAdd((property.Key, kind), 0))
             {
+                onNewColumn(property.Key);
                 Survey(NameOf((property.Key, kind)), CellKind.Text);
             }
 

@@ -1,3 +1,4 @@
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Csv;
 using SimGraph.Transfer.GraphMl;
@@ -11,6 +12,13 @@ namespace SimGraph.Transfer.Exporting;
 /// </summary>
 internal abstract class GraphFileWriter
 {
+    // Its entries in a table and in the sorted header, and the text of its declaration, which is buffered with all the others.
+    private const int ColumnBytes = 384;
+    private const int ColumnBytesPerCharacter = 16;
+
+    /// <summary>Holds the memory of the header.</summary>
+    public MemoryLease Memory { get; set; } = MemoryLease.Unlimited;
+
     /// <summary>Creates the writer for a format.</summary>
     /// <param name="format">The format.</param>
     /// <param name="targets">The output stream; for CSV, one for nodes and one for edges. The streams are not closed.</param>
@@ -41,4 +49,7 @@ internal abstract class GraphFileWriter
 
     /// <summary>Called after the last element is written.</summary>
     public abstract void End();
+
+    /// <summary>Charges for a column or a key that the survey has found. A graph may have any number of them.</summary>
+    protected void ReserveColumn(string key) => Memory.Reserve(ColumnBytes + (ColumnBytesPerCharacter * key.Length));
 }

@@ -1,5 +1,6 @@
 // An export contains everything in one snapshot except import records and the edges that they have while an import is incomplete.
 
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using SimGraph.Transfer.Importing;
@@ -10,14 +11,21 @@ namespace SimGraph.Transfer.Exporting;
 /// <param name="store">The graph.</param>
 /// <param name="at">The snapshot to read.</param>
 /// <param name="drain">Awaited after each element to flush the output; null if the target blocks instead.</param>
-internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask>? drain = null)
+/// <param name="reader">Charges the memory of the export; null for no limit.</param>
+internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask>? drain = null, BudgetedReader? reader = null)
 {
+    // An escaped byte takes up to six characters, which pass through strings and buffers that double as they grow.
+    private const int TextBytesPerByte = 32;
+
     private static readonly ElementId Last = new(ulong.MaxValue - 1);
     private readonly HashSet<ElementId> _records = [];
+    private readonly BudgetedReader _reader = reader ?? BudgetedReader.Unlimited();
+    private readonly MemoryPeak _text = new(reader?.Memory ?? MemoryLease.Unlimited);
 
     /// <summary>Writes the graph and returns a summary of it.</summary>
     public async Task<GraphContent> WriteAsync(GraphFileWriter writer, CancellationToken cancellationToken)
     {
+        writer.Memory = _reader.Memory;
         long nodes = await ScanNodesAsync(writer.Survey, cancellationToken);
         long edges = await ScanEdgesAsync(writer.Survey, cancellationToken);
         IReadOnlyList<IndexStatus> indexes = await store.ListIndexesAsync(at, cancellationToken);
@@ -37,7 +45,7 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
         NodePage page;
         do
         {
-            page = await store.ListNodesAsync(first, Last, GraphLimits.ElementsPerAnswerMax, at, cancellationToken);
+            page = await _reader.ListNodesAsync(store, first, Last, GraphLimits.ElementsPerAnswerMax, at, cancellationToken);
             foreach (GraphNode node in page.Nodes)
             {
                 first = new ElementId(node.Id.Value + 1);
@@ -48,6 +56,7 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
                 }
 
                 count++;
+                _text.Raise(TextBytesPerByte * MemorySize.Of(node));
                 take(node);
                 await (drain?.Invoke() ?? default);
             }
@@ -64,13 +73,14 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
         EdgePage page;
         do
         {
-            page = await store.ListEdgesAsync(first, Last, GraphLimits.ElementsPerAnswerMax, at, cancellationToken);
+            page = await _reader.ListEdgesAsync(store, first, Last, GraphLimits.ElementsPerAnswerMax, at, cancellationToken);
             foreach (GraphEdge edge in page.Edges)
             {
                 first = new ElementId(edge.Id.Value + 1);
                 if (!_records.Contains(edge.From) && !_records.Contains(edge.To))
                 {
                     count++;
+                    _text.Raise(TextBytesPerByte * MemorySize.Of(edge));
                     take(edge);
                     await (drain?.Invoke() ?? default);
                 }

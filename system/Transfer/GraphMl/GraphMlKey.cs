@@ -1,4 +1,5 @@
 using System.Text.Json;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Cells;
 
@@ -46,6 +47,7 @@ internal sealed record GraphMlKey(string Id, string Name, CellKind Kind, bool Is
         string[] items;
         try
         {
+            using JsonFootprint footprint = JsonFootprint.OfValue(text);
             using JsonDocument list = JsonDocument.Parse(text);
             items = [.. list.RootElement.EnumerateArray().Select(ItemText)];
         }

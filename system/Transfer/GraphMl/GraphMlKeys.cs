@@ -32,6 +32,9 @@ internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string
 
     public ElementKind Kind => kind;
 
+    /// <summary>The memory of the keys, with their defaults as text and as values.</summary>
+    public long Bytes => (256L * _count) + (3 * _length);
+
     /// <summary>The key whose default holds the labels or the type of elements that have none.</summary>
     public GraphMlKey? DefaultLabel { get; private set; }
 

@@ -35,6 +35,9 @@ internal sealed class GraphMlReader
     /// <summary>Whether a graph has been found.</summary>
     public bool HasGraph { get; private set; }
 
+    /// <summary>The memory of the keys that have been read.</summary>
+    public long KeyBytes => _keys.Bytes;
+
     /// <summary>The name of the current element, or null if it belongs to an extension of GraphML.</summary>
     private string? Name => _xml.Node.NamespaceURI is var space
         && (space == _rootSpace || space.Length == 0 || space.StartsWith("http://graphml.graphdrawing.org/", StringComparison.Ordinal))

@@ -26,6 +26,7 @@ internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
                 reader = new GraphMlReader(xml, kind, what => Ignore(what));
             }
 
+            File.Memory?.Header.Raise(reader?.KeyBytes ?? 0);
             yield return Checked<T?>(xml.Line, () => reader is not null && reader.Visit() ? read(reader) : null);
         }
 

@@ -105,7 +105,10 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
     {
         foreach (KeyValuePair<string, PropertyValue> property in properties)
         {
-            _keys.TryAdd((target, property.Key, KindOf(property.Value)), $"d{_keys.Count}");
+            if (_keys.TryAdd((target, property.Key, KindOf(property.Value)), $"d{_keys.Count}"))
+            {
+                ReserveColumn(property.Key);
+            }
         }
     }
 

@@ -12,6 +12,9 @@ internal sealed record ImportFile(string Name, FileFormat Format, string? Tag, F
     /// <summary>The stream that <see cref="Open"/> returns if the file is an upload; null for a stream that may block.</summary>
     public SpoolReader? Spool { get; init; }
 
+    /// <summary>The memory of the import if the file is an upload; null for no limit.</summary>
+    public ImportMemory? Memory => Spool?.Memory;
+
     /// <summary>Must be called before the file is opened.</summary>
     public ValueTask RewindAsync(CancellationToken cancellation) => Spool?.RewindAsync(cancellation) ?? default;
 

@@ -88,7 +88,9 @@ internal sealed class ImportPlan
             throw new ImportException(file.Name, node.Line, $"the label {ImportRecord.Label} is reserved for the records of imports");
         }
 
-        _idBytesLeft -= NodeBytes + (sizeof(char) * (node.Id?.Length ?? 0));
+        int bytes = NodeBytes + (sizeof(char) * (node.Id?.Length ?? 0));
+        file.Memory?.Lease.Reserve(bytes);
+        _idBytesLeft -= bytes;
         if (_idBytesLeft < 0)
         {
             throw new ImportException(file.Name, node.Line, "the ids of this many nodes need too much memory: use simgraph-server import");

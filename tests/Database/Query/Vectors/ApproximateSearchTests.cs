@@ -4,6 +4,7 @@ using SimGraph.Properties.Storage.Graph;
 using SimGraph.Query;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using SimGraph.Tests.Simulation;
@@ -64,7 +65,7 @@ public sealed class ApproximateSearchTests
         await graph.ApplyAsync(new GraphCommand([.. Enumerable.Range(1, 200).Select(NodeAt)]), None);
         await graph.Tree.FlushAsync(None);
         await using var feed = new ChangeFeed(platform, storage, graph.Applied, new ChangeFeedOptions());
-        var live = new LiveVectorIndex(Nearest("v").Nearest!);
+        var live = new LiveVectorIndex(Nearest("v").Nearest!, new MemoryBudget(VectorIndexCache.DefaultBytesMax));
         Task running = live.RunAsync(graph.Store, feed, None);
 
         var added = new GraphCommand(NodeAt(290));
@@ -72,6 +73,24 @@ public sealed class ApproximateSearchTests
         Assert.True(live.IsBuilding);
         await platform.Clock.DelayAsync(TimeSpan.FromSeconds(10), None);
         Assert.Equal(201, live.Index!.Count);
+        live.Close();
+        await running;
+        await graph.StopAsync();
+    }).Violation);
+
+    [Fact]
+    public void An_index_that_does_not_fit_is_dropped_and_returns_its_memory() => Assert.Null(Worlds.Run(1, async (_, platform) =>
+    {
+        await using var storage = new TaskScope(platform.Tasks, "store");
+        LoggedGraph graph = await LoggedGraph.OpenAsync(platform, storage, new GraphPlan(new LsmOptions(), 1 << 20, []), None);
+        await graph.ApplyAsync(new GraphCommand([.. Enumerable.Range(1, 200).Select(NodeAt)]), None);
+        await using var feed = new ChangeFeed(platform, storage, graph.Applied, new ChangeFeedOptions());
+        var budget = new MemoryBudget(100 * HnswGraph.LinkBytes);
+        var live = new LiveVectorIndex(Nearest("v").Nearest!, budget);
+        Task running = live.RunAsync(graph.Store, feed, None);
+
+        await platform.Clock.DelayAsync(TimeSpan.FromSeconds(10), None);
+        Assert.Equal((false, null, 0), (live.IsBuilding, live.Index, budget.Used));
         live.Close();
         await running;
         await graph.StopAsync();
