@@ -61,6 +61,7 @@ internal sealed class HttpMember(
         var watch = new StateWatch(graph);
         var tap = new ChangeTap(changes, publisher?.Tap(watch) ?? watch);
         ReplicaOptions options = cluster.Member(machine.Name);
+        options = plan.ScarceMemory ? options with { ClientBytesMax = 4096 } : options;
         var node = new ReplicaNode(platform, options, ReplicaTrace.Around(machine, _cuts.Watch(options, tap)));
         Node = node;
         var scope = new TaskScope(platform.Tasks, "audit");
@@ -85,6 +86,12 @@ internal sealed class HttpMember(
             monitoring.Run("task-leak", token => HttpTaskLeak.RunAsync(machine, platform, token));
         }
 
+        var pressure = new TaskScope(platform.Tasks, "memory-pressure");
+        if (plan.ScarceMemory)
+        {
+            pressure.Run("fill", token => HttpMemoryPressure.RunAsync(platform, service, token));
+        }
+
         await HostedPrograms.RunAsync(
             platform,
             async () =>
@@ -104,6 +111,8 @@ internal sealed class HttpMember(
 
                 await HostedPrograms.StopAsync(service.StopAsync, random);
                 await front.StopAsync();
+                await pressure.StopAsync();
+                HttpMemoryPressure.RequireReturned(machine, service);
                 await (publisher?.StopAsync() ?? Task.CompletedTask);
                 await node.StopAsync();
                 StateChecks.RequireReleased(machine, watch.State);

@@ -71,6 +71,9 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>Whether bodies and imports may have only a few kilobytes, and a member runs one import at a time.</summary>
     public bool SmallLimits { get; init; }
 
+    /// <summary>Whether the members often have no memory for a request, and their node ports room for only one large frame.</summary>
+    public bool ScarceMemory { get; init; }
+
     /// <summary>Whether heartbeats are frequent, and clients that do not read are disconnected soon.</summary>
     public bool ShortTimeouts { get; init; }
 

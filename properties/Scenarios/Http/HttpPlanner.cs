@@ -116,6 +116,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile, IReadOnly
         AllRoutes = Draw("all-routes", 6) == 1,
         StepSize = 2 * Draw("step-size", 4),
         ExportPieceBytes = 1 << (5 * Draw("export-piece", 4)),
+        ScarceMemory = Draw("scarce-memory", 3) == 1,
         ReadsFromDisk = Draw("reads-from-disk", 2) == 1,
         ReadReplica = Draw("read-replica", 8) == 1,
         RequestsMax = Requests[Draw("requests", Requests.Length)],

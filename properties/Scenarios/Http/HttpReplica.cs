@@ -43,6 +43,7 @@ internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, H
             {
                 await HostedPrograms.StopAsync(service.StopAsync, random);
                 await front.StopAsync();
+                HttpMemoryPressure.RequireReturned(machine, service);
                 await replica.StopAsync();
             },
             stop);

@@ -142,6 +142,7 @@ internal sealed class HttpRun : SupervisedRun
         ImportsMax = plan.SmallLimits ? 1 : 2,
         ImportBytesMax = plan.SmallLimits ? HttpPlan.SmallImportBytes : 2L << 30,
         ImportIdBytesMax = plan.SmallLimits ? HttpPlan.SmallImportBytes : 512L << 20,
+        MemoryBytesMax = plan.ScarceMemory ? 64L << 20 : 2L << 30,
         DrainLimit = plan.DrainLimit,
         StopLimit = TimeSpan.FromSeconds(2),
         ClientsMax = plan.ClusterClients,

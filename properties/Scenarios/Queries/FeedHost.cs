@@ -105,7 +105,10 @@ internal sealed class FeedHost
 
         // Allows one subscription per client, so that a leaked slot is detected.
         int clients = _machine.Plan.Subscribers + _machine.Plan.Readers;
-        var options = new ChangeFeedOptions { QueueMax = _machine.Plan.FeedQueue, SubscribersMax = Math.Max(1, clients) };
+        var options = new ChangeFeedOptions
+        {
+            QueueMax = _machine.Plan.FeedQueue, QueueBytesMax = _machine.Plan.FeedBytes, SubscribersMax = Math.Max(1, clients),
+        };
         Feed = new ChangeFeed(_machine.Platform, _scope, Last, options);
     }
 }

@@ -48,6 +48,9 @@ public sealed record QueryPlan
     /// <summary>The capacity of a subscriber's queue of notices.</summary>
     public required int FeedQueue { get; init; }
 
+    /// <summary>The size of the later changes after which a queued one is missed.</summary>
+    public int FeedBytes { get; init; } = 64 << 20;
+
     /// <summary>Mean time after which the pool is stopped and replaced; zero for never.</summary>
     public required TimeSpan PoolLife { get; init; }
 

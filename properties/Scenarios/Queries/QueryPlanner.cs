@@ -49,6 +49,7 @@ internal sealed class QueryPlanner(PlanChoices choices, string profile)
         Workers = 1 + Draw("workers", 4),
         PoolQueue = 1 + Draw("pool-queue", 6),
         FeedQueue = Feeds[Draw("feed-queue", Feeds.Length)],
+        FeedBytes = 256 << (4 * Draw("feed-bytes", 4)),
         PoolLife = DrawLife("pool"),
         FeedLife = DrawLife("feed"),
         MemtableBytes = Memtables[Draw("memtable", Memtables.Length)],

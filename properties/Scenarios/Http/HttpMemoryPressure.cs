@@ -1,0 +1,56 @@
+using SimGraph.Http;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Storage.Budgets;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>
+/// Stands in for the large requests of other clients, which would be too slow to simulate. From time to time it takes nearly all memory of
+/// a service, so that requests are refused at any of their steps.
+/// </summary>
+internal static class HttpMemoryPressure
+{
+    public static async Task RunAsync(IPlatform platform, HttpService service, CancellationToken stop)
+    {
+        Random random = platform.Random.Get("memory-pressure");
+        while (true)
+        {
+            await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(random.Next(1, 2_000)), stop);
+            MemoryBudget budget = random.Next(3) == 0 ? service.StreamMemory : service.Memory;
+            List<MemoryLease> leases = Fill(budget, leaseBytesMin: 64L << random.Next(12));
+            try
+            {
+                await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(random.Next(1, 300)), stop);
+            }
+            finally
+            {
+                leases.ForEach(static lease => lease.Dispose());
+            }
+        }
+    }
+
+    /// <summary>Call it when no request is in progress.</summary>
+    public static void RequireReturned(Machine machine, HttpService service)
+    {
+        if (service.Memory.Used + service.StreamMemory.Used is not 0 and long used)
+        {
+            machine.World.Fail(ViolationClass.Leak, "http.memory-kept", $"{machine.Name} serves no request, and has {used} bytes reserved");
+        }
+    }
+
+    // A lease must leave a multiple of its size free, so ever smaller ones are needed.
+    private static List<MemoryLease> Fill(MemoryBudget budget, long leaseBytesMin)
+    {
+        List<MemoryLease> leases = [];
+        long bytes = budget.LeaseBytesMax;
+        while (bytes >= leaseBytesMin)
+        {
+            leases.Add(budget.Open());
+            bytes = leases[^1].TryReserve(bytes) ? bytes : bytes / 2;
+        }
+
+        return leases;
+    }
+}
