@@ -5,7 +5,7 @@ using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Polls the health of the members, as a load balancer does. While a member cannot serve, its health must name the cause.</summary>
+/// <summary>Polls the members as a load balancer does. While a member cannot serve, its health must name the cause.</summary>
 internal sealed class HttpMonitor(Machine machine, HttpPlan plan, IReadOnlyList<HttpMember> members) : IMachineProgram
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);

@@ -63,6 +63,12 @@ internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
             await disk.FlushDirectoryAsync(directory, CancellationToken.None);
             throw;
         }
+        catch (DiskException exception) when (exception.Error == DiskError.Full && Mark != default)
+        {
+            // A part of the new mark would look like damage too. The old one is still true, because a mark may lag.
+            await _file.WriteDurablyAsync(0, Mark.Encode(), CancellationToken.None);
+            throw;
+        }
 
         Mark = mark;
     }

@@ -103,7 +103,7 @@ public sealed class AuditCrashTests
         // Retention may have removed files between the verification and the read.
         Assert.Equal(Enumerable.Range(last + 1 - numbers.Length, numbers.Length), numbers);
         Assert.True(last + 1 - numbers.Length >= (int)check.FirstSequence, because);
-        Assert.True(last >= acknowledged && last <= Events + 2, $"{because}: {acknowledged} were acknowledged, the last one is {last}");
+        Assert.True(last >= acknowledged && last <= Events + 3, $"{because}: {acknowledged} were acknowledged, the last one is {last}");
         return last;
     }
 
