@@ -25,10 +25,10 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
 
     /// <summary>
     /// The tree's effective options. The level count is persisted, so it must stay the same across restarts even when other options change.
-    /// Surveys are as frequent as retries, so that they overlap the operations of some plans.
+    /// Surveys are as frequent as retries, so that they overlap the operations of some plans. As in a node, slow work is outwaited.
     /// </summary>
     [JsonIgnore]
-    public LsmOptions TreeOptions => Options with { LevelCount = 4, SurveyInterval = Options.RetryDelay };
+    public LsmOptions TreeOptions => Options with { LevelCount = 4, SurveyInterval = Options.RetryDelay, WaitsForSlowWork = true };
 
     public static LsmPlan Draw(Random random, StorageSize size)
     {
