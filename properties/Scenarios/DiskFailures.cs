@@ -23,6 +23,14 @@ internal static class DiskFailures
         MetadataErrorPartsPerMillion = faults.Rate("disk.metadata-error", 20_000),
     };
 
+    /// <summary>Whether a disk with these options returns errors at random.</summary>
+    public static bool CanOccur(DiskFaultOptions disk) => disk.ReadErrorPartsPerMillion + disk.WriteErrorPartsPerMillion
+        + disk.FailedFlushPartsPerMillion + disk.FailedDirectoryFlushPartsPerMillion + disk.MetadataErrorPartsPerMillion
+        + disk.FullPartsPerMillion > 0;
+
+    public static bool AreCausedBy(MachineFaultKind kind) => kind is MachineFaultKind.DiskFull or MachineFaultKind.FailedFlush
+        or MachineFaultKind.FailedDiskCall or MachineFaultKind.FailingDevice or MachineFaultKind.ReadError or MachineFaultKind.WriteError;
+
     /// <summary>True if the exception, or one of its causes, indicates a disk failure. A failed call never damages durable data.</summary>
     public static bool Explain(Exception exception)
     {

@@ -29,9 +29,9 @@ internal static class StateChecks
     /// After a stop has timed out, every remaining task must have been cancelled: one slow task must not keep the others from being
     /// stopped.
     /// </summary>
-    public static void RequireAllCancelled(Machine machine)
+    public static void RequireAllCancelled(Machine machine, Func<LedgerEntry, bool> isOfOtherOwner)
     {
-        if (machine.Process?.Ledger.Snapshot().FirstOrDefault(IsRunningOn) is { } task)
+        if (machine.Process?.Ledger.Snapshot().FirstOrDefault(entry => IsRunningOn(entry) && !isOfOtherOwner(entry)) is { } task)
         {
             machine.World.Fail(ViolationClass.Leak, "leak.not-told-to-stop", $"the stop of {machine.Name} timed out and skipped {task}");
         }

@@ -1,5 +1,5 @@
 using SimGraph.Cluster.Consensus;
-using SimGraph.Properties.Cluster.Faults;
+using SimGraph.Properties.Cluster.Workloads.Maneuvers;
 using SimGraph.Replication;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
@@ -73,6 +73,7 @@ internal sealed partial class ClusterNode
         {
             Check();
             node._cluster.Commits.Applied(node.Id, entry, state);
+            node._cluster.Model.Applied(node.Id, entry, state);
             if (_ledTerm is { } term)
             {
                 node._cluster.AppliedByLeader?.Invoke(term, entry, state);

@@ -45,7 +45,7 @@ internal static class ClusterProbes
     public static IReadOnlyList<string> Required { get; } =
     [
         ServedByMajority,
-        Faults.FileDamage.DamagedProbe,
+        Workloads.Damage.FileDamage.DamagedProbe,
         "raft.term-begun-after-cut",
         Checkers.MajorityProgress.CaughtUpWithoutWrites,
         Checkers.MajorityProgress.CaughtUpDuringWrites,

@@ -1,13 +1,12 @@
 // Healing all faults at once would hide a cluster that recovers only with all its nodes, only after a new write, or only when the writes
 // pause. So the recovery of most runs begins with only a bare quorum healthy or connected, with no writes, or with writes that never
-// pause. A node with a cut log does not count towards a bare quorum. Raft promises nothing in two cases, which are excused: a leader that
-// is only slow, or recovers between faults, may stay in office, and a member that is cut off from a working leader may lag.
+// pause. Exemptions lists the situations in which a check asks for less.
 //
 // Some runs have no faults except those that events trigger, because a later election or restart could repair the damage before a check
-// sees it. Some have a maneuver: a sequence of faults that steers the cluster into a known hard case of Raft. A table whose deletion has
-// failed may stay until the next start, and connections of discovery have no age limit.
+// sees it. ClusterPresets lists the hard cases that get plans of their own, and WorkloadKinds the ways in which the cluster is used.
 
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
@@ -23,7 +22,7 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
     public override string Name => "cluster";
 
     public override string Description =>
-        "a replicated graph database of 1 to 7 nodes with its clients, network, disks and clocks";
+        "a replicated graph database of 1 to 7 nodes with clients, an operator, read replicas, backups and HTTP";
 
     public override IReadOnlyList<string> RequiredProbes => ClusterProbes.Required;
 
@@ -44,7 +43,7 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
     {
         ClusterRun? run = null;
         ScenarioOutcome outcome = Run(options, plan, (world, harness) => (run = new ClusterRun(world, harness, plan)).RunAsync());
-        foreach (string line in historyListener is null ? [] : run?.History.Lines() ?? [])
+        foreach (string line in historyListener is null ? [] : run?.Find<ClientsWorkload>().History.Lines() ?? [])
         {
             historyListener!(line);
         }
@@ -52,12 +51,14 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
         return outcome;
     }
 
-    protected override WorldOptions Configure(WorldOptions options, ClusterPlan plan) => options with
+    internal static WorldOptions WorldOf(WorldOptions options, ClusterPlan plan) => options with
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
         TracksTasks = TaskTracking.IsOn(options.Seed),
     };
+
+    protected override WorldOptions Configure(WorldOptions options, ClusterPlan plan) => WorldOf(options, plan);
 
     protected override Task PlayAsync(World world, IPlatform harness, ClusterPlan plan) => new ClusterRun(world, harness, plan).RunAsync();
 

@@ -1,5 +1,5 @@
 using SimGraph.Properties.Cluster.Checkers;
-using SimGraph.Properties.Cluster.Faults;
+using SimGraph.Properties.Cluster.Workloads.Damage;
 
 namespace SimGraph.Properties.Cluster;
 

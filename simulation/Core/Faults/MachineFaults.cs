@@ -31,7 +31,12 @@ public sealed class MachineFaults(
     /// <summary>Changes each fault before it is played.</summary>
     internal Func<Fault, Fault> Adjust { get; init; } = static fault => fault;
 
-    private MachineFaultPlayer Player => field ??= new(world, harness.Clock, () => run.Machines, stopLimit, run.Boot);
+    /// <summary>A scenario whose checkers must know of faults has its own player.</summary>
+    internal MachineFaultPlayer Player
+    {
+        get => field ??= new(world, harness.Clock, () => run.Machines, stopLimit, run.Boot);
+        init;
+    }
 
     /// <summary>Starts the script. Its times are relative to this call.</summary>
     public void Start()

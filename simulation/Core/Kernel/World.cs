@@ -171,6 +171,8 @@ public sealed partial class World
     /// <summary>Adds to a counter of the scenario.</summary>
     public void Count(string counter, long by = 1) => Count(_counters, counter, by);
 
+    internal long CountOf(string counter) => _counters.GetValueOrDefault(counter);
+
     /// <summary>
     /// Records that this run has checked a promise; call it after the check. The summary of a campaign without violations lists the promise
     /// as held, with the number of such runs.

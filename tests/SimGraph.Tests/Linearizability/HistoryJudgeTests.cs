@@ -1,6 +1,6 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
-using SimGraph.Properties.Cluster.Workload;
+using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

@@ -1,6 +1,6 @@
 using System.Buffers;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Properties.Cluster.Workload;
+using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Properties.Tracing;
 using SimGraph.Replication.StateMachine;

@@ -1,4 +1,4 @@
-using SimGraph.Properties.Cluster.Workload;
+using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;

@@ -25,6 +25,9 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
     /// <summary>The newest index that some node knows to be committed.</summary>
     public ulong Newest => (ulong)_entries.Count - 1;
 
+    /// <summary>The highest index that some node has applied.</summary>
+    public ulong NewestApplied { get; private set; }
+
     /// <summary>The newest membership that some node knows to be committed; null before the first.</summary>
     public Membership? Membership { get; private set; }
 
@@ -50,6 +53,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         LogPosition applied = state.Applied;
         _committed[node] = applied.Index;
         _applied[node] = applied.Index;
+        NewestApplied = Math.Max(NewestApplied, applied.Index);
         _origins[node] = $"what it recovered from its disk at entry {applied.Index}";
         CheckPosition(node, applied, "the recovered state");
         if (last.Index < applied.Index)
@@ -109,6 +113,7 @@ internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMembe
         }
 
         _applied[node] = entry.Index;
+        NewestApplied = Math.Max(NewestApplied, entry.Index);
         if (state.AppliedIndex != entry.Index)
         {
             world.Fail(

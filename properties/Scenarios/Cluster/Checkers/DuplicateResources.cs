@@ -9,7 +9,7 @@ namespace SimGraph.Properties.Cluster.Checkers;
 /// Finds leaks while a node runs: a node has one task for each purpose, and each sender has one connection. The check after a stop misses
 /// duplicates that end by themselves, or that the stop cleans up.
 /// </summary>
-internal sealed class DuplicateResources(World world)
+internal sealed class DuplicateResources(World world, ClusterUnderTest cluster)
 {
     private readonly Dictionary<(LedgerKind Kind, string Purpose), LedgerEntry> _seen = [];
     private readonly Dictionary<Ledger, long> _checked = [];
@@ -24,9 +24,8 @@ internal sealed class DuplicateResources(World world)
 
         _seen.Clear();
         IReadOnlyList<LedgerEntry> entries = ledger.Snapshot();
-
-        // The sender to a member that was removed or replaced may still be ending when the next one begins.
-        if (entries.Any(static entry => entry.Kind == LedgerKind.Task && LastName(entry.Name) is "retire"))
+        bool isRetiring = entries.Any(static entry => entry.Kind == LedgerKind.Task && LastName(entry.Name) is "retire");
+        if (Exemptions.RetiringSender.AppliesIf(isRetiring, world))
         {
             return;
         }
@@ -34,7 +33,7 @@ internal sealed class DuplicateResources(World world)
         _checked[ledger] = ledger.Opened;
         foreach (LedgerEntry entry in entries)
         {
-            if (PurposeOf(entry) is { } purpose && !_seen.TryAdd((entry.Kind, purpose), entry))
+            if (PurposeOf(entry) is { } purpose && !_seen.TryAdd((entry.Kind, purpose), entry) && !cluster.IsOfWorkload(entry))
             {
                 world.Fail(ViolationClass.Leak, "leak.duplicate", $"{machine.Name} has both {_seen[(entry.Kind, purpose)]} and {entry}");
             }

@@ -43,7 +43,7 @@ internal sealed class HealthyMajority
     /// <summary>The members that must catch up. One with a new disk, reported damage or an unknown address needs the operator.</summary>
     public IEnumerable<ClusterNode> Members => _cluster.Members.Except(_faulty)
         .Where(static node => node is { LostFolder: 0, HasUnreportedMove: false, Damage.IsReported: false })
-        .Where(node => !IsCutFromWorkingLeader(node));
+        .Where(node => !Exemptions.CutFromLeader.AppliesIf(IsCutFromWorkingLeader(node), _cluster.World));
 
     private bool HasQuorum => _cluster.HasMajority(node => !_faulty.Contains(node));
 

@@ -1,6 +1,4 @@
-using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Properties.Cluster.Workload;
-using SimGraph.Runtime;
+using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
@@ -8,7 +6,7 @@ using SimGraph.Simulation.Phases;
 namespace SimGraph.Properties.Cluster.Checkers;
 
 /// <summary>Checks that the healthy members catch up and serve clients, without help from the others.</summary>
-internal sealed class MajorityProgress(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, HealthyMajority majority)
+internal sealed class MajorityProgress(ClusterRun run, HealthyMajority majority)
 {
     public const string Check = "liveness.majority-without-progress";
     public const string CaughtUpWithoutWrites = "cluster.caught-up-without-writes";
@@ -18,19 +16,15 @@ internal sealed class MajorityProgress(World world, IPlatform harness, ClusterPl
     private const int ExcusedElectionsMax = 4;
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <param name="clients">The clients.</param>
-    /// <param name="operations">How many operations each must complete.</param>
-    /// <param name="backupEnd">Returns the last index of a backup, which must then reach their writes; null for none.</param>
-    public async Task ServeAsync(IReadOnlyList<ClientWorkload> clients, int operations, Func<ulong>? backupEnd)
+    private ClusterUnderTest Cluster => run.Cluster;
+
+    /// <summary>Each client must complete this many operations.</summary>
+    public async Task ServeAsync(IReadOnlyList<ClientWorkload> clients, int operations)
     {
         (ClientWorkload Client, long Goal)[] goals = [.. clients.Select(client => (client, client.Acknowledged + operations))];
         bool isServed = await UntilAsync(
             Check, FindWaitingClient, () => goals.Sum(static one => Math.Min(one.Client.Acknowledged, one.Goal)));
-        ulong committed = cluster.Commits.Newest;
-        if (isServed && await UntilAsync(Check, () => backupEnd?.Invoke() < committed ? $"the backup lacks entry {committed}" : null))
-        {
-            harness.Probes.Reachable(ClusterProbes.ServedByMajority);
-        }
+        run.Platform.Probes.Sometimes(isServed, ClusterProbes.ServedByMajority);
 
         string? FindWaitingClient()
         {
@@ -41,20 +35,28 @@ internal sealed class MajorityProgress(World world, IPlatform harness, ClusterPl
         }
     }
 
+    /// <summary>Each client must receive two more responses. The first may belong to a request from before the outage.</summary>
+    public Task RequireAnswersAsync(string check, string client, Func<IEnumerable<long>> answers)
+    {
+        long[] before = [.. answers()];
+        return UntilAsync(
+            check, () => answers().Zip(before).Any(static one => one.First < one.Second + 2) ? $"{client} is not served" : null);
+    }
+
     /// <summary>Each member must apply what is committed, and commit or drop the rest of its log. Then a read must be answered.</summary>
     public async Task CatchUpWithoutWritesAsync(SteadyClient reader)
     {
         long answered = reader.Answered;
         if (await UntilAsync("liveness.lags-without-writes", () => majority.Members.Select(FindLag).OfType<string>().FirstOrDefault()))
         {
-            harness.Probes.Reachable(CaughtUpWithoutWrites);
+            run.Platform.Probes.Reachable(CaughtUpWithoutWrites);
             await reader.ReadDuringAsync(() => UntilAsync(
                 "liveness.no-read-without-writes", () => reader.Answered > answered ? null : "it answers no read while nobody writes"));
         }
 
         string? FindLag(ClusterNode node)
         {
-            ulong goal = Math.Max(cluster.Commits.Newest, cluster.Logs.LastOf(node.Id).Index);
+            ulong goal = Math.Max(Cluster.Commits.Newest, Cluster.Logs.LastOf(node.Id).Index);
             return HasApplied(node, goal) ? null : $"n{node.Id} does not apply entry {goal} while nobody writes";
         }
     }
@@ -69,14 +71,14 @@ internal sealed class MajorityProgress(World world, IPlatform harness, ClusterPl
         ulong goal = ulong.MaxValue;
         var caughtUp = new HashSet<ClusterNode>();
         return writer.WriteDuringAsync(async () =>
-            harness.Probes.Sometimes(await UntilAsync("liveness.lags-during-writes", FindLag), CaughtUpDuringWrites));
+            run.Platform.Probes.Sometimes(await UntilAsync("liveness.lags-during-writes", FindLag), CaughtUpDuringWrites));
 
         string? FindLag()
         {
             if (writer.Answered > answered)
             {
                 caughtUp.UnionWith(majority.Members.Where(node => HasApplied(node, goal)));
-                (answered, goal) = (writer.Answered, cluster.Commits.Newest);
+                (answered, goal) = (writer.Answered, Cluster.Commits.Newest);
             }
 
             return caughtUp.Count == 0 ? "a new client's writes are not acknowledged"
@@ -90,12 +92,12 @@ internal sealed class MajorityProgress(World world, IPlatform harness, ClusterPl
     /// <param name="check">Name of the violation.</param>
     /// <param name="findProblem">Describes what is still missing; null if nothing is.</param>
     /// <param name="progress">Returns a number whose change restarts the timeout.</param>
-    private async Task<bool> UntilAsync(string check, Func<string?> findProblem, Func<long>? progress = null)
+    public async Task<bool> UntilAsync(string check, Func<string?> findProblem, Func<long>? progress = null)
     {
         var watch = new ProgressWatch(
-            world, check, plan.LivenessLimit + (plan.ElectionTimeout * ElectionsMax),
-            () => $"{findProblem()}; {majority.Describe(world)}; {cluster.Describe()}");
-        for (TimeSpan excused = TimeSpan.Zero; excused < plan.ElectionTimeout * ExcusedElectionsMax;)
+            Cluster.World, check, run.Plan.LivenessLimit + (run.Plan.ElectionTimeout * ElectionsMax),
+            () => $"{findProblem()}; {majority.Describe(Cluster.World)}; {run.DescribeAll()}");
+        for (TimeSpan excused = TimeSpan.Zero; excused < run.Plan.ElectionTimeout * ExcusedElectionsMax;)
         {
             if (findProblem() is null)
             {
@@ -105,15 +107,15 @@ internal sealed class MajorityProgress(World world, IPlatform harness, ClusterPl
             bool mustProgress = majority.MustProgress;
             excused += mustProgress ? TimeSpan.Zero : PollInterval;
             watch.Observe(mustProgress, progress?.Invoke() ?? 0);
-            foreach (ClusterNode node in cluster.Nodes.Where(static node => !node.Machine.IsOn && !node.IsHeldDown))
+            run.Programs.RestartFailed();
+            foreach (ClusterNode node in Cluster.Nodes.Where(static node => !node.Machine.IsOn && !node.IsHeldDown))
             {
                 node.Boot();
             }
 
-            await harness.Clock.DelayAsync(PollInterval, CancellationToken.None);
+            await run.Platform.Clock.DelayAsync(PollInterval, CancellationToken.None);
         }
 
-        world.Count("cluster.progress-excused");
-        return false;
+        return !Exemptions.NoProgressPromised.AppliesIf(true, Cluster.World);
     }
 }

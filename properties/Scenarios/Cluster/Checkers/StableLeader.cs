@@ -14,7 +14,8 @@ internal sealed class StableLeader(World world, TimeProvider clock, ClusterUnder
         // This task resumes late if the faults are held meanwhile.
         TimeSpan end = world.Now + duration;
         await clock.DelayAsync(duration, cancellationToken);
-        if (term > 0 && cluster.Elections.HadEnded(term, end) && world.FaultCounts.Keys.All(IsHarmless))
+        bool hasEnded = term > 0 && cluster.Elections.HadEnded(term, end);
+        if (hasEnded && !Exemptions.ElectionAfterOtherFault.AppliesIf(!world.FaultCounts.Keys.All(IsHarmless), world))
         {
             world.Fail(
                 ViolationClass.Liveness, "election.while-state-stalls",

@@ -1,4 +1,5 @@
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
@@ -7,18 +8,29 @@ using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Cluster.Faults;
 
-/// <summary>Applies the library's faults to nodes. It holds an ended node down, so that the supervisor does not restart it early.</summary>
-internal sealed class ClusterFaultPlayer(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster) : MachineFaultPlayer(
+/// <summary>
+/// Applies the library's faults to the members and to the machines of the workloads. It holds an ended node down, so that the supervisor
+/// does not restart it early.
+/// </summary>
+internal sealed class ClusterFaultPlayer(
+    World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, WorkloadPrograms programs) : MachineFaultPlayer(
     world, harness.Clock, () => [.. cluster.Nodes.Select(static node => node.Machine)], plan.StopLimit,
-    machine => cluster.NodeOf(machine).Boot())
+    machine => Boot(machine, cluster, programs))
 {
+    public void Boot(Machine machine) => Boot(machine, cluster, programs);
+
     public override Fault Translate(MachineFaultKind kind, Machine machine, TimeSpan duration, int amount = 0, Machine? other = null) =>
         base.Translate(kind, machine, duration, kind == Split ? 1 + (Math.Abs(amount) % ((1 << Machines.Count) - 1)) : amount, other);
 
     public override Task PlayAsync(Fault fault, CancellationToken cancellationToken)
     {
-        ClusterNode node = cluster.NodeOf(fault.Targets[0]);
-        node.DiskMayFail |= fault.Kind is DiskFull or FailedFlush or FailedDiskCall or FailingDevice;
+        if (cluster.FindNode(fault.Targets[0]) is not { } node)
+        {
+            programs.Expect(fault.Kind, fault.Targets[0]);
+            return base.PlayAsync(fault, cancellationToken);
+        }
+
+        node.DiskMayFail |= DiskFailures.AreCausedBy(fault.Kind);
         switch (fault.Kind)
         {
             case StopOnHungDisk when node.IsStopping:
@@ -69,7 +81,7 @@ internal sealed class ClusterFaultPlayer(World world, IPlatform harness, Cluster
     {
         if (fault is { Kind: DiskStall, Duration: { } time })
         {
-            cluster.NodeOf(machine).ExpectDiskHang(time);
+            cluster.FindNode(machine)?.ExpectDiskHang(time);
         }
 
         return base.Begin(fault, machine);
@@ -78,7 +90,12 @@ internal sealed class ClusterFaultPlayer(World world, IPlatform harness, Cluster
     // A node starts at the end of each outage, even during a longer one, because a node that is off exercises no code.
     protected override Action HoldOff(Fault fault, Machine machine)
     {
-        cluster.NodeOf(machine).IsHeldDown = true;
+        if (cluster.FindNode(machine) is not { } node)
+        {
+            return base.HoldOff(fault, machine);
+        }
+
+        node.IsHeldDown = true;
         return () => Recover(machine);
     }
 
@@ -86,7 +103,19 @@ internal sealed class ClusterFaultPlayer(World world, IPlatform harness, Cluster
     {
         // A paused process cannot stop.
         machine.Resume();
-        return cluster.NodeOf(machine).StopAsync(plan.StopLimit);
+        return cluster.FindNode(machine)?.StopAsync(plan.StopLimit) ?? base.StopAsync(machine);
+    }
+
+    private static void Boot(Machine machine, ClusterUnderTest cluster, WorkloadPrograms programs)
+    {
+        if (cluster.FindNode(machine) is { } node)
+        {
+            node.Boot();
+        }
+        else
+        {
+            programs.Boot(machine);
+        }
     }
 
     private void Recover(Machine machine)

@@ -1,6 +1,6 @@
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Runtime;
+using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
@@ -11,82 +11,79 @@ using SimGraph.Simulation.Phases;
 namespace SimGraph.Properties.Cluster.Faults;
 
 /// <summary>Starts each fault of a plan at its time or event, and restarts nodes that have aborted.</summary>
-internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, TaskScope scope)
+internal sealed class FaultInjector(ClusterRun run, TaskScope scope)
 {
     private static readonly TimeSpan LateGiveUp = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan SupervisorPause = TimeSpan.FromMilliseconds(500);
-    private readonly ClusterFaultPlayer _faults = new(world, harness, plan, cluster);
-    private readonly DuplicateResources _duplicates = new(world);
-    private MachineFaultPlayer? _clientFaults;
+    private readonly DuplicateResources _duplicates = new(run.Cluster.World, run.Cluster);
 
-    /// <summary>A machine besides the nodes that sweeps interrupt too.</summary>
-    public IMachineProgram? SweptClient { get; init; }
+    private ClusterPlan Plan => run.Plan;
+
+    private ClusterUnderTest Cluster => run.Cluster;
+
+    private World World => Cluster.World;
+
+    /// <summary>Starts the faults that a workload's own plan has, for the machines that its script numbers.</summary>
+    public static void StartScript(ClusterRun run, IScriptedPlan plan, IReadOnlyList<Machine> numbered, TaskScope scope) =>
+        new MachineFaults(run.Cluster.World, run.Platform, plan.Faults, run.Plan.StopLimit, new NumberedMachines(run, numbered), scope)
+        {
+            Triggers = [.. plan.Triggers.Where(static trigger => !IsSwept(trigger))],
+            SweptKinds = [],
+            Player = run.Player,
+        }.Start();
+
+    public static bool IsSwept(TriggeredFault<MachineFaultKind> trigger) => SweptFaults.SiteOf(trigger.Event) is not null;
 
     public void Start()
     {
-        ClusterFaults.All.Require([.. plan.Faults.Select(static line => line.Kind), .. plan.Triggers.Select(static line => line.Kind)]);
-        NetworkFaultOptions faults = plan.Network.Faults;
-        harness.Probes.Sometimes(plan.Network.PendingReadResets, ClusterProbes.PendingReadResets);
-        harness.Probes.Sometimes(faults.MutePartsPerMillion > 0, ClusterProbes.MuteConnections);
-        harness.Probes.Sometimes(faults.RetransmitLimitMin >= LateGiveUp, ClusterProbes.LateGiveUp);
+        ClusterFaults.All.Require([.. Plan.Faults.Select(static line => line.Kind), .. Plan.Triggers.Select(static line => line.Kind)]);
+        NetworkFaultOptions faults = Plan.Network.Faults;
+        run.Platform.Probes.Sometimes(Plan.Network.PendingReadResets, ClusterProbes.PendingReadResets);
+        run.Platform.Probes.Sometimes(faults.MutePartsPerMillion > 0, ClusterProbes.MuteConnections);
+        run.Platform.Probes.Sometimes(faults.RetransmitLimitMin >= LateGiveUp, ClusterProbes.LateGiveUp);
         scope.Run("script", PlayAsync);
-        scope.Run("maneuvers", new LogManeuvers(world, harness, plan, cluster, _faults).PlayAsync);
-        if (plan.Damage.Count > 0)
-        {
-            scope.Run("damage", new FileDamage(world, harness, plan, cluster, _faults).PlayAsync);
-        }
-
         StartTriggers();
-        foreach (ClusterNode node in cluster.Nodes)
+        foreach (ClusterNode node in Cluster.Nodes)
         {
             scope.Run($"supervise-{node.Machine.Name}", cancellationToken => SuperviseAsync(node, cancellationToken));
         }
+
+        if (run.Programs.Machines.Any())
+        {
+            scope.Run("supervise-workloads", SuperviseProgramsAsync);
+        }
     }
 
+    /// <summary>Sweeps reach the machines of the workloads too, and add no fault that a workload cannot tolerate.</summary>
     private void StartTriggers()
     {
-        Machine[] nodes = [.. cluster.Nodes.Select(static node => node.Machine)];
-        Machine[] swept = SweptClient is null ? nodes : [.. nodes, SweptClient.Machine];
-        ILookup<bool, TriggeredFault<MachineFaultKind>> bySweep =
-            plan.Triggers.ToLookup(static trigger => SweptFaults.SiteOf(trigger.Event) is not null);
-        new TriggeredFaults(harness.Clock, swept, scope) { SweptKinds = ClusterFaults.Swept }
-            .Start([.. bySweep[true]], InjectAsync, ClusterFaults.All.KeyOf);
-        new TriggeredFaults(harness.Clock, nodes, scope) { SweptKinds = [] }
-            .Start([.. bySweep[false]], InjectAsync, ClusterFaults.All.KeyOf);
-    }
-
-    private MachineFaultPlayer PlayerOf(Machine machine)
-    {
-        if (SweptClient is not { } client || machine != client.Machine)
-        {
-            return _faults;
-        }
-
-        _clientFaults ??= new MachineFaultPlayer(
-            world, harness.Clock, () => [machine, .. cluster.Nodes.Select(static node => node.Machine)], plan.StopLimit,
-            _ => client.Boot());
-        return _clientFaults;
+        Machine[] nodes = [.. Cluster.Nodes.Select(static node => node.Machine)];
+        MachineFaultKind[] intolerable = [.. WorkloadKinds.IntolerableIn(Plan)];
+        new TriggeredFaults(run.Platform.Clock, run.Machines, scope) { SweptKinds = [.. ClusterFaults.Swept.Except(intolerable)] }
+            .Start([.. Plan.Triggers.Where(one => IsSwept(one) && !intolerable.Contains(one.Kind))], InjectAsync, ClusterFaults.All.KeyOf);
+        new TriggeredFaults(run.Platform.Clock, nodes, scope) { SweptKinds = [] }
+            .Start([.. Plan.Triggers.Where(static one => !IsSwept(one))], InjectAsync, ClusterFaults.All.KeyOf);
     }
 
     private async Task PlayAsync(CancellationToken cancellationToken)
     {
-        TimeSpan start = world.Now;
+        TimeSpan start = World.Now;
         int line = 0;
-        foreach (PlannedFault fault in plan.Faults)
+        foreach (PlannedFault fault in Plan.Faults)
         {
-            await harness.Clock.DelayAsync(start + fault.At - world.Now, cancellationToken);
-            scope.Run($"fault-{++line}", token => InjectAsync(fault, cluster.Resolve(fault).Machine, token));
-            if (plan is { KeepsLeader: true, Changes: [], Priorities: 0, ChancePoints: false, Limits: null, Sizes: null })
+            await run.Platform.Clock.DelayAsync(start + fault.At - World.Now, cancellationToken);
+            scope.Run($"fault-{++line}", token => InjectAsync(fault, Cluster.Resolve(fault).Machine, token));
+            if (Plan is { KeepsLeader: true, Changes: [], Priorities: 0, ChancePoints: false, Limits: null, Sizes: null })
             {
-                TimeSpan tolerated = cluster.Resolve(fault).ToleratedPartOf(fault.Duration);
-                scope.Run($"leader-{line}", token => new StableLeader(world, harness.Clock, cluster).WatchAsync(tolerated, token));
+                TimeSpan tolerated = Cluster.Resolve(fault).ToleratedPartOf(fault.Duration);
+                scope.Run($"leader-{line}", token => new StableLeader(World, run.Platform.Clock, Cluster).WatchAsync(tolerated, token));
             }
         }
     }
 
     private async Task SuperviseAsync(ClusterNode node, CancellationToken cancellationToken)
     {
-        while (await harness.Clock.TryDelayAsync(SupervisorPause, cancellationToken))
+        while (await run.Platform.Clock.TryDelayAsync(SupervisorPause, cancellationToken))
         {
             node.CheckMemory();
             _duplicates.Check(node.Machine);
@@ -98,12 +95,19 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         }
     }
 
+    private async Task SuperviseProgramsAsync(CancellationToken cancellationToken)
+    {
+        while (await run.Platform.Clock.TryDelayAsync(SupervisorPause, cancellationToken))
+        {
+            run.Programs.RestartFailed();
+        }
+    }
+
     private Task InjectAsync(TriggeredFault<MachineFaultKind> fault, Machine machine, CancellationToken cancellationToken)
     {
         int amount = fault.Argument % 2 == 0 ? fault.Argument : -fault.Argument;
-        MachineFaultPlayer player = PlayerOf(machine);
-        Fault translated = player.Translate(fault.Kind, machine, fault.Duration, amount, MachineAt(fault.Argument / 2));
-        return player.PlayAsync(translated with { Task = fault.Task }, cancellationToken);
+        Fault translated = run.Player.Translate(fault.Kind, machine, fault.Duration, amount, MachineAt(fault.Argument / 2));
+        return run.Player.PlayAsync(translated with { Task = fault.Task }, cancellationToken);
     }
 
     private Task InjectAsync(PlannedFault fault, Machine machine, CancellationToken cancellationToken)
@@ -114,9 +118,18 @@ internal sealed class FaultInjector(World world, IPlatform harness, ClusterPlan 
         }
 
         ClusterFaults.All.Report(machine, fault.Kind, fault.Duration, fault);
-        return _faults.PlayAsync(
-            _faults.Translate(fault.Kind, machine, fault.Duration, fault.Amount, MachineAt(fault.Ordinal)), cancellationToken);
+        return run.Player.PlayAsync(
+            run.Player.Translate(fault.Kind, machine, fault.Duration, fault.Amount, MachineAt(fault.Ordinal)), cancellationToken);
     }
 
-    private Machine MachineAt(int ordinal) => cluster.Nodes[ordinal % cluster.Nodes.Count].Machine;
+    private Machine MachineAt(int ordinal) => Cluster.Nodes[ordinal % Cluster.Nodes.Count].Machine;
+
+    private sealed class NumberedMachines(ClusterRun run, IReadOnlyList<Machine> machines) : IFaultyMachines
+    {
+        public IReadOnlyList<Machine> Machines => machines;
+
+        public bool MayLoseDisk(Machine machine) => run.MayLoseDisk(machine);
+
+        public void Boot(Machine machine) => run.Boot(machine);
+    }
 }

@@ -17,7 +17,7 @@ internal static class ClusterFaults
     /// <summary>The kinds that <see cref="SeparateDraws"/> adds to the script. A new kind belongs here.</summary>
     public static ImmutableArray<MachineFaultKind> Separate { get; } = [Suspend, StartTwice, FailingDevice, DnsFailure];
 
-    /// <summary>Includes the kinds that only <see cref="SiteFaults"/> and <see cref="StarvationDraws"/> draw.</summary>
+    /// <summary>Includes the kinds that only <see cref="SiteFaults"/> and starvation draw.</summary>
     public static FaultList All { get; } = new(
         [.. Scripted, .. Separate, FailedDiskCall, SlowDiskCall, ResetConnections, Starve],
         (Stop, "GracefulRestart"), (CutOff, "Isolate"), (DnsFailure, "NamesFail"));

@@ -13,7 +13,6 @@ internal static class ClusterOptionRanges
 {
     public const string StopLimit = "Replica.StopLimit";
     public const string SnapshotBytesMax = "Replica.SnapshotBytesMax";
-    public const string MemtableBytes = "Tree.MemtableBytes";
 
     private const int FrameHeadBytes = 64 * 1024;
     private const int WriteBytesMax = 2 * 1024 * 1024;

@@ -5,9 +5,11 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>All parameters of a cluster run, drawn from its seed or written by hand.</summary>
-public sealed record ClusterPlan
+/// <summary>All parameters of a cluster run, drawn from its seed or written by hand. A workload may add its own.</summary>
+public sealed partial record ClusterPlan
 {
+    internal const int NodesMax = 7;
+
     /// <summary>The number of initial voters, 1 to 7.</summary>
     [ShrinksToLeast(1)]
     public int Nodes { get; init; } = 3;
@@ -175,6 +177,13 @@ public sealed record ClusterPlan
     public int InitialStateBytes { get; init; }
 
     internal bool UsesSecondPort => NodesMove || Changes.Any(static change => change.Kind is ChangeKind.Move or ChangeKind.MoveToNewDisk);
+
+    /// <summary>A command must cross a healthy network in a fraction of the election timeout, or no leader could replicate it.</summary>
+    internal double CommandBytesMax =>
+        Network.WindowBytes / (2 * (Network.LatencyBase + Network.LatencyJitter).TotalSeconds) * ElectionTimeout.TotalSeconds / 8;
+
+    /// <summary>Whether the run has no faults at random times. Workloads then add none either, because they could hide a defect.</summary>
+    internal bool IsQuiet => Faults.Count == 0;
 
     internal bool Sets(string option) => Options.Any(planned => planned.Name == option);
 }

@@ -1,6 +1,9 @@
 // Draws the shape of the cluster first, then the kinds of faults that the run has (swarm testing: Groce et al., ISSTA 2012), their
-// severity, and the script. Every draw is keyed by its name, so a new option does not change the others.
+// severity, and the script. A preset may replace that plan, and further workloads are added last. Every draw is keyed by its name, so a new
+// option does not change the others.
 
+using SimGraph.Properties.Cluster.Presets;
+using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Replication;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -41,9 +44,16 @@ public sealed class ClusterPlanner
     {
         ClusterPlan shape = DrawShape(_profile == Profiles.Swarm ? ShapeMix.Measured : ShapeMix.Broad);
         ClusterPlan plan = AddFinding(Complete(shape));
-        return _profile != Profiles.Performance && Draw("handover", 25) == 1
-            ? new StarvationDraws(_profile, Draw).WithHandover(plan)
-            : AddMistakes(new SeparateDraws(_profile, Draw).AddTo(plan));
+        if (_profile == Profiles.Performance)
+        {
+            return plan;
+        }
+
+        var separate = new SeparateDraws(_profile, Draw);
+        Preset? preset = ClusterPresets.All.FirstOrDefault(one => Draw(one.Name, one.OneIn) == 1);
+        plan = AddMistakes(separate.AddRecovery(preset?.Draw(plan, _profile, Draw) ?? separate.AddTo(plan)));
+        plan = preset?.ExcludesWorkloads is null ? WorkloadKinds.AddOptional(plan, _choices, _profile) : plan;
+        return WorkloadKinds.WithoutIntolerable(plan);
     }
 
     /// <summary>Draws a plan without discovery or moving nodes. The caller changes its shape before the faults are drawn.</summary>

@@ -19,23 +19,36 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private const int LargeBytesMax = (1024 - 4) * 1024;
     private const int LargePercentBytes = 4 * 1024 * 1024;
 
-    public ClusterPlan AddTo(ClusterPlan plan) => profile == Profiles.Performance ? plan : AddRecovery(AddSafetyPhase(plan));
-
-    private ClusterPlan AddSafetyPhase(ClusterPlan plan) =>
-        draw("state-stalls", 20) == 0 ? new StarvationDraws(profile, draw).Alone(plan)
-        : draw("starve.pairs", 6) == 1 ? new StarvationDraws(profile, draw).InPairs(AddOptions(plan))
-        : draw("damage", 10) == 1 ? PlannedDamage.DrawRun(plan, draw)
-        : draw("divergent-logs", 12) == 1 ? DivergentLogs.Draw(plan, draw)
-        : draw("turnover", 12) == 1 ? Turnover.Draw(plan, draw)
-        : draw("slow-links", 20) == 1 ? SlowLinks.Draw(plan, draw)
-        : AddUsage(AddLimits(AddOptions(AddMoves(AddSites(AddTriggers(AddDisks(AddSizes(AddNetwork(AddFaults(plan))))))))));
+    /// <summary>Completes a plan that no preset has replaced. A later step may depend on an earlier one.</summary>
+    public ClusterPlan AddTo(ClusterPlan plan)
+    {
+        Func<ClusterPlan, ClusterPlan>[] steps =
+            [AddFaults, AddNetwork, AddSizes, AddDisks, AddTriggers, AddSites, AddMoves, AddOptions, AddLimits, AddUsage];
+        return steps.Aggregate(plan, static (before, step) => step(before));
+    }
 
     /// <summary>A third of the runs have each load. A third of those without an outage must recover with a bare quorum.</summary>
-    private ClusterPlan AddRecovery(ClusterPlan plan) => plan with
+    public ClusterPlan AddRecovery(ClusterPlan plan) => plan with
     {
         Outage = plan.Outage ?? (draw("bare-quorum", 3) == 1 ? PlannedOutage.DrawBareQuorum(draw) : null),
         RecoveryLoad = plan.RecoveryLoad == RecoveryLoad.Clients ? (RecoveryLoad)draw("recovery-load", 3) : plan.RecoveryLoad,
     };
+
+    /// <summary>Adds starvations to the other faults of a plan.</summary>
+    public ClusterPlan AddStarvation(ClusterPlan plan)
+    {
+        var faults = new FaultDraws(profile, draw);
+        List<MachineFault> script = faults.OfStarvation(plan.SafetyTime, ClusterPlan.NodesMax);
+        IEnumerable<PlannedFault> lines = script.Select(static fault => new PlannedFault(
+            fault.At, MachineFaultKind.Starve, fault.Machine < 2 ? FaultTarget.Leader : FaultTarget.Numbered, fault.Machine,
+            fault.Duration, fault.Other));
+        return plan with
+        {
+            Faults = [.. plan.Faults.Concat(lines).OrderBy(static fault => fault.At)],
+            Triggers = [.. plan.Triggers, .. faults.OfStarvationAtEvents(plan.SafetyTime, ClusterProbes.OfNodes)],
+            ReadsFromDisk = plan.ReadsFromDisk || script.Count > 0,
+        };
+    }
 
     /// <summary>Whether the run has maneuvers and no other faults. No faults are added to such a run.</summary>
     private static bool IsCalm(ClusterPlan plan) => plan.Maneuvers.Count > 0 && plan.Faults.Count == 0;
@@ -47,13 +60,13 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     };
 
     private ClusterPlan AddSites(ClusterPlan plan) =>
-        IsCalm(plan) ? plan : SiteFaults.AddTo(new StarvationDraws(profile, draw).AddTo(plan), profile, draw);
+        IsCalm(plan) ? plan : SiteFaults.AddTo(AddStarvation(plan), profile, draw);
 
     private ClusterPlan AddUsage(ClusterPlan plan) =>
         new UsageDraws(draw).AddTo(plan with { EvictsSessions = plan.Faults.Count > 0 && draw("sessions.evicted", 10) == 1 });
 
     /// <summary>With one key in each chunk, a snapshot transfer can be interrupted at many points.</summary>
-    private ClusterPlan AddOptions(ClusterPlan plan) => plan with
+    public ClusterPlan AddOptions(ClusterPlan plan) => plan with
     {
         SnapshotChunkBytes = draw("separate.chunks", 6) == 1 ? 1 : plan.SnapshotChunkBytes,
         HasSmallTables = draw("separate.small-tables", 4) == 1,
@@ -152,15 +165,12 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     }
 
     /// <summary>
-    /// One run in six has large commands, and in two thirds of those, nodes hold only a few of them in memory. A command must cross a
-    /// healthy network in a fraction of the election timeout, or no leader could replicate it. The largest commands are slow to simulate,
-    /// so they are rare.
+    /// One run in six has large commands, and in two thirds of those, nodes hold only a few of them in memory. The largest commands
+    /// are slow to simulate, so they are rare.
     /// </summary>
     private ClusterPlan AddSizes(ClusterPlan plan)
     {
-        NetworkOptions network = plan.Network;
-        double bytesPerSecond = network.WindowBytes / (2 * (network.LatencyBase + network.LatencyJitter).TotalSeconds);
-        int largest = (int)Math.Min(LargeBytesMax, bytesPerSecond * plan.ElectionTimeout.TotalSeconds / 8);
+        int largest = (int)Math.Min(LargeBytesMax, plan.CommandBytesMax);
         if (largest < LargeBytesMin || draw("sizes", 6) != 0)
         {
             return plan;

@@ -4,9 +4,10 @@ namespace SimGraph.Properties.Storage.Graph;
 
 /// <summary>
 /// Builds commands from a list of numbers and the existing elements. It uses few names and values so that they collide, and most references
-/// point to existing elements. After the last number, every choice is 0.
+/// point to existing elements. After the last number, every choice is 0. A prefix of all names keeps the commands apart from other
+/// users of the graph.
 /// </summary>
-internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes, IReadOnlyList<ElementId> edges)
+internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes, IReadOnlyList<ElementId> edges, string prefix = "")
 {
     private static readonly string[] Names = ["a", "b", "name", "\u00E9", new string('n', GraphLimits.NameBytesMax)];
 
@@ -79,7 +80,8 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
             operations[i] = Next(10) switch
             {
                 < 3 => new UpsertNode(
-                    Next(2) == 0 ? null : Name(), "a", FewValues[Next(FewValues.Length - 1)], PropertyMap.Of(("name", Value()))),
+                    Next(2) == 0 ? null : Name(), Own("a"), FewValues[Next(FewValues.Length - 1)],
+                    PropertyMap.Of((Own("name"), Value()))),
                 3 => new DefineIndex(Target(), Name()),
                 4 => new DropIndex(Target(), Name()),
                 5 => new CreateNode(LabelSet.Of(Name()), Properties()),
@@ -132,10 +134,12 @@ internal sealed class CommandMaker(int[] numbers, IReadOnlyList<ElementId> nodes
     {
         0 => PropertyMap.Of((Name(), Value())),
         1 => PropertyMap.Empty,
-        _ => PropertyMap.Of(("a", Value()), ("name", Value())),
+        _ => PropertyMap.Of((Own("a"), Value()), (Own("name"), Value())),
     };
 
-    private string Name() => _isDense ? FewNames[Next(FewNames.Length)] : Names[Next(Names.Length)];
+    private string Name() => Own(_isDense ? FewNames[Next(FewNames.Length)] : Names[Next(Names.Length)]);
+
+    private string Own(string name) => prefix + name[..Math.Min(name.Length, GraphLimits.NameBytesMax - prefix.Length)];
 
     private PropertyValue Value() => _isDense ? FewValues[Next(FewValues.Length)] : Values[Next(Values.Length)];
 

@@ -1,4 +1,4 @@
-using SimGraph.Properties.Cluster.Workload;
+using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Models;

@@ -1,0 +1,23 @@
+using System.Collections.Immutable;
+
+namespace SimGraph.Properties.Cluster.Presets;
+
+/// <summary>
+/// The presets that the scenario <c>cluster</c> draws. The other presets of this folder are scenarios with names and plans of their own.
+/// </summary>
+internal static class ClusterPresets
+{
+    public static ImmutableArray<Preset> All { get; } =
+    [
+        new("handover", 25, Starvations.Handover)
+        {
+            ExcludesWorkloads = "The handover has a deadline, and a member first lets its other components finish their requests.",
+        },
+        new("state-stalls", 20, Starvations.OfLeadersState) { ExcludesWorkloads = "Any further fault would excuse an election." },
+        new("starve.pairs", 6, Starvations.WithSecondFaults),
+        new("damage", 10, DamagedFiles.Draw),
+        new("divergent-logs", 12, DivergentLogs.Draw),
+        new("turnover", 12, Turnover.Draw),
+        new("slow-links", 20, SlowLinks.Draw) { ExcludesWorkloads = "Further writers would exceed the bandwidth that a follower needs." },
+    ];
+}

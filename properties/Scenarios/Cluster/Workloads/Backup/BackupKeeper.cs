@@ -1,0 +1,226 @@
+// The machine that takes backups. It retries after any failure, and every acknowledged backup must be present at every later boot. If a
+// backup cannot be continued, its folder is left as it is and a new one is started.
+
+using SimGraph.Properties.Cluster;
+using SimGraph.Replication.Backup;
+using SimGraph.Replication.Backup.Files;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
+
+namespace SimGraph.Properties.Backup;
+
+/// <summary>Takes backups repeatedly.</summary>
+internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClusterUnderTest cluster) : IMachineProgram
+{
+    // Beyond this many, a new backup is started only when necessary: each is restored several times, which slows the run.
+    private const int FoldersByChoiceMax = 4;
+    private static readonly TimeSpan LastPause = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PatientTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly List<ulong> _acknowledged = [0];
+
+    public Machine Machine => machine;
+
+    /// <summary>The folders of all backups started so far.</summary>
+    public IReadOnlyList<string> Folders => [.. Enumerable.Range(1, _acknowledged.Count).Select(number => $"backup-{number}")];
+
+    /// <summary>The acknowledged end index of the newest backup.</summary>
+    public ulong End => _acknowledged[^1];
+
+    /// <summary>The highest end that a verification has found. Following the log extends a backup, but acknowledges nothing.</summary>
+    public ulong VerifiedEnd { get; private set; }
+
+    /// <summary>When set, the keeper no longer follows the log, so every call either completes or fails.</summary>
+    public bool IsEnding { get; set; }
+
+    /// <summary>
+    /// From then on, the keeper uses long timeouts, and follows the log for longer and longer. The short times of the faulty phase may
+    /// never suffice for a backup.
+    /// </summary>
+    public TimeSpan? PatientSince { get; set; }
+
+    /// <summary>Runs after each successful call while the faults last, once there is an acknowledged backup.</summary>
+    public Func<IPlatform, CancellationToken, Task> AfterBackup { get; set; } = static (_, _) => Task.CompletedTask;
+
+    /// <summary>The reason for the most recent failure in <see cref="TakeFromEachAsync"/>.</summary>
+    public string LastRefusal { get; private set; } = "nothing";
+
+    private bool IsPatient => PatientSince is not null;
+
+    public void Boot() => machine.Boot(RunAsync);
+
+    /// <summary>Rewrites a backup's manifest in the older format, without the cluster UID.</summary>
+    public static async Task RemoveUidAsync(IPlatform platform, string folder, CancellationToken cancellationToken)
+    {
+        var files = new BackupFolder(platform.Disk, folder);
+        await files.PublishAsync(await files.LoadAsync(cancellationToken) with { ClusterUid = 0 }, cancellationToken);
+    }
+
+    /// <summary>Checks that the backup in a folder is intact and reaches the acknowledged index.</summary>
+    public async Task CheckAsync(IPlatform platform, int folder, CancellationToken cancellationToken)
+    {
+        try
+        {
+            BackupSummary found = await BackupVerification.VerifyAsync(platform.Disk, Folders[folder], cancellationToken);
+            world.Count("backup.verified");
+            VerifiedEnd = Math.Max(VerifiedEnd, found.End.Index);
+            if (found.End.Index < _acknowledged[folder] || found.End.Index > cluster.Commits.Newest)
+            {
+                Fail("backup.wrong-end", $"{Folders[folder]} ends at {found.End}; it was acknowledged up to {_acknowledged[folder]}, and "
+                    + $"{cluster.Commits.Newest} is committed");
+            }
+        }
+        catch (BackupCorruptException exception)
+        {
+            Fail("backup.damaged", exception.Message);
+        }
+        catch (BackupException exception)
+        {
+            if (_acknowledged[folder] > 0)
+            {
+                Fail("backup.lost", $"{Folders[folder]} was acknowledged up to {_acknowledged[folder]}: {exception.Message}");
+            }
+        }
+    }
+
+    /// <summary>Takes a new backup from each member: every member must eventually serve one, whatever was interrupted earlier.</summary>
+    public async Task TakeFromEachAsync(IPlatform platform, CancellationToken stop)
+    {
+        foreach (NetworkAddress member in cluster.Members.Select(AddressOf).ToArray())
+        {
+            var taker = new BackupTaker(platform, OptionsFor($"last-{member.Host}") with { Addresses = [member] });
+            while (!await TryTakeAsync(taker, stop))
+            {
+                await platform.Clock.DelayAsync(LastPause, stop);
+            }
+        }
+    }
+
+    private async Task<bool> TryTakeAsync(BackupTaker taker, CancellationToken stop)
+    {
+        try
+        {
+            await taker.TakeAsync(stop);
+            return true;
+        }
+        catch (BackupException exception)
+        {
+            LastRefusal = exception.Message;
+            return false;
+        }
+    }
+
+    private async Task RunAsync(IPlatform platform, CancellationToken stop)
+    {
+        Random random = platform.Random.Get("backup.workload");
+        while (!stop.IsCancellationRequested)
+        {
+            try
+            {
+                await platform.Clock.DelayAsync(plan.PauseMax * random.NextDouble(), stop);
+                await CheckAsync(platform, _acknowledged.Count - 1, stop);
+
+                // While a member's disk hangs, the request of a new backup for the state has to wait.
+                bool mayBeginAnother = End > 0 && !IsEnding && _acknowledged.Count < FoldersByChoiceMax;
+                if (mayBeginAnother && cluster.Nodes.Any(static node => node.DiskHangs))
+                {
+                    _acknowledged.Add(0);
+                }
+
+                await WorkAsync(platform, random, stop);
+                if (End > 0 && !IsPatient)
+                {
+                    await AfterBackup(platform, stop);
+                }
+            }
+            catch (OperationCanceledException) when (stop.IsCancellationRequested)
+            {
+                return;
+            }
+            catch (BackupGapException)
+            {
+                world.Count("backup.gaps");
+                _acknowledged.Add(0);
+            }
+            catch (BackupCorruptException exception)
+            {
+                Fail("backup.damaged", exception.Message);
+                return;
+            }
+            catch (BackupException)
+            {
+                world.Count("backup.not-served");
+            }
+            catch (DiskException)
+            {
+                world.Count("backup.disk-failures");
+            }
+        }
+    }
+
+    private async Task WorkAsync(IPlatform platform, Random random, CancellationToken stop)
+    {
+        string folder = Folders[^1];
+        var taker = new BackupTaker(
+            platform, OptionsFor(folder) with { FollowInterval = plan.PauseMax * (0.05 + (0.5 * random.NextDouble())) });
+        if (!await platform.Disk.ExistsAsync($"{folder}/backup.manifest", stop))
+        {
+            BackupSummary taken = await taker.TakeAsync(stop);
+            world.Count("backup.taken");
+            Acknowledge(taken);
+            return;
+        }
+
+        if (random.Next(100) < plan.OldManifestPercent)
+        {
+            await RemoveUidAsync(platform, folder, stop);
+        }
+
+        if (IsEnding || random.Next(100) >= plan.FollowPercent)
+        {
+            BackupSummary continued = await taker.ContinueAsync(stop);
+            world.Count("backup.continued");
+            Acknowledge(continued);
+        }
+        else
+        {
+            TimeSpan extension = (world.Now - PatientSince) / 4 ?? TimeSpan.Zero;
+            using var deadline = Deadline.After(platform.Clock, (plan.PauseMax * (1 + random.NextDouble())) + extension, stop);
+            try
+            {
+                await taker.FollowAsync(deadline.Token);
+            }
+            catch (OperationCanceledException) when (deadline.Expired)
+            {
+                world.Count("backup.followed");
+            }
+        }
+    }
+
+    private static NetworkAddress AddressOf(ClusterNode node) => node.Options.AdvertisedAddress!.Value;
+
+    /// <summary>The list of addresses still has the nodes that were removed or destroyed.</summary>
+    private BackupOptions OptionsFor(string folder) => new()
+    {
+        Addresses = [.. cluster.Nodes.Where(node => node.Boots > 0 || cluster.Founders.Contains(node)).Select(AddressOf)],
+        ClusterId = ClusterUnderTest.ClusterId,
+        Folder = folder,
+        ConnectLimit = IsPatient ? PatientTimeout : plan.ConnectLimit,
+        HandshakeLimit = IsPatient ? PatientTimeout : plan.ConnectLimit,
+        RequestLimit = IsPatient || 4 * plan.ConnectLimit > PatientTimeout ? PatientTimeout : 4 * plan.ConnectLimit,
+        AttemptsMax = IsPatient ? 5 : plan.AttemptsMax,
+        RetryDelayMin = plan.ConnectLimit / 10,
+        RetryDelayMax = plan.ConnectLimit,
+        State = plan.RestoredState("state"),
+        FileBytesMax = plan.FileBytesMax,
+        BufferBytes = plan.BufferBytes,
+    };
+
+    private void Acknowledge(BackupSummary backup) => _acknowledged[^1] = Math.Max(_acknowledged[^1], backup.End.Index);
+
+    private void Fail(string check, string what) => world.Fail(ViolationClass.Safety, check, what);
+}

@@ -1,0 +1,72 @@
+using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Properties.Backup;
+
+/// <summary>Draws the plan of the backup machine, which has its own faults.</summary>
+internal sealed class BackupPlanner(PlanChoices choices, string profile)
+{
+    private static readonly long[] FileSizes = [64L * 1024 * 1024, 1, 500, 5_000];
+
+    private readonly FaultDraws _faults = new(profile, (option, bound) => choices.Draw($"backup.{option}", bound));
+
+    /// <summary>Draws the plan of the preset.</summary>
+    public BackupPlan Draw()
+    {
+        ClusterPlan cluster = new ClusterPlanner(choices, profile)
+            .Draw(static shape => shape with { Nodes = Math.Min(shape.Nodes, 3) }) with { Changes = [], Spares = 0 };
+        cluster = profile == Profiles.Performance ? cluster : new SeparateDraws(profile, Draw).AddStarvation(cluster with
+        {
+            Triggers = SiteFaults.Draw(_faults, cluster.SafetyTime),
+            Outage = PlannedOutage.Draw(Draw, cluster.ElectionTimeout),
+        });
+        return DrawBackups() with { Cluster = LimitBackups(cluster) };
+    }
+
+    public ClusterPlan AddTo(ClusterPlan cluster) => LimitBackups(cluster) with { Backup = DrawBackups() };
+
+    /// <summary>With one backup at a time, a leaked slot shows up immediately.</summary>
+    private ClusterPlan LimitBackups(ClusterPlan cluster) => Draw("several-at-once", 4) == 1 ? cluster : cluster with { BackupsMax = 1 };
+
+    private BackupPlan DrawBackups()
+    {
+        var plan = new BackupPlan
+        {
+            PauseMax = TimeSpan.FromMilliseconds(20 + Draw("pause-max", 4_000)),
+            FollowPercent = Draw("follow", 101),
+            FileBytesMax = FileSizes[Draw("file-bytes", FileSizes.Length)],
+            BufferBytes = 1 << (2 * Draw("buffer-bytes", 9)),
+            Indexes = 1 + Draw("indexes", 3),
+            RestoreEndsAt = Draw("restore-ends", 20),
+            StopsRestore = Draw("stops-restore", 3) == 1,
+            NewMembers = 1 + (2 * Draw("new-members", 2)),
+            RestoresOtherLayout = Draw("other-layout", 2) == 1,
+            RestoreMemtableBytes = Draw("restore-memtable", 4) == 1 ? 8 << 10 : 4 << 20,
+            OldManifestPercent = Draw("old-manifests", 3) == 1 ? 30 : 0,
+            IsFoundedAgain = Draw("founded-again", 2) == 1,
+            HasBusyCluster = Draw("busy-cluster", 4) == 1,
+        };
+        return profile == Profiles.Performance ? plan : plan with
+        {
+            ConnectLimit = TimeSpan.FromMilliseconds(2_000 >> (2 * Draw("connect-limit", 4))),
+            AttemptsMax = 5 - (2 * Draw("attempts", 3)),
+            RestoresUnderFaults = Draw("restores-under-faults", 3),
+            CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 6_000) : 0),
+            Disk = DiskFaultOptions.None with
+            {
+                ReadErrorPartsPerMillion = _faults.Rate("read-error", 50_000),
+                WriteErrorPartsPerMillion = _faults.Rate("write-error", 100_000),
+                FailedFlushPartsPerMillion = _faults.Rate("failed-flush", 100_000),
+                FailedDirectoryFlushPartsPerMillion = _faults.Rate("failed-directory-flush", 100_000),
+                MetadataErrorPartsPerMillion = _faults.Rate("metadata-error", 50_000),
+                FullPartsPerMillion = _faults.Rate("full", 20_000),
+                StallPartsPerMillion = _faults.Rate("stall", 5_000),
+            },
+        };
+    }
+
+    private int Draw(string option, int bound) => choices.Draw($"backup.{option}", bound);
+}

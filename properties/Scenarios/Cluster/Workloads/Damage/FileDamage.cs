@@ -1,0 +1,116 @@
+// Flips bits in the data folders of a minority. A damaged node may refuse to start, or end when it reads the bit. It must never serve
+// wrong data, or help to elect a leader that lacks a committed entry; the usual checkers judge that.
+
+using SimGraph.Properties.Cluster.Faults;
+using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Cluster.Workloads.Damage;
+
+/// <summary>Plays the <see cref="ClusterPlan.Damage"/> of a plan, one after the other.</summary>
+internal sealed class FileDamage(World world, IPlatform harness, ClusterPlan plan, ClusterUnderTest cluster, ClusterFaultPlayer faults)
+{
+    public const string DamagedProbe = "cluster.file-damaged";
+
+    // A record may end in zeros, so only a byte this far from the last other byte is certainly after it.
+    private const int TornWriteDistance = 512;
+
+    private int Minority => (cluster.Founders.Count - 1) / 2;
+
+    public async Task PlayAsync(CancellationToken cancellationToken)
+    {
+        foreach (PlannedDamage damage in world.OmitsFaults || Minority == 0 ? [] : plan.Damage)
+        {
+            // The repair of a node needs an empty folder, which the others must be able to tell from the damaged one.
+            while (!cluster.AreFoldersKnown)
+            {
+                await harness.Clock.DelayAsync(plan.HeartbeatInterval, cancellationToken);
+            }
+
+            await harness.Clock.DelayAsync(damage.Pause, cancellationToken);
+            ClusterNode victim = cluster.Founders[damage.Ordinal % Minority];
+            await (damage.Kind switch
+            {
+                DamageKind.TornWriteOnAll => TearAllAsync(damage, cancellationToken),
+                DamageKind.LastRecordOfBareQuorum => DamageBareQuorumAsync(victim, damage, cancellationToken),
+                _ => DamageAsync(victim, damage, cancellationToken),
+            });
+        }
+    }
+
+    private async Task DamageAsync(ClusterNode victim, PlannedDamage damage, CancellationToken cancellationToken)
+    {
+        await EndAsync([victim], damage.End);
+        FlipBit(victim, damage);
+        await RestartAsync([victim], plan.HeartbeatInterval, cancellationToken);
+    }
+
+    private async Task DamageBareQuorumAsync(ClusterNode victim, PlannedDamage damage, CancellationToken cancellationToken)
+    {
+        ClusterNode[] lagging = [.. cluster.Founders.Where(node => node != victim && node != cluster.Leader).TakeLast(Minority)];
+        ClusterNode[] quorum = [.. cluster.Founders.Except(lagging)];
+        await EndAsync(lagging, damage.End);
+        await harness.Clock.DelayAsync(plan.ElectionTimeout, cancellationToken);
+        await EndAsync(quorum, damage.End);
+        FlipBit(victim, damage);
+        await RestartAsync([victim, .. lagging], plan.HeartbeatInterval, cancellationToken);
+        await RestartAsync(quorum, plan.ElectionTimeout * 4, cancellationToken);
+    }
+
+    private async Task TearAllAsync(PlannedDamage damage, CancellationToken cancellationToken)
+    {
+        await EndAsync(cluster.Founders, MachineFaultKind.PowerLoss);
+        foreach (ClusterNode node in cluster.Founders)
+        {
+            string segment = NewestSegmentOf(node);
+            node.Machine.Disk.FlipBit(segment, LastByteOf(node.Machine.Disk, segment) + TornWriteDistance, damage.Ordinal % 8);
+        }
+
+        await RestartAsync(cluster.Founders, plan.HeartbeatInterval, cancellationToken);
+    }
+
+    private void FlipBit(ClusterNode victim, PlannedDamage damage)
+    {
+        // Another fault may have restarted the victim while the nodes were stopping.
+        victim.Machine.Crash();
+        SimulatedDisk disk = victim.Machine.Disk;
+        string[] files = [.. disk.Files().Where(file => LastByteOf(disk, file) > 0 && !cluster.IsOfWorkload(file))];
+        bool isAnywhere = damage.Kind == DamageKind.AnyFile;
+        string path = isAnywhere ? files[damage.Ordinal / Minority % files.Length] : NewestSegmentOf(victim);
+        int last = LastByteOf(disk, path);
+        if (disk.FlipBit(path, isAnywhere ? damage.Ordinal / 8 % (last + 1) : last, damage.Ordinal % 8))
+        {
+            harness.Probes.Reachable(DamagedProbe);
+            victim.Damage.Add(path);
+            cluster.Logs.Lose(victim.Id);
+        }
+    }
+
+    private Task EndAsync(IEnumerable<ClusterNode> nodes, MachineFaultKind end) =>
+        Join.AllAsync([.. nodes.Select(node => EndAsync(node, end))]);
+
+    private Task EndAsync(ClusterNode node, MachineFaultKind end)
+    {
+        if (end == MachineFaultKind.Stop)
+        {
+            return faults.HoldAndStopAsync(node.Machine);
+        }
+
+        _ = faults.Inject(new Fault(end, [node.Machine], Duration: null));
+        return Task.CompletedTask;
+    }
+
+    private Task RestartAsync(IEnumerable<ClusterNode> nodes, TimeSpan delay, CancellationToken cancellationToken) =>
+        faults.RecoverAsync([.. nodes.Select(static node => node.Machine)], delay, cancellationToken);
+
+    private static string NewestSegmentOf(ClusterNode node) =>
+        node.Machine.Disk.Files().Last(path => path.StartsWith($"{node.Options.LogDirectory}/wal-", StringComparison.Ordinal));
+
+    /// <summary>The offset of the last byte before the preallocated zeros.</summary>
+    private static int LastByteOf(SimulatedDisk disk, string path) => Math.Max(0, disk.Peek(path).AsSpan().LastIndexOfAnyExcept((byte)0));
+}

@@ -1,0 +1,79 @@
+using System.Text;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>Sends requests to members, each on a new connection. It may read slowly or disconnect early.</summary>
+internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
+{
+    /// <summary>The maximum length of one part of a request or response.</summary>
+    public const int MessageBytesMax = 1 << 24;
+
+    /// <summary>Marks a complete response, like HTTP's last chunk: a crash can also close the connection cleanly.</summary>
+    public static ReadOnlyMemory<byte> EndOfAnswer { get; } = new byte[] { 0 };
+
+    /// <summary>Sends a request and returns the response, or the part of it that arrived before the timeout.</summary>
+    public async Task<HttpReply> AskAsync(NetworkAddress address, HttpRequest request, TimeSpan patience, CancellationToken stop)
+    {
+        using Deadline deadline = Deadline.After(platform.Clock, patience, stop);
+        bool wasSent = false;
+        var chunks = new List<string>();
+        bool isComplete = false;
+        try
+        {
+            IConnection connection = await platform.Network.ConnectAsync(address, deadline.Token);
+            await using var messages = new MessageConnection(connection, MessageBytesMax);
+            wasSent = true;
+            string headers = string.IsNullOrEmpty(request.Token)
+                ? request.Headers : $"Authorization: Bearer {request.Token}\n{request.Headers}";
+            headers = request.IsCompressed ? $"Content-Encoding: gzip\n{headers}" : headers;
+            foreach (string part in new[] { request.Method, request.Target, headers })
+            {
+                await messages.SendAsync(Encoding.UTF8.GetBytes(part), deadline.Token);
+            }
+
+            byte[] body = request.EncodeBody();
+            if (request.IsHalfSent)
+            {
+                byte[] begun = [.. BitConverter.GetBytes(body.Length), .. body[..(body.Length / 2)]];
+                await connection.WriteAsync(begun, deadline.Token);
+            }
+            else
+            {
+                await messages.SendAsync(body, deadline.Token);
+            }
+
+            while (await messages.ReceiveAsync(deadline.Token) is { } chunk)
+            {
+                if (chunk.Span.SequenceEqual(EndOfAnswer.Span))
+                {
+                    isComplete = chunks.Count > 0;
+                    break;
+                }
+
+                chunks.Add(Encoding.UTF8.GetString(chunk.Span));
+                if (plan.ReadTimeMax > TimeSpan.Zero)
+                {
+                    await platform.Clock.DelayAsync(plan.ReadTimeMax * platform.Random.Get("reader").NextDouble(), deadline.Token);
+                }
+            }
+        }
+        catch (NetworkException)
+        {
+            // Return the part that has arrived.
+        }
+        catch (OperationCanceledException) when (deadline.Expired)
+        {
+            // The client timed out.
+        }
+
+        var reply = new HttpReply(
+            wasSent, chunks.Count == 0 ? 0 : int.Parse(chunks[0], System.Globalization.CultureInfo.InvariantCulture),
+            string.Concat(chunks.Skip(1)), isComplete);
+        HttpStreamCheck.Check(world, request, reply);
+        return reply;
+    }
+}

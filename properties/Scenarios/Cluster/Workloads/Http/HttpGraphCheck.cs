@@ -1,0 +1,136 @@
+using System.Globalization;
+using System.Text.Json;
+using SimGraph.Simulation.Kernel;
+using State = SimGraph.Properties.Http.CommittedGraph.State;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>
+/// Counts, lists and exports the entire graph while other requests change it. Each response must equal a state that was current during the
+/// request.
+/// </summary>
+/// <param name="world">Receives violations.</param>
+/// <param name="graph">The model.</param>
+/// <param name="askMember">Sends a request to a member, and returns its successful response or null.</param>
+/// <param name="askAny">The same, but may also choose the read replica.</param>
+internal sealed class HttpGraphCheck(
+    World world, CommittedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply?>> askMember,
+    Func<HttpRequest, CancellationToken, Task<HttpReply?>> askAny)
+{
+    public Task CountAsync(CancellationToken stop) => CompareAsync(
+        askMember, new("GET", "/count"), static reply => $"{reply.Json.GetProperty("nodes")}", static state => $"{state.Nodes.Count}",
+        stop);
+
+    public Task ReadAsync(Random random, CancellationToken stop) => random.Next(6) switch
+    {
+        0 => ScanAsync(new("GET", $"/scan?at-least={graph.Newest}"), "node", static state => state.Nodes.Keys, stop),
+        1 => ScanAsync(new("POST", $"/query?at-least={graph.Newest}", """{"nodes":{}}"""), "node", static state => state.Nodes.Keys, stop),
+        2 => ScanAsync(new("POST", $"/query?at-least={graph.Newest}", """{"edges":{}}"""), "edge", static state => state.Edges.Keys, stop),
+        3 => CountLabelsAsync(stop),
+        _ => ListAsync(random, stop),
+    };
+
+    public Task ExportAsync(Random random, CancellationToken stop)
+    {
+        return random.Next(8) switch
+        {
+            0 => AskAsync("csv&of=nodes", static text => $"{Rows(text)}", static state => $"{state.Nodes.Count}"),
+            1 => AskAsync("csv&of=edges", static text => $"{Rows(text)}", static state => $"{state.Edges.Count}"),
+            < 6 =>
+                AskAsync("graphml", static text => $"{text.AsSpan().Count("<node ")} and {text.AsSpan().Count("<edge ")}", Sizes),
+            _ => AskAsync("jsonl", static text => $"{text.AsSpan().Count("\n{\"node\"")} and {text.AsSpan().Count("\n{\"edge\"")}", Sizes),
+        };
+
+        Task AskAsync(string format, Func<string, string> read, Func<State, string> expect) =>
+            CompareAsync(askAny, new("GET", $"/export?format={format}&at-least={graph.Newest}"), reply => read(reply.Text), expect, stop);
+        static string Sizes(State state) => $"{state.Nodes.Count} and {state.Edges.Count}";
+
+        // Every second part between quotation marks is inside a field, where a line break ends no row.
+        static int Rows(string text) => text.Split('"').Where(static (_, i) => i % 2 == 0)
+            .Sum(static part => part.AsSpan().Count('\n')) - 1;
+    }
+
+    /// <summary>Each line of a change stream accounts for all commands up to its index. This includes heartbeats.</summary>
+    public void CheckChanges(HttpReply reply)
+    {
+        ulong? last = null;
+        foreach (JsonElement line in reply.Status == 200 ? reply.Lines : [])
+        {
+            if (!line.TryGetProperty("index", out JsonElement number))
+            {
+                return;
+            }
+
+            ulong index = number.GetUInt64();
+            ulong firstReported = line.TryGetProperty("missed-from", out JsonElement missed) ? missed.GetUInt64()
+                : line.TryGetProperty("operations", out _) ? index : index + 1;
+            if (graph.Commands.FirstOrDefault(command => command > last && command < firstReported) is > 0 and ulong skipped)
+            {
+                world.Fail(ViolationClass.Safety, "http.change-untold", $"a stream skips command {skipped}: {line} follows entry {last}");
+            }
+
+            last = index;
+        }
+    }
+
+    private Task ScanAsync(HttpRequest request, string kind, Func<State, IEnumerable<ulong>> expect, CancellationToken stop) =>
+        CompareAsync(
+            askAny,
+            request,
+            reply => reply.Lines is [.. var found, var last] && last.TryGetProperty("end", out _)
+                ? string.Join(' ', found.Select(line => IdOf(line.GetProperty(kind))).Order()) : null,
+            state => string.Join(' ', expect(state)),
+            stop);
+
+    private Task CountLabelsAsync(CancellationToken stop) => CompareAsync(
+        askAny,
+        new("GET", $"/labels?at-least={graph.Newest}"),
+        static reply =>
+            Sorted(reply.Json.GetProperty("labels").EnumerateObject().Select(static label => $"{label.Name}={label.Value}")),
+        static state => Sorted(state.Nodes.Values.SelectMany(static labels => labels).CountBy(static label => label)
+            .Select(static label => $"{label.Key}={label.Value}")),
+        stop);
+
+    /// <summary>Reads a page near the end, where imports add their records. A page extends to the id after which the next begins.</summary>
+    private Task ListAsync(Random random, CancellationToken stop)
+    {
+        ulong after = graph.Current.Nodes.Keys.SkipLast(random.Next(12)).LastOrDefault();
+        ulong end = ulong.MaxValue;
+        return CompareAsync(
+            askMember,
+            new("GET", $"/nodes?after={after}&limit={random.Next(1, 16)}"),
+            reply =>
+            {
+                end = reply.Json.TryGetProperty("next", out JsonElement next)
+                    ? ulong.Parse(next.GetString()!.Split('=', '&')[1], CultureInfo.InvariantCulture) : end;
+                return string.Join(' ', reply.Json.GetProperty("nodes").EnumerateArray().Select(IdOf));
+            },
+            state => string.Join(' ', state.Nodes.Keys.Where(id => id > after && id <= end)),
+            stop);
+    }
+
+    private async Task CompareAsync(
+        Func<HttpRequest, CancellationToken, Task<HttpReply?>> ask, HttpRequest request, Func<HttpReply, string?> read,
+        Func<State, string> expect, CancellationToken stop)
+    {
+        ulong first = graph.Newest;
+        if (await ask(request, stop) is not { } reply || read(reply) is not { } found)
+        {
+            return;
+        }
+
+        world.Count("http.graphs-compared");
+        IEnumerable<string> possible = graph.Between(first, graph.Newest).Select(expect);
+        if (!possible.Contains(found))
+        {
+            world.Fail(
+                ViolationClass.Safety, "http.graph-differs",
+                $"{request.Method} {request.Target} shows '{found}', but from entry {first} to {graph.Newest} the graph had "
+                    + $"'{string.Join("', '", possible.Distinct().Take(4))}'");
+        }
+    }
+
+    private static ulong IdOf(JsonElement id) => ulong.Parse(id.GetString()!, CultureInfo.InvariantCulture);
+
+    private static string Sorted(IEnumerable<string> texts) => string.Join(' ', texts.Order(StringComparer.Ordinal));
+}

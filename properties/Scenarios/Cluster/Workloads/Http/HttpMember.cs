@@ -1,0 +1,113 @@
+using SimGraph.Http;
+using SimGraph.Http.Access;
+using SimGraph.Http.Changes;
+using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Query;
+using SimGraph.Replication.Node;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Storage.Audit;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>The HTTP service of one member, over all its processes.</summary>
+internal sealed class HttpMember(ClusterNode node, HttpPlan plan, HttpOptions http, string tokens, AuditOptions audit)
+{
+    public const int Port = 8080;
+
+    private readonly List<string> _guestRoles = [];
+    private int _processesWithoutStop;
+    private AuditLog? _audit;
+
+    public static IReadOnlyList<string> Scopes { get; } =
+        ["http", "front", "audit", "changes", "export", "monitoring", "leaked", "memory-pressure"];
+
+    public ClusterNode Member => node;
+
+    public Machine Machine => node.Machine;
+
+    /// <summary>The node of the running process.</summary>
+    public ReplicaNode? Node => Machine.IsOn ? node.Replica : null;
+
+    public NetworkAddress Address => new(Machine.Name, Port);
+
+    /// <summary>The audit log of the running process.</summary>
+    public AuditLog? Audit => Machine.IsOn ? _audit : null;
+
+    /// <summary>Whether each of its processes ended with a graceful stop, at which its disk could take the remaining audit lines.</summary>
+    public bool HasAlwaysStopped => _processesWithoutStop == 0;
+
+    /// <summary>The roles that the guest's token has had on this member, in order.</summary>
+    public IReadOnlyList<string> GuestRoles => _guestRoles;
+
+    public MemberComponent CreateComponent(IPlatform platform)
+    {
+        _audit = null;
+        _processesWithoutStop++;
+        return new Service(this, platform, plan, http, tokens, audit);
+    }
+
+#pragma warning disable CA1001 // CloseAsync releases the feed and the scopes.
+    private sealed class Service(HttpMember member, IPlatform platform, HttpPlan plan, HttpOptions http, string tokens, AuditOptions audit)
+        : MemberComponent
+#pragma warning restore CA1001
+    {
+        private readonly ChangeFeed _changes = new(
+            platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = plan.ChangesMax });
+        private readonly TaskScope _monitoring = new(platform.Tasks, "monitoring");
+        private readonly TaskScope _pressure = new(platform.Tasks, "memory-pressure");
+        private ReplicaNode? _node;
+        private AuditLog? _log;
+        private TokenFile? _tokens;
+        private HttpService? _service;
+        private WireFront? _front;
+
+        public override IReplicaObserver Tap(IReplicaObserver inner) => new ChangeTap(_changes, inner);
+
+        public override async Task OpenAsync(ReplicaNode node, CancellationToken stop)
+        {
+            _node = node;
+            member._audit = _log = await AuditLog.OpenAsync(platform, new TaskScope(platform.Tasks, "audit"), audit, stop);
+            TokenFile? file = _tokens = !plan.NeedsTokens ? null
+                : await new HttpTokenFile(member.Machine, tokens, platform.Random.Get("token-file"), member._guestRoles)
+                    .OpenAsync(platform);
+            var parts = new HttpParts(node, _changes) { Audit = _log, Tokens = file is null ? null : () => file.Current };
+            _service = new HttpService(platform, parts, http);
+            _front = new WireFront(platform, _service, member.Address, http.StopLimit);
+            if (platform.Random.Get("task-leak").Next(8) == 1)
+            {
+                _monitoring.Run("task-leak", token => HttpTaskLeak.RunAsync(member.Machine, platform, token));
+            }
+
+            if (plan.ScarceMemory)
+            {
+                _pressure.Run("fill", token => HttpMemoryPressure.RunAsync(platform, _service, token));
+            }
+
+            await _front.OpenAsync(stop);
+        }
+
+        public override async Task StopAsync()
+        {
+            await (_service?.StopAsync() ?? Task.CompletedTask);
+            await (_front?.StopAsync() ?? Task.CompletedTask);
+            await _pressure.StopAsync();
+            if (_service is not null)
+            {
+                HttpMemoryPressure.RequireReturned(member.Machine, _service);
+            }
+        }
+
+        public override async Task CloseAsync()
+        {
+            await (_log?.StopAsync() ?? Task.CompletedTask);
+            await (_tokens?.StopAsync() ?? Task.CompletedTask);
+            await _monitoring.StopAsync();
+            await _changes.DisposeAsync();
+            member._processesWithoutStop -= _log?.Failure is null && _node is not { Completion.IsFaulted: true } ? 1 : 0;
+        }
+    }
+}

@@ -1,0 +1,145 @@
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Phases;
+
+namespace SimGraph.Properties.Http;
+
+/// <summary>Everything that is drawn before an HTTP run.</summary>
+public sealed record HttpPlan : IScriptedPlan
+{
+    internal const int SmallBodyBytes = 6000;
+    internal const int SmallImportBytes = 1500;
+
+    [ShrinksToLeast(1)]
+    public int Members { get; init; } = 3;
+
+    [ShrinksToLeast(1)]
+    public int Clients { get; init; } = 2;
+
+    [ShrinksToLeast(1)]
+    public TimeSpan SafetyTime { get; init; } = TimeSpan.FromSeconds(20);
+
+    public TimeSpan ThinkTimeMax { get; init; } = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>Percentage of requests whose client disconnects before the response arrives.</summary>
+    public int ImpatiencePercent { get; init; }
+
+    /// <summary>Additional nodes that each client creates, to make streams long.</summary>
+    public int Companions { get; init; }
+
+    /// <summary>The longest time that a client takes to read one chunk of a stream.</summary>
+    public TimeSpan ReadTimeMax { get; init; }
+
+    /// <summary>True when members answer only requests with a token.</summary>
+    public bool NeedsTokens { get; init; }
+
+    /// <summary>True when clients also import, export and search small graphs.</summary>
+    public bool Imports { get; init; }
+
+    /// <summary>True when an import writes two elements per command, with consecutive ids, instead of one.</summary>
+    public bool ImportsPairs { get; init; }
+
+    /// <summary>True when clients also import exported files with all kinds of values, and faulty files.</summary>
+    public bool Files { get; init; }
+
+    /// <summary>True when the first client's elements in those files need several commands each.</summary>
+    public bool LargeElements { get; init; }
+
+    /// <summary>True when clients also create nodes with vectors and many edges, search for them, and delete them.</summary>
+    public bool Deletes { get; init; }
+
+    /// <summary>True when clients also use the routes for single edges, labels and properties, and send malformed bodies.</summary>
+    public bool AllRoutes { get; init; }
+
+    /// <summary>Whether another client interrupts imports, compares the entire graph with a model, and uses a changing token.</summary>
+    public bool Inspects { get; init; }
+
+    /// <summary>Whether the inspector keeps a stream of changes open on every member while the faults last.</summary>
+    public bool FollowsMembers { get; init; }
+
+    /// <summary>Whether the inspector also upserts nodes while it follows the changes.</summary>
+    public bool FollowsUpserts { get; init; }
+
+    /// <summary>
+    /// The length of a text that the inspector stores, in characters that exports must escape. The writers of exports have buffers of 6 KiB
+    /// (GraphML) and 64 KiB (JSON Lines), so a shorter export is read completely before its head is sent.
+    /// </summary>
+    public int LongTextLength { get; init; }
+
+    /// <summary>Whether bodies and imports may have only a few kilobytes, and a member runs one import at a time.</summary>
+    public bool SmallLimits { get; init; }
+
+    /// <summary>Whether the members often have no memory for a request, and their node ports room for only one large frame.</summary>
+    public bool ScarceMemory { get; init; }
+
+    /// <summary>Whether heartbeats are frequent, and clients that do not read are disconnected soon.</summary>
+    public bool ShortTimeouts { get; init; }
+
+    /// <summary>How long a write may wait for room in a very small tree; null for a tree with the default options.</summary>
+    public TimeSpan? StallLimit { get; init; }
+
+    /// <summary>Faults that continue after all others have healed. The clients must still make progress.</summary>
+    public ServerOutage? Outage { get; init; }
+
+    /// <summary>Whether the clients stop first, so that the servers can be checked for memory leaks.</summary>
+    public bool EndsIdle { get; init; }
+
+    /// <summary>Elements per step when deleting a node or building an index; 0 for no steps.</summary>
+    public int StepSize { get; init; }
+
+    /// <summary>Bytes of an export that are buffered before they are sent.</summary>
+    public int ExportPieceBytes { get; init; } = 32 * 1024;
+
+    /// <summary>Whether the block cache is disabled, so that reads wait for the disk and may fail.</summary>
+    public bool ReadsFromDisk { get; init; }
+
+    /// <summary>True when clients write to the members and read from a read replica, which may also lose its disk.</summary>
+    public bool ReadReplica { get; init; }
+
+    /// <summary>The maximum number of concurrent requests per member.</summary>
+    public int RequestsMax { get; init; } = 256;
+
+    /// <summary>The number of cluster clients in each member.</summary>
+    public int ClusterClients { get; init; } = 4;
+
+    /// <summary>The maximum number of changes queued for a subscriber.</summary>
+    public int ChangesMax { get; init; } = 1024;
+
+    /// <summary>The size at which the members' audit logs start a new file.</summary>
+    public int AuditFileBytes { get; init; } = 1 << 20;
+
+    public TimeSpan RequestLimit { get; init; } = TimeSpan.FromSeconds(10);
+
+    public TimeSpan DrainLimit { get; init; } = TimeSpan.FromSeconds(2);
+
+    /// <summary>The number of entries after which a member flushes and truncates its log.</summary>
+    public int FlushEntries { get; init; } = 200;
+
+    public bool ChancePoints { get; init; }
+
+    /// <summary>How long a flush takes on the members' disks.</summary>
+    public TimeSpan FlushTime { get; init; } = TimeSpan.FromMicroseconds(500);
+
+    public NetworkOptions Network { get; init; } = new();
+
+    /// <summary>The disk faults of members and read replicas.</summary>
+    public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
+
+    public IReadOnlyList<MachineFault> Faults { get; init; } = [];
+
+    public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
+
+    /// <summary>How long a stop may take.</summary>
+    public TimeSpan StopLimit { get; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>How long recovery may take once all faults have healed.</summary>
+    public TimeSpan LivenessLimit { get; } = TimeSpan.FromMinutes(5);
+
+    internal DiskFaultOptions ServerDisk => Disk with { Flush = DiskLatency.Around(FlushTime) };
+
+    /// <summary>If this is true, the first machine of the script is the one that polls the health of the members.</summary>
+    internal bool HasDiskErrors => DiskFailures.CanOccur(Disk)
+        || Triggers.Select(static fault => fault.Kind).Concat(Faults.Select(static fault => fault.Kind)).Any(DiskFailures.AreCausedBy);
+}

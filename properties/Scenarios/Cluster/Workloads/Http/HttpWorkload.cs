@@ -1,0 +1,197 @@
+// Every member serves HTTP and keeps an audit log. Clients send requests while the faults last, and each must be served once everything has
+// healed. In some runs the members are stopped in the middle of requests.
+
+using SimGraph.Http;
+using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Cluster.Checkers;
+using SimGraph.Properties.Cluster.Faults;
+using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Properties.Fanout;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Storage.Audit;
+
+namespace SimGraph.Properties.Http;
+
+internal sealed class HttpWorkload : Workload
+{
+    private static readonly TimeSpan LastRequestsTime = TimeSpan.FromMilliseconds(700);
+    private readonly HttpPlan _plan;
+    private readonly AuditOptions _auditOptions;
+    private readonly HttpAuditCheck _audit;
+    private readonly List<HttpMember> _members;
+    private readonly HttpMonitor _monitor;
+    private readonly HttpReplica? _replica;
+    private readonly List<Machine> _clients = [];
+    private readonly List<HttpCounter> _counters = [];
+    private readonly List<HttpReplicaClient> _replicaClients = [];
+    private int _turn;
+
+    private HttpWorkload(ClusterRun run)
+        : base(run)
+    {
+        _plan = run.Plan.Http! with { SafetyTime = run.Plan.SafetyTime };
+        _auditOptions = new AuditOptions { FileBytesMax = _plan.AuditFileBytes };
+        _audit = new HttpAuditCheck(World, _auditOptions, _plan.NeedsTokens);
+        string[] clients = [.. Enumerable.Range(1, _plan.Clients).Select(static number => $"h{number}")];
+        string tokens = HttpTokens.FileOf([.. clients, HttpInspector.Name]);
+        HttpOptions http = ServiceOptions(_plan);
+        _members = [.. Cluster.Nodes.Select(node =>
+            new HttpMember(node, _plan, http with { Cluster = Cluster.ClientOfServer }, tokens, _auditOptions))];
+        WorkloadPrograms programs = run.Programs;
+        _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _plan, _members));
+        _replica = !_plan.ReadReplica ? null : programs.Add(
+            new HttpReplica(programs.AddServer("hr1", _plan.ServerDisk), PublisherComponent.FollowerOf("hr1", Cluster), http, tokens));
+        Array.ForEach(clients, AddClient);
+        if (_plan.Inspects)
+        {
+            var graph = new CommittedGraph(Cluster);
+            var inspector = new HttpInspector(programs.AddMachine(HttpInspector.Name), _plan, graph, _members, _replica);
+            _clients.Add(programs.Add(inspector).Machine);
+        }
+
+        Cluster.DiskLost += () => _counters.ForEach(_audit.ForgetEarlierRequests);
+    }
+
+    public static WorkloadKind Kind { get; } = new("http", static plan => plan.Http is not null, static run => new HttpWorkload(run))
+    {
+        AddTo = static (plan, choices, profile) => new HttpPlanner(choices, profile).AddTo(plan),
+        Clients = static plan => (plan.Nodes + plan.Spares) * plan.Http!.ClusterClients,
+        CommandBytes = 16 * 1024,
+        ConfigureMember = static (plan, options) =>
+            StallFaults.Tighten(plan.Http!.ScarceMemory ? options with { ClientBytesMax = 4096 } : options, plan.Http.StallLimit),
+    };
+
+    public override IEnumerable<Machine> Writers => _clients;
+
+    public override IEnumerable<string> Scopes => [.. HttpMember.Scopes, .. PublisherComponent.Scopes];
+
+    public override IEnumerable<string> Folders => [_auditOptions.Directory];
+
+    private IEnumerable<long> Answers =>
+        [.. _counters.Select(static counter => counter.Acknowledged), .. _replicaClients.Select(static client => client.WritesSeen)];
+
+    /// <summary>The members publish for the read replica, unless they already do for another workload.</summary>
+    public override IEnumerable<MemberComponent> CreateComponents(ClusterNode node, IPlatform platform) =>
+    [
+        .. _replica is null || Run.Plan.Replicas is not null ? (MemberComponent[])[]
+            : [new PublisherComponent(platform, PublisherComponent.OptionsOf(node.Machine.Name, Cluster))],
+        _members[node.Id.Value - 1].CreateComponent(platform),
+    ];
+
+    public override void Start(TaskScope faults)
+    {
+        Machine[] replicas = _replica is null ? [] : [_replica.Machine];
+        Machine[] numbered =
+        [
+            .. _plan.HasDiskErrors ? [_monitor.Machine] : (Machine[])[], .. replicas,
+            .. Cluster.Founders.Take(_plan.Members).Select(static node => node.Machine), .. _clients,
+        ];
+        FaultInjector.StartScript(Run, _plan, numbered, faults);
+
+        // The clients have one goal together, because a busy service does not refuse requests fairly.
+        Run.AddGoal(
+            "http.no-progress", "no client's write succeeds", () => Answers.Sum(),
+            () => _clients.Take(_plan.Clients).Any(client => Run.CanServe(client, replicas)));
+    }
+
+    public override Task ServeDuringOutageAsync(MajorityProgress majority) =>
+        majority.RequireAnswersAsync("http.no-progress", "an HTTP client", () => Answers);
+
+    public override async Task EndWritesAsync()
+    {
+        await Run.WaitForProgressAsync(() => _counters.Select(static counter => counter.Acknowledged), "http.no-progress");
+        await Run.WaitForProgressAsync(() => _replicaClients.Select(static client => client.WritesSeen), "http.replica-no-progress");
+        await Run.Programs.EndAsync(_clients, Run.Plan.StopLimit);
+    }
+
+    public override async Task ConvergeAsync()
+    {
+        TimeSpan healed = World.Now;
+        await Run.WaitUntilAsync(() => FindUnready() is null, "http.stays-unready", () => FindUnready()!);
+        await Run.Programs.EndAsync([_monitor.Machine], Run.Plan.StopLimit);
+
+        string? FindUnready() => _monitor.FindUnreadySince(healed, Cluster.Members);
+    }
+
+    public override async Task FinishAsync()
+    {
+        if (!_plan.EndsIdle)
+        {
+            _clients.ForEach(Run.Programs.Release);
+            await Run.Platform.Clock.DelayAsync(LastRequestsTime, CancellationToken.None);
+        }
+    }
+
+    public override async Task CheckAsync()
+    {
+        foreach (HttpMember member in _members.Where(static member => !member.Member.IsGone))
+        {
+            await _audit.ReadAsync(member.Machine);
+        }
+
+        _counters.ForEach(_audit.Check);
+        if (!Exemptions.UnansweredChangeNotAudited.AppliesIf(!_members.TrueForAll(static member => member.HasAlwaysStopped), World))
+        {
+            _counters.ForEach(_audit.CheckUnanswered);
+        }
+    }
+
+    private void AddClient(string name)
+    {
+        Machine machine = Run.Programs.AddMachine(name);
+        _clients.Add(machine);
+        if (_replica is null)
+        {
+            _counters.Add(new HttpCounter(World, name));
+            Run.Programs.Add(new HttpVisitor(World, machine, _plan, CreateChooser(), _counters[^1], _counters));
+        }
+        else
+        {
+            _replicaClients.Add(Run.Programs.Add(new HttpReplicaClient(machine, _plan, CreateChooser(), _replica)));
+        }
+    }
+
+    /// <summary>
+    /// While the faults change, a client asks any node that has run, also a removed one. Afterwards the members take turns, because random
+    /// choices could hit a faulty one until the time is up.
+    /// </summary>
+    private Func<Random, NetworkAddress> CreateChooser()
+    {
+        int turn = _turn++;
+        return random =>
+        {
+            bool takesTurns = World.Hold.IsActive || World.Now > _plan.SafetyTime;
+            List<HttpMember> choices = _members.FindAll(
+                one => Cluster.Members.Contains(one.Member) || (!takesTurns && one.Member is { Boots: > 0, IsGone: false }));
+            return choices[takesTurns ? turn++ % choices.Count : random.Next(choices.Count)].Address;
+        };
+    }
+
+    private static HttpOptions ServiceOptions(HttpPlan plan) => new()
+    {
+        Cluster = null,
+        RequestsMax = plan.RequestsMax,
+        RequestLimit = plan.RequestLimit,
+        HostNames = plan.SmallLimits ? [HttpMisuse.KnownHost] : ["other.example", $"{HttpMisuse.KnownHost}."],
+        WriteLimit = TimeSpan.FromSeconds(plan.ShortTimeouts ? 0.5 : 5),
+        ExplainLimit = TimeSpan.FromSeconds(plan.ShortTimeouts ? 0.02 : 2),
+        BeatInterval = TimeSpan.FromSeconds(plan.ShortTimeouts ? 0.1 : 15),
+        BodyBytesMax = plan.SmallLimits ? HttpPlan.SmallBodyBytes : 8 << 20,
+        ImportsMax = plan.SmallLimits ? 1 : 2,
+        ImportBytesMax = plan.SmallLimits ? HttpPlan.SmallImportBytes : 2L << 30,
+        ImportIdBytesMax = plan.SmallLimits ? HttpPlan.SmallImportBytes : 512L << 20,
+        MemoryBytesMax = plan.ScarceMemory ? 64L << 20 : 2L << 30,
+        DrainLimit = plan.DrainLimit,
+        StopLimit = TimeSpan.FromSeconds(2),
+        ClientsMax = plan.ClusterClients,
+        ImportBatchSize = plan.ImportsPairs ? 2 : 1,
+        ForcedStepSize = plan.StepSize == 0 ? null : plan.StepSize,
+        ExportChunkBytes = plan.ExportPieceBytes,
+        Workers = new() { Workers = 2 },
+        Queries = new() { PageSize = 2, Stream = new() { Capacity = 2 } },
+    };
+}

@@ -1,0 +1,28 @@
+using SimGraph.Runtime.Tasks;
+
+namespace SimGraph.Properties.Cluster.Workloads.Operator;
+
+/// <summary>An operator that adds, removes, moves and replaces members, sometimes by mistake.</summary>
+internal sealed class OperatorWorkload : Workload
+{
+    private readonly ClusterOperator _operator;
+
+    private OperatorWorkload(ClusterRun run)
+        : base(run) => _operator = new ClusterOperator(World, run.Programs.AddMachine("op"), run.Plan, Cluster);
+
+    public static WorkloadKind Kind { get; } = new(
+        "operator", static plan => plan.Changes.Count > 0, static run => new OperatorWorkload(run));
+
+    public override void Start(TaskScope faults) => _operator.Machine.Boot(_operator.RunAsync);
+
+    public override Task BeginRecoveryAsync() => _operator.Machine.StopAsync(Run.Plan.StopLimit);
+
+    /// <summary>An added node must catch up and become a voter, although the writes never pause.</summary>
+    public override Task SettleMembershipAsync()
+    {
+        _operator.Machine.Boot(_operator.PromoteAllAsync);
+        return Run.Steady.WriteDuringAsync(() => Run.WaitUntilAsync(
+            () => !_operator.Machine.IsOn, "liveness.not-promoted",
+            () => $"a learner has no vote; the last refusal: {_operator.LastRefusal}"));
+    }
+}

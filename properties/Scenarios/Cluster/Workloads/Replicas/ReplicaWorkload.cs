@@ -1,0 +1,368 @@
+// Every member publishes its entries. Writers write, some by forwarding, while read replicas follow. Once everything has healed, every
+// replica must reach the newest entry with the members' digest, and be healthy again.
+
+using System.Collections.Immutable;
+using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Cluster.Checkers;
+using SimGraph.Properties.Cluster.Faults;
+using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Replication.Client;
+using SimGraph.Replication.Fanout.Following;
+using SimGraph.Replication.Fanout.Forwarding;
+using SimGraph.Replication.Fanout.Health;
+using SimGraph.Replication.Fanout.Publishing;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Properties.Fanout;
+
+internal sealed class ReplicaWorkload : Workload
+{
+    private const string StrangerName = "newer";
+    private const string ForeignerName = "foreign";
+    private const string GoneName = "gone";
+    private const int CentrePort = 9190;
+    private const int ClosedPort = 9191;
+
+    // The end of the faults and the start of an outage can each make one transfer useless.
+    private const int StatesMax = 3;
+
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
+
+    private readonly FanoutPlan _plan;
+    private readonly FanoutChecker _checker;
+    private readonly SortedDictionary<string, PublisherComponent> _publishers = new(StringComparer.Ordinal);
+    private readonly List<FanoutFollower> _followers = [];
+    private readonly List<FanoutWriter> _writers = [];
+    private readonly List<WriterHistory> _histories = [];
+    private readonly FanoutStranger? _stranger;
+    private readonly FanoutForeigner? _foreigner;
+    private readonly TimeSpan _nameLatency;
+
+    private ReplicaWorkload(ClusterRun run)
+        : base(run)
+    {
+        _plan = run.Plan.Replicas! with { Network = run.Plan.Network };
+        _checker = new FanoutChecker(World, Cluster.Commits);
+        _nameLatency = World.Network.Names.Latency;
+        AddNames();
+        AddFollowers();
+        AddWriters();
+        _stranger = _plan.Stranger ? new FanoutStranger(run.Programs.AddMachine(StrangerName), _followers) : null;
+        _foreigner = _plan.Foreigner ? new FanoutForeigner(run.Programs.AddMachine(ForeignerName)) : null;
+    }
+
+    public static WorkloadKind Kind { get; } = new(
+        "replicas", static plan => plan.Replicas is not null, static run => new ReplicaWorkload(run))
+    {
+        AddTo = static (plan, choices, profile) => new FanoutPlanner(choices, profile).AddTo(plan),
+        Clients = static plan => plan.Replicas!.Writers + plan.Replicas.Forwarders + (plan.Nodes * plan.Replicas.Limits.ForwardersMax),
+        CommandBytes = 4 * 1024,
+        ConfigureMember = static (plan, options) => StallFaults.Tighten(
+            plan.Replicas is { EvictsSessions: true } replicas
+                ? options with
+                {
+                    State = options.State with { SessionsMax = Math.Max(1, plan.Clients + replicas.Writers + replicas.Forwarders - 1) },
+                }
+                : options,
+            plan.Replicas!.StallLimit),
+    };
+
+    public override IEnumerable<Machine> Writers => _writers.Select(static writer => writer.Machine);
+
+    public override IEnumerable<string> Scopes => PublisherComponent.Scopes;
+
+    private IEnumerable<string> Hosts => Cluster.Nodes.Select(static node => node.Machine.Name);
+
+    private FanoutFollower? Late => _plan.LateReplicaAt > TimeSpan.Zero ? _followers.LastOrDefault() : null;
+
+    /// <summary>With too few sessions, only some writer must succeed.</summary>
+    private IEnumerable<long> Acknowledged => Exemptions.TooFewSessions.AppliesIf(_plan.EvictsSessions, World)
+        ? [_writers.Sum(static writer => writer.Acknowledged)] : _writers.Select(static writer => writer.Acknowledged);
+
+    public override IEnumerable<MemberComponent> CreateComponents(ClusterNode node, IPlatform platform) =>
+        [_publishers[node.Machine.Name] = new PublisherComponent(platform, PublisherOptionsOf(node))];
+
+    public override IEnumerable<string> Describe() => _followers.Select(static follower => follower.Describe());
+
+    public override void Start(TaskScope faults)
+    {
+        _stranger?.Boot();
+        _foreigner?.Boot();
+        if (Late is { } late)
+        {
+            Run.Programs.HoldDown(late.Machine);
+            faults.Run("late-replica", async cancellationToken =>
+            {
+                await Run.Platform.Clock.DelayAsync(_plan.LateReplicaAt, cancellationToken);
+                Run.Programs.Release(late.Machine);
+            });
+        }
+
+        IEnumerable<Machine> members = Cluster.Founders.Take(_plan.Members).Select(static node => node.Machine);
+        FaultInjector.StartScript(Run, _plan, [.. members, .. _followers.Select(static one => one.Machine), .. Writers], faults);
+        faults.Run("watch", WatchAsync);
+        faults.Run("names", SilenceNamesAsync);
+        AddGoals();
+    }
+
+    public override Task BeginRecoveryAsync()
+    {
+        World.Network.Names.Latency = _nameLatency;
+        if (Late is { } late)
+        {
+            Run.Programs.Release(late.Machine);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public override async Task ServeDuringOutageAsync(MajorityProgress majority)
+    {
+        await majority.RequireAnswersAsync("fanout.no-progress", "a writer", () => Acknowledged);
+        ulong newest = _checker.Newest;
+        await majority.UntilAsync(
+            "fanout.no-convergence",
+            () => _followers.Find(one => one.AppliedIndex < newest) is { } behind ? $"{behind.Machine.Name} lacks entry {newest}" : null);
+    }
+
+    /// <summary>A read replica that stays faulty must not keep the others from catching up.</summary>
+    public override Task CatchUpAsync()
+    {
+        Machine[] faulty = _plan.Outage?.Among([.. _followers.Select(static follower => follower.Machine)]) ?? [];
+        return Run.CheckDespiteAsync(
+            _plan.Outage?.Faults, faulty, () => CatchUpDuringWritesAsync([.. _followers.Where(one => !faulty.Contains(one.Machine))]));
+    }
+
+    public override async Task FinishAsync()
+    {
+        if (_plan.ReplacesCluster)
+        {
+            Machine machine = Run.Programs.AddMachine("replaced");
+            machine.Boot(new ReplacedCluster(machine).RunAsync);
+            await Run.WaitUntilAsync(
+                () => !machine.IsOn, "fanout.no-progress", static () => "a cluster that replaces another accepts no writes");
+        }
+    }
+
+    /// <summary>A replica must get the entries that were written during its state transfer, although the writers never pause.</summary>
+    private async Task CatchUpDuringWritesAsync(FanoutFollower[] followers)
+    {
+        ulong newest = _checker.Newest;
+        foreach (FanoutFollower follower in followers)
+        {
+            int before = follower.StatesInstalled;
+            bool Repeats() => follower.StatesInstalled - before > StatesMax;
+            await Run.WaitUntilAsync(
+                () => follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats(),
+                "fanout.no-convergence",
+                () => $"{follower.Machine.Name} does not catch up while the writers continue");
+            if (Repeats())
+            {
+                World.Fail(
+                    ViolationClass.Liveness,
+                    "fanout.repeats-transfers",
+                    $"{follower.Machine.Name} has installed {follower.StatesInstalled - before} states in a row without catching up",
+                    "a member keeps the entries after a state that it sends, until the replica has fetched them.");
+            }
+        }
+    }
+
+    public override async Task EndWritesAsync()
+    {
+        // Once one writer has stopped, there are enough sessions for the others.
+        FanoutWriter[] staying = [.. _writers.SkipLast(_plan.EvictsSessions && _writers.Count > 1 ? 1 : 0)];
+        await Run.Programs.EndAsync(Writers.Skip(staying.Length), Run.Plan.StopLimit);
+        await Run.WaitForProgressAsync(() => staying.Select(static writer => writer.Acknowledged), "fanout.no-progress");
+        await Run.Programs.EndAsync(Writers, Run.Plan.StopLimit);
+    }
+
+    public override async Task CheckAsync()
+    {
+        await (_stranger?.Machine.StopAsync(Run.Plan.StopLimit) ?? Task.CompletedTask);
+        await (_foreigner?.Machine.StopAsync(Run.Plan.StopLimit) ?? Task.CompletedTask);
+    }
+
+    private async Task SilenceNamesAsync(CancellationToken cancellationToken)
+    {
+        if (_plan.Network.ResolvesNames && _plan.NamesSilentFrom > TimeSpan.Zero)
+        {
+            await Run.Platform.Clock.DelayAsync(_plan.NamesSilentFrom, cancellationToken);
+            World.Network.Names.Latency = Timeout.InfiniteTimeSpan;
+        }
+    }
+
+    /// <summary>Checks that no replica reports to a publisher an index that it has not applied, such as that of a dropped entry.</summary>
+    private async Task WatchAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            await Run.Platform.Clock.DelayAsync(PollInterval, cancellationToken);
+            foreach ((string member, PublisherComponent component) in _publishers)
+            {
+                foreach (ReplicaStanding standing in component.Publisher.Status.Replicas)
+                {
+                    ulong? applied = _followers.Find(follower => follower.Machine.Name == standing.Name)?.HighestIndex;
+                    if (standing.AppliedIndex > applied)
+                    {
+                        World.Fail(
+                            ViolationClass.Safety,
+                            "fanout.claimed-more-than-applied",
+                            $"{standing.Name} reported entry {standing.AppliedIndex} to {member}, but has only applied "
+                                + $"{applied}");
+                    }
+                }
+            }
+        }
+    }
+
+    public override async Task ConvergeAsync()
+    {
+        await Run.WaitUntilAsync(
+            () => _followers.TrueForAll(follower => follower.AppliedIndex >= _checker.Newest), "fanout.no-convergence",
+            () => $"entry {_checker.Newest} is not applied everywhere");
+        await Run.WaitUntilAsync(
+            () => _followers.TrueForAll(follower => follower.Replica?.Status.Health == ReplicaHealth.Healthy),
+            "fanout.not-healthy",
+            () => "a read replica that has caught up is not healthy");
+        await Run.WaitUntilAsync(
+            () => _followers.TrueForAll(
+                follower => follower.Answers.Count == _histories.Count && follower.Answers.All(answer => answer.At >= _checker.Newest)),
+            "fanout.no-answer",
+            () => "a read replica does not answer from the newest entry");
+        foreach (FanoutFollower follower in _followers)
+        {
+            for (int i = 0; i < _histories.Count; i++)
+            {
+                _histories[i].Audit(follower.Machine.Name, follower.Answers[i].Value);
+            }
+        }
+    }
+
+    private void AddGoals()
+    {
+        foreach ((int at, FanoutWriter writer) in _writers.Index())
+        {
+            Run.AddGoal(
+                "fanout.no-progress", $"{writer.Machine.Name} receives no acknowledgements",
+                () => Acknowledged.ElementAt(_plan.EvictsSessions ? 0 : at), () => Run.CanServe(writer.Machine));
+        }
+
+        foreach (FanoutFollower follower in _followers)
+        {
+            Run.AddGoal(
+                "fanout.no-convergence", $"{follower.Machine.Name} applies none of the entries that it lacks",
+                () => (long)follower.AppliedIndex, () => follower.AppliedIndex < _checker.Newest && Run.CanServe(follower.Machine));
+        }
+    }
+
+    private PublisherOptions PublisherOptionsOf(ClusterNode node)
+    {
+        var centre = new NetworkAddress(ReplicaName(_plan.Replicas), _plan.CentreIsBlocked ? ClosedPort : CentrePort);
+        return PublisherComponent.OptionsOf(node.Machine.Name, Cluster) with
+        {
+            DataCentres = _plan.OtherCentre ? [centre] : [],
+            AcceptsForwardedWrites = !_plan.FirstRefusesForwards || _plan.Members < 3 || node != Cluster.Nodes[0],
+            BeatInterval = _plan.ReportInterval,
+            Health = new HealthOptions
+            {
+                LagMax = _plan.ReportInterval * 6,
+                IndexesBehindMax = _plan.IndexesBehindMax,
+                ReportLimit = _plan.ReportInterval * 3,
+                SilenceLimit = _plan.ReportInterval * 8,
+                ReplicasMax = _plan.Limits.ReplicasMax,
+            },
+            HighWaterMark = _plan.Mark,
+            QueueMax = _plan.QueueMax,
+            CatchUpBytes = _plan.CatchUpBytes,
+            ChunkBytes = _plan.ChunkBytes,
+            TransfersMax = _plan.Limits.TransfersMax,
+            TransferIdleLimit = _plan.Limits.TransferIdleLimit,
+            RequestsMax = _plan.Limits.RequestsMax,
+            ForwardersMax = _plan.Limits.ForwardersMax,
+            ForwardsMax = _plan.Limits.ForwardsMax,
+        };
+    }
+
+    /// <summary>Each member's name first resolves to a machine that is down or does not listen, and then to the member.</summary>
+    private void AddNames()
+    {
+        if (_plan.Network.ResolvesNames)
+        {
+            Run.Programs.AddMachine(GoneName);
+            foreach (string host in Hosts)
+            {
+                string first = _plan.FirstHostRefuses ? ReplicaName(1) : GoneName;
+                World.Network.Names.Set($"{host}.test", first, host);
+            }
+        }
+    }
+
+    private ImmutableArray<FanoutSource> Sources(bool connects)
+    {
+        IEnumerable<string> hosts = Hosts.Select(host => _plan.Network.ResolvesNames ? $"{host}.test" : host);
+        hosts = _plan.Stranger ? hosts.Append(StrangerName) : hosts;
+        hosts = _plan.Foreigner && connects ? hosts.Append(ForeignerName) : hosts;
+        return [.. hosts.Select(PublisherComponent.Source)];
+    }
+
+    private void AddFollowers()
+    {
+        for (int number = 1; number <= _plan.Replicas; number++)
+        {
+            string name = ReplicaName(number);
+            bool binds = _plan.OtherCentre && number == _plan.Replicas;
+            ReadReplicaOptions options = PublisherComponent.FollowerOf(name, Cluster) with
+            {
+                Sources = Sources(connects: !binds),
+                BindAddress = binds ? new NetworkAddress(name, CentrePort) : null,
+                ReportInterval = _plan.ReportInterval,
+                RequestLimit = _plan.ReportInterval * 2,
+                SilenceLimit = _plan.ReportInterval * 5,
+                HighWaterMark = _plan.Mark,
+                InboxMax = _plan.InboxMax,
+                PendingEntriesMax = _plan.PendingMax,
+                PendingBytesMax = _plan.Limits.PendingBytesMax,
+                CatchUpBytes = _plan.Limits.RequestedBytes,
+                FailuresMax = _plan.Limits.FailuresMax,
+            };
+            var machine = Run.Programs.AddServer(name, _plan.Disk);
+            _followers.Add(Run.Programs.Add(new FanoutFollower(World, machine, options, _checker, _histories)));
+        }
+    }
+
+    private void AddWriters()
+    {
+        ImmutableArray<ForwardingTarget> targets = [.. Hosts.Select(PublisherComponent.Target)];
+        for (int number = 1; number <= _plan.Forwarders; number++)
+        {
+            string name = $"f{number}";
+            AddWriter(name, null, new ForwardingOptions
+            {
+                Name = name,
+                Targets = targets,
+                ReplyLimit = _plan.ReplyLimit,
+                OperationLimit = _plan.Limits.OperationLimit,
+                OperationsMax = _plan.Limits.OperationsMax,
+            });
+        }
+
+        for (int number = 1; number <= _plan.Writers; number++)
+        {
+            AddWriter($"w{number}", Cluster.ClientOfServer with { OperationLimit = TimeSpan.FromSeconds(10) }, null);
+        }
+    }
+
+    private void AddWriter(string name, ClientOptions? client, ForwardingOptions? forwarding)
+    {
+        WriterHistory[] histories = forwarding is not null && _plan.SharesForwarders
+            ? [new(World, name), new(World, $"{name}, second writer")] : [new(World, name)];
+        _histories.AddRange(histories);
+        _writers.Add(Run.Programs.Add(new FanoutWriter(World, Run.Programs.AddMachine(name), _plan, client, forwarding, histories)));
+    }
+
+    private static string ReplicaName(int number) => $"r{number}";
+}

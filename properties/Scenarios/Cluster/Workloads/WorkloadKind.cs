@@ -1,0 +1,34 @@
+using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Replication.Node;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Faults;
+
+namespace SimGraph.Properties.Cluster.Workloads;
+
+/// <summary>What the planner and the run must know about a workload. <see cref="WorkloadKinds"/> lists them.</summary>
+/// <param name="Name">Identifies the workload in draws and counters.</param>
+/// <param name="IsIn">Whether a plan has the workload.</param>
+/// <param name="Create">Creates its part of a run.</param>
+internal sealed record WorkloadKind(string Name, Func<ClusterPlan, bool> IsIn, Func<ClusterRun, Workload> Create)
+{
+    /// <summary>Adds the workload to a finished plan, for a profile. Null if it is drawn together with the cluster's own faults.</summary>
+    public Func<ClusterPlan, PlanChoices, string, ClusterPlan>? AddTo { get; init; }
+
+    /// <summary>Another workload that must run too, even if the plan has nothing for it.</summary>
+    public WorkloadKind? Requires { get; init; }
+
+    /// <summary>The workloads that no plan combines with this one, each with the reason.</summary>
+    public IReadOnlyList<(WorkloadKind Other, string Reason)> Excludes { get; init; } = [];
+
+    /// <summary>The faults under which the workload's checks would be wrong. Neither the planner nor a sweep adds them.</summary>
+    public Func<ClusterPlan, IEnumerable<MachineFaultKind>> Intolerable { get; init; } = static _ => [];
+
+    /// <summary>The clients that it adds. Each takes a session and a connection, so low limits of those must leave room for it.</summary>
+    public Func<ClusterPlan, int> Clients { get; init; } = static _ => 0;
+
+    /// <summary>The size of its largest command, which the members must accept and the network must carry in time.</summary>
+    public int CommandBytes { get; init; }
+
+    /// <summary>Changes the options of each member.</summary>
+    public Func<ClusterPlan, ReplicaOptions, ReplicaOptions> ConfigureMember { get; init; } = static (_, options) => options;
+}
