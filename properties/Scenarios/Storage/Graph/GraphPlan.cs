@@ -105,5 +105,6 @@ internal sealed record GraphPlan(LsmOptions Tree, int SegmentBytes, IReadOnlyLis
         RewrittenBytesMax = 1 << random.Next(6, 15),
         LoadedBytesMax = 1 << random.Next(10),
         CountedLabelsMax = 1 << random.Next(3),
+        PinnedElementBytesMin = 1 << random.Next(4, 14),
     };
 }

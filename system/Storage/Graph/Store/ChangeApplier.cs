@@ -48,15 +48,15 @@ internal sealed partial class ChangeApplier(LsmTree tree, PendingChanges changes
     private async ValueTask<(GraphError Error, OperationResult Result)> ApplyAsync(
         GraphOperation operation, ElementId newId, CancellationToken cancellation)
     {
-        // Only a new edge names two elements, and it needs the content of neither.
-        if (operation.NodeReference is { } node)
+        if (operation is CreateEdge link)
+        {
+            // A new edge needs to know only that its nodes exist.
+            await changes.FindAsync(KeySpace.Node, link.From.Resolve(_results), cancellation);
+            await changes.FindAsync(KeySpace.Node, link.To.Resolve(_results), cancellation);
+        }
+        else if (operation.NodeReference is { } node)
         {
             await LoadAsync(KeySpace.Node, node, cancellation);
-        }
-
-        if (operation.SecondNodeReference is { } secondNode)
-        {
-            await LoadAsync(KeySpace.Node, secondNode, cancellation);
         }
 
         if (operation.EdgeReference is { } edge)

@@ -76,9 +76,8 @@ public sealed class GraphStore
         }
     }
 
-    /// <summary>The stored sizes of the elements whose content the last command has left in memory.</summary>
-    internal IEnumerable<int> LoadedSizes =>
-        _changes.Nodes.Concat<PendingElement>(_changes.Edges).Select(static element => element.LoadedBytes).Where(static size => size > 0);
+    /// <inheritdoc cref="PendingChanges.CachedSizes"/>
+    internal IEnumerable<int> LoadedSizes => _changes.CachedSizes;
 
     /// <summary>
     /// Returns the hash that a pair contributes to the digest, so that the owner can keep a similar digest of its own pairs.

@@ -34,6 +34,10 @@ internal sealed class PendingChanges(LsmTree tree, NameTable names, CommandLimit
 
     public Dictionary<ElementId, PendingEdge>.ValueCollection Edges => _edges.Values;
 
+    /// <summary>The stored sizes of the elements that are in memory only as a cache.</summary>
+    public IEnumerable<int> CachedSizes => Nodes.Concat<PendingElement>(Edges).Where(element => !IsPinned(element))
+        .Select(static element => element.LoadedBytes).Where(static size => size > 0);
+
     public void Start(IndexSet indexes)
     {
         Clear(_nodes);
@@ -118,11 +122,17 @@ internal sealed class PendingChanges(LsmTree tree, NameTable names, CommandLimit
         _loadedBytes += value.Length;
     }
 
+    private bool IsPinned(PendingElement element) =>
+        element.IsChanged && element.LoadedBytes >= limits.PinnedElementBytesMin;
+
     private void UnloadAll()
     {
         foreach (PendingElement element in _loaded)
         {
-            element.Unload(names);
+            if (!IsPinned(element))
+            {
+                element.Unload(names);
+            }
         }
 
         _loaded.Clear();
