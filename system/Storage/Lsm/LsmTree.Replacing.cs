@@ -44,7 +44,7 @@ public sealed partial class LsmTree
     /// <summary>Creates a batch that goes to the disk in parts if it exceeds <see cref="LsmOptions.BatchBytesMax"/>.</summary>
     internal SpillingBatch CreateSpillingBatch() => CreateSpillingBatch(Math.Min(_core.Options.BatchBytesMax, SpillingBatch.PartBytesMax));
 
-    internal SpillingBatch CreateSpillingBatch(long partBytes) => new(this, _core, _openTables, partBytes);
+    internal SpillingBatch CreateSpillingBatch(long partBytes) => new(this, _core, _openTables, _scope, partBytes);
 
     /// <summary>Applies a batch whose changes are in durable tables. All earlier batches must have been flushed.</summary>
     internal async Task AddTablesAsync(IReadOnlyList<LsmTable> tables, ulong sequence, CancellationToken cancellationToken)

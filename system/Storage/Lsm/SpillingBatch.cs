@@ -4,10 +4,16 @@
 //
 // All parts have the same sequence, so nothing orders two changes of one key in different parts: the owner must change each key in only
 // one part. A lookup stops at the newest table that hides its key, so deleted ranges must be in the first part.
+//
+// The files are changed by a task of the tree, like all its other files, because the writer may run within an event loop that goes on.
 
+using System.Runtime.ExceptionServices;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Probes;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
 using SimGraph.Storage.Lsm.Compaction;
 using SimGraph.Storage.Lsm.Tree;
 using SimGraph.Storage.Lsm.Versions;
@@ -19,7 +25,7 @@ namespace SimGraph.Storage.Lsm;
 /// <see cref="ApplyAsync"/> or <see cref="AbandonAsync"/>. Reusable.
 /// </summary>
 [LongLived(RetentionReason.Data)]
-internal sealed class SpillingBatch(LsmTree tree, TreeCore core, OpenTables openTables, long partBytes)
+internal sealed class SpillingBatch(LsmTree tree, TreeCore core, OpenTables openTables, TaskScope scope, long partBytes)
 {
     /// <summary>A part takes several times its size in memory, so it stays far below the default of BatchBytesMax.</summary>
     public const long PartBytesMax = 8 << 20;
@@ -46,16 +52,24 @@ internal sealed class SpillingBatch(LsmTree tree, TreeCore core, OpenTables open
     /// <summary>Moves the changes to the disk if they exceed the size of a part.</summary>
     /// <exception cref="LsmException">The disk failed, or the tree has failed or is stopped.</exception>
     public ValueTask SpillIfFullAsync(CancellationToken cancellationToken) =>
-        IsFull ? SpillAsync(cancellationToken) : ValueTask.CompletedTask;
+        IsFull ? RunInTreeAsync(SpillAsync, cancellationToken) : ValueTask.CompletedTask;
 
     /// <summary>Makes all changes visible atomically.</summary>
     /// <exception cref="LsmException">The disk failed, or the tree has failed or is stopped.</exception>
     public ValueTask ApplyAsync(CancellationToken cancellationToken) => _parts.Count == 0 && !IsFull
         ? tree.ApplyAsync(Changes, Sequence, cancellationToken)
-        : ApplySpilledAsync(cancellationToken);
+        : RunInTreeAsync(ApplySpilledAsync, cancellationToken);
 
     /// <summary>Deletes the spilled parts, unless the tree may already refer to them. Idempotent.</summary>
     public async Task AbandonAsync()
+    {
+        if (_parts.Count > 0)
+        {
+            await (TryStart(_ => DeletePartsAsync())?.Completion ?? DeletePartsAsync());
+        }
+    }
+
+    private async Task DeletePartsAsync()
     {
         foreach (TableOutput part in _parts)
         {
@@ -65,7 +79,45 @@ internal sealed class SpillingBatch(LsmTree tree, TreeCore core, OpenTables open
         _parts.Clear();
     }
 
-    private async ValueTask ApplySpilledAsync(CancellationToken cancellationToken)
+    /// <summary>Returns null if the tree is stopping.</summary>
+    private ScopedTask? TryStart(Func<CancellationToken, Task> work)
+    {
+        try
+        {
+            return scope.Run("spill", work);
+        }
+        catch (ScopeStoppedException)
+        {
+            return null;
+        }
+    }
+
+    private async ValueTask RunInTreeAsync(Func<CancellationToken, Task> work, CancellationToken cancellationToken)
+    {
+        ExceptionDispatchInfo? failure = null;
+        ScopedTask? task = TryStart(async stopping =>
+        {
+            try
+            {
+                using var either = new LinkedCancellation(cancellationToken, stopping);
+                await work(either.Token);
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                failure = ExceptionDispatchInfo.Capture(new LsmClosedException(core.Options.Folder));
+            }
+#pragma warning disable CA1031 // Rethrown to the writer.
+            catch (Exception exception)
+#pragma warning restore CA1031
+            {
+                failure = ExceptionDispatchInfo.Capture(exception);
+            }
+        });
+        await (task?.Completion ?? throw new LsmClosedException(core.Options.Folder));
+        failure?.Throw();
+    }
+
+    private async Task ApplySpilledAsync(CancellationToken cancellationToken)
     {
         await SpillAsync(cancellationToken);
         await TreeFolder.FlushAsync(core, cancellationToken);
@@ -77,7 +129,7 @@ internal sealed class SpillingBatch(LsmTree tree, TreeCore core, OpenTables open
         core.Platform.Probes.Reachable("lsm.batch-spilled");
     }
 
-    private async ValueTask SpillAsync(CancellationToken cancellationToken)
+    private async Task SpillAsync(CancellationToken cancellationToken)
     {
         Invariant.Check(_parts.Count == 0 || Changes.RangeCount == 0, "only the first part of a batch deletes ranges");
         if (_parts.Count == 0)
@@ -87,6 +139,28 @@ internal sealed class SpillingBatch(LsmTree tree, TreeCore core, OpenTables open
             await tree.WaitForRoomInLevelZeroAsync(cancellationToken);
         }
 
+        // As in a flush, a disk error ends the writer only if it lasts.
+        TimeProvider clock = core.Platform.Clock;
+        TimeSpan start = clock.Elapsed();
+        for (int failures = 1; await TryWritePartAsync(cancellationToken) is { } trouble; failures++)
+        {
+            core.Counters.AddFailure();
+            if (failures > 1 && clock.Elapsed() - start >= core.Options.StallLimit)
+            {
+                throw new LsmStalledException(core.Options.Folder, core.Options.StallLimit, trouble.Message);
+            }
+
+            LsmEvents.LogFlushFailed(core.Logger, trouble, core.Options.Folder, core.Options.RetryDelay);
+            await clock.DelayAsync(core.Options.RetryDelay, cancellationToken);
+            core.ThrowIfNotWritable();
+        }
+
+        Changes.Clear();
+    }
+
+    /// <summary>Returns the disk's exception, or null if the part was written.</summary>
+    private async Task<DiskException?> TryWritePartAsync(CancellationToken cancellationToken)
+    {
         var part = new TableOutput(core, openTables, ListRanges(), long.MaxValue);
         _parts.Add(part);
         try
@@ -99,13 +173,14 @@ internal sealed class SpillingBatch(LsmTree tree, TreeCore core, OpenTables open
             }
 
             await part.FinishAsync(cancellationToken);
+            return null;
         }
         catch (DiskException exception)
         {
-            throw new LsmException($"a large batch could not be written to '{core.Options.Folder}': {exception.Message}", exception);
+            _parts.Remove(part);
+            await part.AbandonAsync();
+            return exception;
         }
-
-        Changes.Clear();
     }
 
     private List<RangeTombstone> ListRanges()

@@ -32,14 +32,13 @@ public abstract class DiskFileConformance
     public void Calls_that_have_begun_complete_despite_cancellation_and_disposal() => OnFile(async (disk, file) =>
     {
         using var cancellation = new CancellationTokenSource();
-        ValueTask[] calls =
+        Task[] calls =
         [
-            file.SetLengthAsync(4, cancellation.Token), file.FlushAsync(cancellation.Token),
-            disk.RenameAsync("file", "renamed", cancellation.Token),
+            file.SetLengthAsync(4, cancellation.Token).AsTask(), file.FlushAsync(cancellation.Token).AsTask(),
+            disk.RenameAsync("file", "renamed", cancellation.Token).AsTask(), file.DisposeAsync().AsTask(),
         ];
-        ValueTask disposing = file.DisposeAsync();
         await cancellation.CancelAsync();
-        await Task.WhenAll(calls.Append(disposing).Select(static call => call.AsTask()));
+        await Task.WhenAll(calls);
         await FailsAsync<ObjectDisposedException>(() => file.FlushAsync(CancellationToken.None));
         await using IFile renamed = await disk.OpenAsync("renamed", FileOpenMode.Existing);
         Assert.Equal(4, renamed.Length);

@@ -276,6 +276,7 @@ internal sealed partial class TreeCore
             ReleaseLocked(before.Version);
         }
 
+        ContentChanged.Set();
         Changes.Raise();
     }
 

@@ -33,6 +33,19 @@ public sealed class TreeSpaceTests
     });
 
     [Fact]
+    public void Deletes_in_a_spilled_batch_return_their_space_without_another_write() => Run(async (lab, full) =>
+    {
+        SpillingBatch batch = lab.Tree.CreateSpillingBatch(partBytes: 1);
+        batch.Begin(lab.Tree.LastSequence + 1);
+        batch.Changes.DeletePrefix("k"u8);
+        await batch.ApplyAsync(None);
+
+        await lab.Platform.Clock.DelayAsync(TimeSpan.FromSeconds(30), None);
+
+        Assert.InRange(lab.Tree.Statistics.Levels.Sum(static level => level.Bytes), 0, full / 100);
+    });
+
+    [Fact]
     public void A_deleted_range_returns_its_space() => Run(async (lab, full) =>
     {
         await lab.DeleteRangeAsync("k010", "l");
