@@ -268,6 +268,12 @@ public sealed class BackupTaker
             }
 
             SourceCheck.RequireSameHistory(source, archive, new HistoryPosition(Cluster: null, answer.Applied, answer.Digest));
+            if (answer.Outcome == EntriesOutcome.Found && !source.HasContinued)
+            {
+                SourceCheck.RequireSameHistory(source, archive, await source.RecallAsync(archive.End.Index, cancellationToken));
+                source.HasContinued = true;
+            }
+
             await archive.AddAsync(answer, cancellationToken);
             _platform.Probes.Sometimes(answer.Outcome == EntriesOutcome.Found, "backup.extend.step");
             target ??= answer.Applied.Index;

@@ -38,6 +38,7 @@ public sealed class ReplicatedStateMachine
     private readonly WriteBatch _batch;
     private readonly ArrayBufferWriter<byte> _scratch = new();
     private readonly ArrayBufferWriter<byte> _answer = new();
+    private readonly RecentDigests _recent = new();
     private readonly byte[] _staleRequest;
     private readonly byte[] _sessionExpired;
     private readonly byte[] _malformed;
@@ -160,6 +161,7 @@ public sealed class ReplicatedStateMachine
             _graph.Applied();
             AppliedTerm = entry.Term;
             AppliedBytes += entry.Payload.Length;
+            _recent.Add(Applied, Digest);
             return result;
         }
         catch
@@ -219,6 +221,9 @@ public sealed class ReplicatedStateMachine
         return new FrozenState(Applied, Membership, _tree, pinned);
     }
 
+    /// <inheritdoc cref="RecentDigests.Recall"/>
+    internal HistoryPosition Recall(ulong index) => _recent.Recall(index);
+
     /// <summary>Opens a cursor over all pairs, for checks. Callable from any task.</summary>
     internal LsmCursor OpenCursor() => _tree.OpenCursor(LsmRange.All, at: null);
 
@@ -274,6 +279,7 @@ public sealed class ReplicatedStateMachine
 
         await _graph.LoadAsync(cancellationToken);
         _sessions = await SessionTable.LoadAsync(_tree, _options.SessionsMax, AppliedIndex, cancellationToken);
+        _recent.Add(Applied, Digest);
     }
 
     private void SetMembership(ReadOnlySpan<byte> encoded)

@@ -102,7 +102,8 @@ internal sealed class BackupRequestHandler(
 
     private async Task ReadEntriesAsync(BackupRequest request, ulong id, ClientLink link, CancellationToken cancellationToken)
     {
-        var inspection = new EntriesInspection(request.Previous, options.AppendBytesMax, inbound.Number);
+        AnsweredInspection<EntriesAnswer?> inspection = request.IsForDigest ? new DigestInspection(request.Previous.Index)
+            : new EntriesInspection(request.Previous, options.AppendBytesMax, inbound.Number);
         EntriesAnswer? result = await PostAsync(inspection, cancellationToken) ? await inspection.WaitAsync(cancellationToken) : null;
         if (result is null)
         {

@@ -27,6 +27,9 @@ internal sealed class BackupSource : IAsyncDisposable
 
     public NetworkAddress Address => _connection.Address;
 
+    /// <summary>Whether the backup has taken entries from this connection, so that its end is in the member's history.</summary>
+    public bool HasContinued { get; set; }
+
     public static async Task<BackupSource> ConnectAsync(
         IPlatform platform, BackupOptions options, NetworkAddress address, CancellationToken cancellationToken)
     {
@@ -66,6 +69,15 @@ internal sealed class BackupSource : IAsyncDisposable
     public Task<EntriesAnswer> ReadEntriesAsync(LogPosition previous, CancellationToken cancellationToken) =>
         RequestAsync(
             new BackupRequest(BackupAction.Entries, Previous: previous), body => RequireSameHistory(body, previous), cancellationToken);
+
+    /// <summary>The member's position and digest at an index, or its newest ones if it does not know those.</summary>
+    /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
+    public async Task<HistoryPosition> RecallAsync(ulong index, CancellationToken cancellationToken)
+    {
+        var request = BackupRequest.ForDigestAt(index);
+        EntriesAnswer answer = await RequestAsync(request, body => EntriesAnswer.Decode(body, request.Previous), cancellationToken);
+        return new HistoryPosition(Cluster: null, answer.Applied, answer.Digest);
+    }
 
     /// <summary>Releases the frozen state, if there is one.</summary>
     /// <returns>The UID of the member's cluster; the default value if the member does not report one.</returns>

@@ -12,6 +12,16 @@ namespace SimGraph.Replication.Backup.Wire;
 /// <param name="Previous">The last entry that the client has; (0, 0) before the first.</param>
 internal readonly record struct BackupRequest(BackupAction Action, uint Number = 0, LogPosition Previous = default)
 {
+    private const ulong NoTerm = ulong.MaxValue;
+
+    public bool IsForDigest => Action == BackupAction.Entries && Previous.Term == NoTerm;
+
+    /// <summary>
+    /// Asks for the position and digest at an index; a member that lacks them answers with its newest ones. It is a request for the
+    /// entries after a term that no log has, because older members would close the connection on a new action.
+    /// </summary>
+    public static BackupRequest ForDigestAt(ulong index) => new(BackupAction.Entries, Previous: new LogPosition(index, NoTerm));
+
     /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static BackupRequest Decode(ReadOnlySpan<byte> body)
     {

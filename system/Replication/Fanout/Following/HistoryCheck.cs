@@ -18,12 +18,13 @@ internal sealed class HistoryCheck(ReplicatedStateMachine machine)
     private Evidence _evidence;
     private HistoryPosition _reported;
     private (int Publisher, ulong Index)? _lastPublished;
-    private string? _divergence;
 
     private enum Evidence
     {
         None,
         FirstEntryNeeded,
+
+        /// <summary>An older member's first entry has been checked, or it no longer has that entry.</summary>
         FirstEntry,
         SameCluster,
         SamePosition,
@@ -86,20 +87,12 @@ internal sealed class HistoryCheck(ReplicatedStateMachine machine)
         }
 
         HistoryPosition own = Own;
-        string? conflict = own.ConflictWith(member) ?? _reported.ConflictWith(member);
+        if ((own.ConflictWith(member) ?? _reported.ConflictWith(member)) is { } conflict)
+        {
+            throw new HistoryConflictException(conflict);
+        }
+
         bool isAtCopy = own.Index == 0 || member.Index == own.Index || (_reported.Index > 0 && member.Index == _reported.Index);
-
-        // A member has the digests of recent entries only, so a divergence would be forgotten as soon as that member has moved on.
-        if (!own.IsOfAnotherCluster(member))
-        {
-            _divergence = conflict ?? (isAtCopy && member.Digest is not null ? null : _divergence);
-        }
-
-        if ((conflict ?? _divergence) is { } evidence)
-        {
-            throw new HistoryConflictException(evidence);
-        }
-
         _evidence = isAtCopy || _evidence == Evidence.SamePosition ? Evidence.SamePosition : Evidence.SameCluster;
         return true;
     }

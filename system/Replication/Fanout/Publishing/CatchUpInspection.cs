@@ -15,13 +15,16 @@ internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze
     /// </summary>
     public ClusterUid? Cluster { get; init; }
 
+    /// <summary>True if entries must not be sent, because no digest can show that they continue the replica's copy.</summary>
+    public bool NeedsState { get; init; }
+
     protected override CatchUpResult Nothing => default;
 
     public override bool InspectLog(ConsensusCore core, in AppliedState applied)
     {
         ulong last = applied.Position.Index;
         IReadOnlyList<LogEntry> entries = core.ReadCommitted(from, last, EntriesMessage.EntriesMax, bytesMax);
-        if (entries.Count > 0 && core.TryGetCommittedTerm(from - 1, out ulong term))
+        if (entries.Count > 0 && !NeedsState && core.TryGetCommittedTerm(from - 1, out ulong term))
         {
             Answer(new CatchUpResult(RefusalReason.None, entries, null) { PreviousTerm = term });
         }

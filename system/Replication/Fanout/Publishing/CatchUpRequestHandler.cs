@@ -93,9 +93,12 @@ internal sealed class CatchUpRequestHandler(
         // has been idle for long enough.
         bool isFull = _transfers.Count >= options.TransfersMax;
         StateTransfer? replaced = isFull ? _transfers.Find(static transfer => transfer.IsComplete) : null;
+        bool checksHistory = HistoryFrame.IsWantedBy(job.Request);
+        ulong previous = job.FromIndex - 1;
         var inspection = new CatchUpInspection(job.FromIndex, bytesMax, mayFreeze: !isFull || replaced is not null)
         {
-            Cluster = HistoryFrame.IsWantedBy(job.Request) ? node.Cluster : null,
+            Cluster = checksHistory ? node.Cluster : null,
+            NeedsState = checksHistory && previous > 0 && feed.Recall(previous).Index > previous,
         };
         if (!await node.InspectAsync(inspection, cancellationToken))
         {

@@ -14,11 +14,8 @@ internal sealed class PublishFeed(
     /// <summary>Entries may be large, so the queue is bounded by bytes as well as by count.</summary>
     public const long DefaultBytesMax = 64L * 1024 * 1024;
 
-    // A replica that keeps up is at one of this many last entries.
-    private const int RecentMax = 1024;
-
     private readonly object _gate = new();
-    private readonly HistoryPosition[] _recent = new HistoryPosition[RecentMax];
+    private readonly RecentDigests _recent = new();
     private readonly Mailbox<FeedItem> _items = new(entriesMax, bytesMax, static item => item.Entry?.Payload.Length ?? 0);
     private LogPosition _last;
     private long _overruns;
@@ -62,17 +59,16 @@ internal sealed class PublishFeed(
         lock (_gate)
         {
             _last = position;
-            _recent[position.Index % RecentMax] = new HistoryPosition(Cluster: null, position, digest);
+            _recent.Add(position, digest);
         }
     }
 
-    /// <summary>The term and the digest at an index, if it was applied recently; otherwise those of the last entry.</summary>
+    /// <inheritdoc cref="RecentDigests.Recall"/>
     public HistoryPosition Recall(ulong index)
     {
         lock (_gate)
         {
-            HistoryPosition recent = _recent[index % RecentMax];
-            return recent.Index == index ? recent : _recent[_last.Index % RecentMax];
+            return _recent.Recall(index);
         }
     }
 

@@ -64,6 +64,21 @@ public sealed class StaleMemberTests
         Assert.Contains("another state", refused.Message, StringComparison.Ordinal);
     });
 
+    [Fact]
+    public void A_member_that_had_another_state_at_the_end_of_the_backup_is_refused_after_further_writes() =>
+        Run(flushEntries: 1_000, async (harness, taker, isolateAndWrite) =>
+        {
+            var taken = await taker.TakeAsync(None);
+            var folder = new BackupFolder(harness.Disk, Folder);
+            await folder.PublishAsync(await folder.LoadAsync(None) with { EndDigest = 1 }, None);
+            await isolateAndWrite();
+
+            BackupException refused = await Assert.ThrowsAsync<BackupException>(() => taker.ContinueAsync(None));
+
+            Assert.Contains("another state", refused.Message, StringComparison.Ordinal);
+            Assert.Equal(taken.End, (await folder.LoadAsync(None)).End);
+        });
+
     private static void FollowAndIsolate(int idleSeconds) => Run(flushEntries: 1_000, async (harness, taker, isolate) =>
     {
         await taker.TakeAsync(None);

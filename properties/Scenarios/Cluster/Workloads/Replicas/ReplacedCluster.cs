@@ -30,6 +30,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
     private const string Second = "second/node-1";
     private const int FirstPort = 7300;
     private const int OtherPort = 7310;
+    private const int UnknownPort = 7320;
     private static readonly NodeId Self = new(1);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
@@ -68,6 +69,12 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
                 await UntilAsync(() => _copy == _newest, "fanout.no-convergence", "does not catch up with the first cluster", stop);
             }, stop);
             await (_random.Next(2) == 0 ? StartReplicaAsync(port, stop) : Task.CompletedTask);
+            if (_random.Next(2) == 0)
+            {
+                // The second cluster passes the replica unseen, and forgets the digests of those entries at its restart.
+                await ServeAsync(Second, Name, UnknownPort, client => WriteAsync(client.WriteAsync, 2 * writes, stop), stop);
+            }
+
             await ServeAsync(Second, Name, port, async client =>
             {
                 await WriteAsync(client.WriteAsync, writes + _random.Next(-2, 3), stop);
