@@ -64,6 +64,7 @@ public sealed class HttpServiceTests
         Assert.Equal(ids, await FollowAsync(lab, "/nodes?property=number&from=0&limit=2"));
         Assert.Equal(ids[2..5], await FollowAsync(lab, "/nodes?property=number&from=2&to=5&limit=1"));
         Assert.Equal([ids[4]], await FollowAsync(lab, "/nodes?property=number&is=4"));
+        Assert.Empty(await FollowAsync(lab, $"/nodes?property=number&is=4&after={ids[4]}"));
     });
 
     [Fact]
@@ -101,6 +102,7 @@ public sealed class HttpServiceTests
     [InlineData("GET", "/nodes?label=a&limit=0", null, 400, "bad-request")]
     [InlineData("GET", "/nodes?label=a&label=b", null, 400, "bad-request")]
     [InlineData("GET", "/nodes?property=x&is=1&prefix=a", null, 400, "bad-request")]
+    [InlineData("GET", "/nodes?property=x&from=1&after=4096", null, 400, "bad-request")]
     [InlineData("GET", "/nodes?property=x&is=1", null, 422, "no-such-index")]
     [InlineData("GET", "/nodes/77", null, 404, "no-such-node")]
     [InlineData("GET", "/nodes/77/traverse", null, 404, "no-such-node")]

@@ -1,4 +1,5 @@
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Replication;
 using SimGraph.Replication.Node;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
@@ -28,6 +29,9 @@ internal sealed record WorkloadKind(string Name, Func<ClusterPlan, bool> IsIn, F
 
     /// <summary>The size of its largest command, which the members must accept and the network must carry in time.</summary>
     public int CommandBytes { get; init; }
+
+    /// <summary>The members' default acknowledgements under which its clients, which name no level, cannot be judged.</summary>
+    public IReadOnlyList<WriteAcknowledgement> IntolerableDefaults { get; init; } = [];
 
     /// <summary>Changes the options of each member.</summary>
     public Func<ClusterPlan, ReplicaOptions, ReplicaOptions> ConfigureMember { get; init; } = static (_, options) => options;

@@ -8,6 +8,7 @@ using SimGraph.Properties.Cluster.Workloads.Maneuvers;
 using SimGraph.Properties.Cluster.Workloads.Operator;
 using SimGraph.Properties.Fanout;
 using SimGraph.Properties.Http;
+using SimGraph.Replication;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
@@ -66,12 +67,14 @@ internal static class WorkloadKinds
         }
         : plan;
 
-    /// <summary>Raises the low limits of a plan by what a workload needs.</summary>
+    /// <summary>Raises the low limits of a plan by what a workload needs, and replaces a default that it cannot tolerate.</summary>
     private static ClusterPlan MakeRoom(ClusterPlan plan, WorkloadKind kind) => plan with
     {
         Limits = plan.Limits is { ClientConnections: > 0 } limits
             ? limits with { ClientConnections = limits.ClientConnections + kind.Clients(plan) } : plan.Limits,
         Sizes = plan.Sizes is { } sizes && sizes.RequestBytesMax < kind.CommandBytes ? sizes with { LogCommands = 0 } : plan.Sizes,
+        Acknowledgements = plan.Acknowledgements is { } levels && kind.IntolerableDefaults.Contains(levels.Default)
+            ? levels with { Default = WriteAcknowledgement.Quorum } : plan.Acknowledgements,
         Network = plan.CommandBytesMax < kind.CommandBytes
             ? plan.Network with { WindowBytes = new NetworkOptions().WindowBytes } : plan.Network,
     };

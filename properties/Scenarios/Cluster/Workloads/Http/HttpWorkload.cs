@@ -7,6 +7,7 @@ using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Properties.Fanout;
+using SimGraph.Replication;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
@@ -61,6 +62,9 @@ internal sealed class HttpWorkload : Workload
         AddTo = static (plan, choices, profile) => new HttpPlanner(choices, profile).AddTo(plan),
         Clients = static plan => (plan.Nodes + plan.Spares) * plan.Http!.ClusterClients,
         CommandBytes = 16 * 1024,
+
+        // An asynchronous write has no results to check, and a write for all members cannot succeed while one is faulty.
+        IntolerableDefaults = [WriteAcknowledgement.Asynchronous, WriteAcknowledgement.All],
         ConfigureMember = static (plan, options) =>
             StallFaults.Tighten(plan.Http!.ScarceMemory ? options with { ClientBytesMax = 4096 } : options, plan.Http.StallLimit),
     };

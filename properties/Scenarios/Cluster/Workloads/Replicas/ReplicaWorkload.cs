@@ -6,6 +6,7 @@ using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Replication;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Forwarding;
@@ -61,6 +62,9 @@ internal sealed class ReplicaWorkload : Workload
         AddTo = static (plan, choices, profile) => new FanoutPlanner(choices, profile).AddTo(plan),
         Clients = static plan => plan.Replicas!.Writers + plan.Replicas.Forwarders + (plan.Nodes * plan.Replicas.Limits.ForwardersMax),
         CommandBytes = 4 * 1024,
+
+        // A forwarded write cannot name a level, and a write for all members cannot succeed while one is faulty.
+        IntolerableDefaults = [WriteAcknowledgement.All],
         ConfigureMember = static (plan, options) => StallFaults.Tighten(
             plan.Replicas is { EvictsSessions: true } replicas
                 ? options with
