@@ -86,7 +86,8 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
 
     public override T InTransaction<T>(Session session, bool writes, Func<T> work)
     {
-        string? checksKeys = session.Query("pragma foreign_keys")[0][0];
+        // Setting this pragma aborts the open queries of a connection, which may be the application's. So only a restoration does it.
+        string? checksKeys = writes ? session.Query("pragma foreign_keys")[0][0] : null;
         bool isOpen = false;
         try
         {
@@ -104,7 +105,10 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
         }
         finally
         {
-            session.Execute($"pragma foreign_keys = {checksKeys}");
+            if (writes)
+            {
+                session.Execute($"pragma foreign_keys = {checksKeys}");
+            }
         }
     }
 

@@ -113,6 +113,21 @@ public sealed class ReachTests(DatabaseServers servers)
     }
 
     [Fact]
+    public async Task Reading_the_rows_does_not_abort_an_open_query_of_the_request()
+    {
+        await using Shop shop = await Shop.StartAsync(servers.NewDatabase(Provider.SqliteInMemory), async (ShopDb db) =>
+        {
+            IQueryable<int> unsold = db.Products.Where(one => !db.Sales.Any(sale => sale.ProductId == one.Id)).Select(one => one.Id);
+            await foreach (int product in unsold.AsAsyncEnumerable())
+            {
+                await ShopRoutes.AddAsync(db, 1, product);
+            }
+        });
+
+        Assert.Contains("trials of POST /custom", await shop.TryAsync("/custom"), StringComparison.Ordinal);
+    }
+
+    [Fact]
     [Slow]
     public async Task A_row_version_of_the_client_is_named_as_the_obstacle()
     {
