@@ -100,7 +100,8 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         ScreenReport screened = screening.Report();
         if (job.Plan.State is null && screened is { Obstacle: null, References: [{ First: var copy }, ..] })
         {
-            bool lacksWrites = request.Observed.Calls.Any(TableNames.WritesTable) && !copy.Calls.Any(TableNames.WritesTable);
+            bool lacksStatements = request.Observed.Calls.Any(TableNames.WritesTable) && !copy.Calls.Any(TableNames.WritesTable);
+            bool lacksWrites = lacksStatements || (request.HasChanges && copy.Rows is []);
             if (copy.Status != request.Observed.Status || lacksWrites)
             {
                 throw new InconclusiveException(

@@ -113,6 +113,18 @@ public sealed class ReachTests(DatabaseServers servers)
     }
 
     [Fact]
+    public async Task A_request_whose_copies_change_no_row_is_inconclusive()
+    {
+        int requests = 0;
+        await using Shop shop = await Shop.StartAsync(
+            servers.NewDatabase(Provider.SqliteInMemory), async (ShopDb db) => await ShopRoutes.AddAsync(db, ++requests == 1 ? 1 : 0));
+
+        var failure = await Assert.ThrowsAsync<InconclusiveException>(() => shop.TryAsync("/custom"));
+
+        Assert.Contains("writes nothing", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Reading_the_rows_does_not_abort_an_open_query_of_the_request()
     {
         await using Shop shop = await Shop.StartAsync(servers.NewDatabase(Provider.SqliteInMemory), async (ShopDb db) =>
