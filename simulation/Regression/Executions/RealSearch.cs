@@ -40,8 +40,13 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
     {
         using IDisposable closed = events.Gate.Close([.. Requests.SelectMany(static one => one.Before.Databases)]);
         SavedState[] current = SavedState.SaveAgain([.. Requests.Select(static one => one.Before)]);
+
+        // A partner of another route is only sent in the state of the target.
         TestRequest[] rewound =
-            [.. Requests.Zip(current, (one, now) => one with { Before = now.Rewind(one.Before, journal.Since(one.Position)) })];
+        [
+            .. Requests.Zip(current, (one, now) =>
+                one.Observed.Route == Route ? one with { Before = now.Rewind(one.Before, journal.Since(one.Position)) } : one),
+        ];
         AppDomain.CurrentDomain.FirstChanceException += OnThrown;
         try
         {

@@ -33,6 +33,9 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
 
     public bool IsTarget(Route other) => RoutePattern.Matches(route, other);
 
+    /// <summary>Whether the trials may send copies of its requests.</summary>
+    public bool MayRepeat(Route other) => IsTarget(other) || (partnerRoute is not null && RoutePattern.Matches(partnerRoute, other));
+
     /// <summary>False for a GET if both routes name another method. It may be a long poll, whose response must not be held.</summary>
     public bool MayChoose(string method) => method != "GET" || MayMatchGet(route) || MayMatchGet(partnerRoute ?? route);
 

@@ -73,7 +73,7 @@ internal sealed class RequestWatch : CallListener, IDisposable
     }
 
     /// <summary>Returns the state in which the request has ended; null if there is an <see cref="Obstacle"/>.</summary>
-    /// <param name="effects">Null unless the request belongs to the route.</param>
+    /// <param name="effects">Null if the request is never repeated.</param>
     public SavedState? Settle(SideEffects? effects)
     {
         _isSettled = true;

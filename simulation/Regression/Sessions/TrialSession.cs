@@ -164,7 +164,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
     private IDisposable? Save(DatabaseCall call, CallListener owner, SavedState state, Route? reached)
     {
         // A middleware may use the database before the route is known.
-        if (reached is { } known && !_choice.IsTarget(known) && !_choice.AwaitsPartner)
+        if (reached is { } known && !_choice.MayRepeat(known) && !_choice.AwaitsPartner)
         {
             return null;
         }
@@ -211,10 +211,11 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
     private TestRequest Settle(TestRequest request, RequestWatch watch, SideEffects effects)
     {
         bool isTarget = _choice.IsTarget(request.Observed.Route);
-        SavedState? after = watch.Settle(isTarget ? effects : null);
+        bool mayRepeat = _choice.MayRepeat(request.Observed.Route);
+        SavedState? after = watch.Settle(mayRepeat ? effects : null);
+        _report.Obstacle ??= mayRepeat ? watch.Obstacle : null;
         if (isTarget)
         {
-            _report.Obstacle ??= watch.Obstacle;
             _undo.Add(request.Before, after);
         }
 

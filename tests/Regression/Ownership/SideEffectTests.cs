@@ -85,6 +85,39 @@ public sealed class SideEffectTests(DatabaseServers servers)
         await shop.TryAsync("/custom");
     }
 
+    [Theory]
+    [InlineData("/custom", "/restock")]
+    [InlineData("/restock", "/custom")]
+    public async Task A_partner_that_writes_to_the_content_root_is_not_repeated(string first, string second)
+    {
+        DirectoryInfo root = Directory.CreateTempSubdirectory("simgraph-content-");
+        await using Shop shop = await Shop.StartAsync(
+            servers.NewDatabase(Provider.SqliteInMemory),
+            async (ShopDb db) => File.AppendAllText(Path.Join(root.FullName, "log.txt"), $"{await ShopRoutes.AddAsync(db, 1)}"),
+            contentRoot: root.FullName);
+
+        await Assert.ThrowsAsync<InconclusiveException>(() =>
+            Trials.RunAsync("POST /restock", () => shop.PostAsync(first, second), new() { OverlapsWith = "POST /custom" }));
+
+        Assert.Equal("1", await File.ReadAllTextAsync(Path.Join(root.FullName, "log.txt"), TestContext.Current.CancellationToken));
+        root.Delete(recursive: true);
+    }
+
+    [Theory]
+    [Slow]
+    [InlineData("/custom", "/restock")]
+    [InlineData("/restock", "/custom")]
+    public async Task A_partner_that_writes_to_a_server_outside_EF_Core_is_not_repeated(string first, string second)
+    {
+        using TestDatabase kept = NewDiary(Provider.PostgreSql);
+        await using Shop shop = await StartAsync(async (ShopDb db) => kept.Run($"{Note}; select {await ShopRoutes.AddAsync(db, 1)}"));
+
+        await Assert.ThrowsAsync<InconclusiveException>(() =>
+            Trials.RunAsync("POST /restock", () => shop.PostAsync(first, second), new() { OverlapsWith = "POST /custom" }));
+
+        Assert.Equal(["1"], kept.Run(Count));
+    }
+
     [Fact]
     public async Task A_request_that_writes_to_the_content_root_is_repeated_only_if_that_is_disposable()
     {
