@@ -59,6 +59,10 @@ internal sealed partial class DatabaseCall(object id, DbContext? context, DbConn
         bool Writes(SqlFacts facts) => protocol == CallProtocol.Sqlite ? facts.Changes || facts.Commits : facts.MayWrite;
     }
 
+    /// <summary>Returns its first statement that changes rows; null if it has none, or if its database is in memory.</summary>
+    public SqlStatement? FindDurableWrite() =>
+        Dialect.IsInMemory(connection) ? null : Describe().Statements.FirstOrDefault(static one => one.Facts.Changes);
+
     private static string LiteralOf(object? value) => value switch
     {
         null or DBNull => "NULL",

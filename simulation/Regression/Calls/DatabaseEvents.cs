@@ -27,6 +27,9 @@ internal sealed class DatabaseEvents
         change.CurrentValue?.OnThreadSwitch(begins: true);
     });
 
+    /// <summary>Null unless the current execution context is that of a hosted service, or of a copy of a request.</summary>
+    public AsyncLocal<WorkerGuard?> Guard { get; } = new();
+
     public CallGate Gate { get; } = new();
 
     public static DatabaseEvents Subscribe()
@@ -109,19 +112,36 @@ internal sealed class DatabaseEvents
 
     private void Send(DatabaseCall call)
     {
-        if (Listener.Value?.OnSending(call) != true)
+        CallListener? listener = Listener.Value;
+        if (listener?.OnSending(call) == true)
         {
-            Gate.Enter(call, Listener.Value);
-            (Listener.Value is { } listener ? listener.OnAdmitted : Admitted)?.Invoke(call);
+            return;
         }
+
+        Gate.Enter(call, listener);
+        if (listener is null)
+        {
+            Admitted?.Invoke(call);
+        }
+        else
+        {
+            listener.OnAdmitted(call);
+        }
+
+        Guard.Value?.Check(call);
     }
 
     private bool WantsCommand() => !_isSending.Value && (Listener.Value is not null || Written is not null);
 
+    /// <summary>Returns whether the write may happen.</summary>
     private bool OnDriverWrite(DriverWrite write)
     {
-        (Listener.Value is null ? Written : null)?.Invoke(write);
-        return Listener.Value?.OnDriverWrite(write) != false;
+        if (Listener.Value is null)
+        {
+            Written?.Invoke(write);
+        }
+
+        return Listener.Value?.OnDriverWrite(write) != false && Guard.Value?.IsActive != true;
     }
 
     private void End(object id, int? changedRows, int readRows = 0)

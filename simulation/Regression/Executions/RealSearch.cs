@@ -50,6 +50,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         AppDomain.CurrentDomain.FirstChanceException += OnThrown;
         try
         {
+            effects.GuardWorkers();
             Search(rewound, effects);
             Array.ForEach(current, effects.CheckThoroughly);
         }

@@ -31,7 +31,7 @@ internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, 
         _ = SendAsync();
 
         // The scheduler owns this task: it waits for the response.
-        async Task SendAsync() =>
-            actor.Response = await Forwarder.SendAsync(actor, () => Forwarder.Host.Send(copy, static () => { }, CancellationToken.None));
+        async Task SendAsync() => actor.Response =
+            await Forwarder.SendAsync(actor, () => Forwarder.Host.Send(copy, static () => { }, CancellationToken.None), isCopy: true);
     }
 }

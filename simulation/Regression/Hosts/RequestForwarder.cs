@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Claims;
 using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Regression.Calls;
 using SimGraph.TestRunner.Web;
@@ -15,6 +16,7 @@ internal sealed class RequestForwarder(HttpContext arrived, RequestInterceptor i
     private readonly List<KeyValuePair<object, object?>> _items = [.. arrived.Items];
     private readonly ClaimsPrincipal _user = arrived.User;
     private readonly IPAddress? _address = arrived.Connection.RemoteIpAddress;
+    private readonly WorkerGuard _guard = arrived.RequestServices.GetRequiredService<WorkerGuard>();
     private HttpContext? _forwarded;
     private Route? _route;
 
@@ -29,11 +31,13 @@ internal sealed class RequestForwarder(HttpContext arrived, RequestInterceptor i
     /// <summary>Returns when the scoped services are disposed, which may end a transaction. An exception becomes status 500.</summary>
     /// <param name="listener">Receives the database calls.</param>
     /// <param name="send">Sends one message through the interceptor.</param>
-    public Task<WebAnswer> SendAsync(CallListener listener, Func<Task<WebAnswer>> send) => Task.Run(async () =>
+    /// <param name="isCopy">Whether the tasks that the request leaves behind count as workers.</param>
+    public Task<WebAnswer> SendAsync(CallListener listener, Func<Task<WebAnswer>> send, bool isCopy = false) => Task.Run(async () =>
     {
         TaskCompletionSource? ended = null;
         ExecutionContext.Restore(_context);
         events.Listener.Value = listener;
+        events.Guard.Value = isCopy ? _guard : null;
         hosts.Handler.Value = (context, _) => HandleAsync(context, ended = new(TaskCreationOptions.RunContinuationsAsynchronously));
         WebAnswer response = await send();
         await (ended?.Task ?? Task.CompletedTask);

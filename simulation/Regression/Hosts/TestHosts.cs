@@ -16,7 +16,7 @@ namespace SimGraph.Regression.Hosts;
 // to preserve that context. A fixture may start its host long before the first trial, which is why all hosts are prepared.
 //
 // The application must not notice that: it would inherit the test's culture, TransactionScope and HttpContext. So each request keeps only
-// the two values of this package and drops the rest, unless the test has set PreserveExecutionContext itself.
+// the values of this package and drops the rest, unless the test has set PreserveExecutionContext itself.
 
 /// <summary>Adds a first middleware to each host of the process. It passes a request to the handler that its sender has set.</summary>
 internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
@@ -81,15 +81,21 @@ internal sealed class TestHosts(DatabaseEvents events) : IStartupFilter
         PreserveContexts(services);
         services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this));
         PageWatch.AddTo(services);
-        services.AddSingleton<IHttpContextFactory>(provider => new ContextFactory(
-            this, provider, (IHttpContextFactory)ActivatorUtilities.CreateInstance(provider, factory)));
+        var guard = new WorkerGuard();
+        services.AddSingleton(guard).AddSingleton<IHttpContextFactory>(provider =>
+        {
+            // A host asks for this within StartAsync, before it starts any hosted service. So those inherit the guard, and the test
+            // that starts the host does not.
+            events.Guard.Value = guard;
+            return new ContextFactory(this, provider, (IHttpContextFactory)ActivatorUtilities.CreateInstance(provider, factory));
+        });
     }
 
     private void DropContextOfSender()
     {
-        var kept = (Handler.Value, events.Listener.Value);
+        var kept = (Handler.Value, events.Listener.Value, events.Guard.Value);
         ExecutionContext.Restore(EmptyContext);
-        (Handler.Value, events.Listener.Value) = kept;
+        (Handler.Value, events.Listener.Value, events.Guard.Value) = kept;
     }
 
     // This is the first code of a host that sees a request.

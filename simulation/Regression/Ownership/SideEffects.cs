@@ -6,13 +6,22 @@ using SimGraph.Regression.Hosts;
 namespace SimGraph.Regression.Ownership;
 
 /// <summary>Ends a search when its request has an effect that is not undone. Create it before the test's request begins.</summary>
-internal sealed class SideEffects(IServiceProvider services, TrialOptions options, TestHosts hosts, DatabaseEvents events) : IDisposable
+internal sealed class SideEffects : IDisposable
 {
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(1);
 
-    private readonly WorkerWatch? _workers = options.DisposableDatabase ? null : new(services, hosts, events);
-    private readonly ContentWatch? _files = options.DisposableContentRoot ? null : new(services.GetRequiredService<IWebHostEnvironment>());
+    private readonly WorkerGuard _guard;
+    private readonly WorkerWatch? _workers;
+    private readonly ContentWatch? _files;
     private bool _hasCopy;
+
+    public SideEffects(IServiceProvider services, TrialOptions options, TestHosts hosts, DatabaseEvents events)
+    {
+        _guard = services.GetRequiredService<WorkerGuard>();
+        _guard.IsActive &= !options.DisposableDatabase;
+        _files = options.DisposableContentRoot ? null : new(services.GetRequiredService<IWebHostEnvironment>());
+        _workers = options.DisposableDatabase ? null : new(services, hosts, events);
+    }
 
     /// <summary>Call it before the first restoration.</summary>
     public void CheckOriginal(SavedState state)
@@ -25,6 +34,9 @@ internal sealed class SideEffects(IServiceProvider services, TrialOptions option
 
         CheckThoroughly(state);
     }
+
+    /// <summary>Call it before the first copy is sent.</summary>
+    public void GuardWorkers() => _guard.IsActive = _workers is not null;
 
     public void CheckCopy(SavedState state)
     {

@@ -9,9 +9,9 @@ using static System.Diagnostics.ThreadState;
 
 namespace SimGraph.Regression.Ownership;
 
-// A request may queue work, and each copy would queue it again. Failing the worker's call would not help, since it may try again after the
-// test. So the copies must not be sent at all. A write belongs to a worker if its services or its execution context are those of the host.
-// One that belongs to no host may be a parallel test. It counts if it is repeated after a copy.
+// A request may queue work, and each copy would queue it again. The WorkerGuard refuses such writes, but that may end the worker, and not
+// every worker has a guard. So the copies stop as soon as a write is seen. It belongs to a worker if its services or its execution context
+// are those of the host. One that belongs to no host may be a parallel test. It counts if it is repeated after a copy.
 
 /// <summary>Notices when a worker writes to a database that is not in memory. Thread-safe.</summary>
 internal sealed class WorkerWatch : IDisposable
@@ -47,9 +47,7 @@ internal sealed class WorkerWatch : IDisposable
 
         if (_database is not null)
         {
-            throw new InconclusiveException(
-                $"A worker writes to {_database}, which is not in memory, and each copy of the request may make it write again. If all "
-                + "databases of the application exist only for tests, or the writer is a parallel test, set DisposableDatabase = true.");
+            throw WorkerGuard.RefusalOf(_database);
         }
 
         Interlocked.Increment(ref _copies);
@@ -83,8 +81,7 @@ internal sealed class WorkerWatch : IDisposable
 
     private void OnCall(DatabaseCall call)
     {
-        if (call.Dialect.IsInMemory(call.Connection)
-            || call.Describe().Statements.FirstOrDefault(static one => one.Facts.Changes) is not { } write)
+        if (call.FindDurableWrite() is not { } write)
         {
             return;
         }

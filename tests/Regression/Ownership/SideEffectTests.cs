@@ -86,6 +86,35 @@ public sealed class SideEffectTests(DatabaseServers servers)
     }
 
     [Theory]
+    [InlineData(true, true)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(false, false)]
+    public async Task Work_that_begins_after_the_trials_cannot_write_to_an_undeclared_file(bool isOfHost, bool usesEfCore)
+    {
+        using TestDatabase kept = NewDiary(Provider.SqliteFile);
+        var worker = new Worker();
+        await using Shop shop = await StartAsync(
+            (ShopDb db) =>
+            {
+                worker = isOfHost ? worker : new Worker();
+                return ShopRoutes.AddAsync(db, 1);
+            },
+            services => services.AddSingleton<IHostedService>(worker));
+        void Write() => _ = usesEfCore ? kept.Database.ExecuteSqlRaw(Note) : kept.Run(Note).Length;
+        await shop.TryAsync("/custom", new() { Output = static _ => { } });
+
+        Assert.NotNull(Record.Exception(() => worker.Run(Write)));
+        Assert.Equal(["0"], kept.Run(Count));
+
+        // Neither the test itself is restricted, nor a worker after the declaration.
+        Write();
+        await shop.TryAsync("/custom");
+        worker.Run(Write);
+        Assert.Equal(["2"], kept.Run(Count));
+    }
+
+    [Theory]
     [InlineData("/custom", "/restock")]
     [InlineData("/restock", "/custom")]
     public async Task A_partner_that_writes_to_the_content_root_is_not_repeated(string first, string second)
