@@ -58,8 +58,20 @@ internal sealed record Catalog(List<Table> Tables, List<(string Table, string? S
     public string[] Resolve(string[] parts)
     {
         bool isLocal = Qualifier is null ? parts.Length <= 2 : parts.Length == 1 || (parts.Length == 2 && parts[0] == Qualifier);
+        if (!isLocal)
+        {
+            return [];
+        }
+
+        // Reports omit the default schema.
         string full = string.Join('.', parts), last = parts[^1];
-        return !isLocal ? [] : IsKnown(full) ? [full] : IsKnown(last) ? [last] : parts.Length > 1 ? []
+        if (Array.Find([full, last], IsKnown) is { } known)
+        {
+            return [known];
+        }
+
+        // The connection of the application may search other schemas for a name without one.
+        return parts.Length > 1 ? []
             : [.. Tables.Select(static one => one.Layout.Name).Where(one => one.EndsWith($".{last}", StringComparison.OrdinalIgnoreCase))];
 
         bool IsKnown(string name) => Definitions.Contains(name) || Omitted.ContainsKey(name) || TablesOf(name).Any();

@@ -114,6 +114,11 @@ internal sealed class ScratchFiles : IDisposable
         string copy = PathOfCopy(path);
         Directory.CreateDirectory(source is DirectoryInfo ? copy : Path.GetDirectoryName(copy)!);
         _bytes += (source as FileInfo)?.Length ?? 0;
+        if (_bytes >> 30 >= GibibytesMax)
+        {
+            throw new InconclusiveException($"The application runs in a copy of its files, but they have more than {GibibytesMax} GiB.");
+        }
+
         try
         {
             // A pipe or a device has no length, and reading it might never end.
@@ -123,16 +128,16 @@ internal sealed class ScratchFiles : IDisposable
             }
             else if (source is FileInfo file)
             {
-                file.CopyTo(_bytes >> 30 < GibibytesMax ? copy : throw new IOException($"The files have more than {GibibytesMax} GiB."));
+                file.CopyTo(copy);
             }
-        }
-        catch (Exception failure) when (failure is (IOException and not FileNotFoundException) or UnauthorizedAccessException)
-        {
-            throw new InconclusiveException($"The application runs in a copy of its files, but {path} cannot be copied: {failure.Message}");
         }
         catch (FileNotFoundException)
         {
             // It has just been deleted.
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new InconclusiveException($"The application runs in a copy of its files, but {path} cannot be copied: {failure.Message}");
         }
     }
 

@@ -29,8 +29,12 @@ internal static class ContentFiles
                     continue;
                 }
 
-                entries.Add((Path.Join(path, entry.Name), entries.Count < EntriesMax ? target
-                    : throw new InconclusiveException($"The content root {root} has more than {EntriesMax} files.")));
+                if (entries.Count == EntriesMax)
+                {
+                    throw new InconclusiveException($"The content root {root} has more than {EntriesMax} files.");
+                }
+
+                entries.Add((Path.Join(path, entry.Name), target));
                 bool isSkipped = OfTools.Contains(entry.Name) || (ancestors is [] && OfBuild.Contains(entry.Name));
                 if (target is DirectoryInfo inner && !isSkipped)
                 {

@@ -33,7 +33,12 @@ internal sealed class ContentWatch
     /// <summary>Throws if a file has changed. Those of the saved databases, with their journals, do not count.</summary>
     public void Check(SavedState state)
     {
-        var changed = _obstacle is null ? Read() : throw new InconclusiveException(_obstacle);
+        if (_obstacle is not null)
+        {
+            throw new InconclusiveException(_obstacle);
+        }
+
+        var changed = Read();
         changed.SymmetricExceptWith(_before);
         string[] databases = [.. state.Ledgers.Select(static one => Path.GetFileName(one.Database.FilePath)).OfType<string>()];
         if (changed.Select(static one => one.Path).Where(path => !databases.Any(name => IsOfDatabase(path, name))).Min() is { } file)

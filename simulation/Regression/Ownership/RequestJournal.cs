@@ -10,9 +10,14 @@ internal sealed class RequestJournal
     /// <summary>Adds the changes of a request, and returns their position.</summary>
     public int Add(List<(string Database, Snapshot.Difference Rows)> changes, bool keepsEarlier)
     {
-        _changes.RemoveRange(0, keepsEarlier ? 0 : _changes.Count);
+        if (!keepsEarlier)
+        {
+            _changes.Clear();
+        }
+
+        int position = _changes.Count;
         _changes.AddRange(changes);
-        return _changes.Count - changes.Count;
+        return position;
     }
 
     /// <summary>Returns the changes from a position on, latest first.</summary>

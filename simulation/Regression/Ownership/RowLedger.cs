@@ -27,6 +27,8 @@ internal sealed class RowLedger
     // The calls and transactions during which the rows may change or cannot be read, and their claims.
     private readonly HashSet<object> _writers = [];
     private readonly List<WriteClaim> _claims = [];
+
+    // If they all use one connection: that one, and its Dialect.VersionOfOthers before the first of them.
     private (DbConnection Connection, string? Version)? _onlyWriter;
     private Snapshot _rows;
     private Exception? _failure;
@@ -48,25 +50,28 @@ internal sealed class RowLedger
         WriteReach reach = Database.ReachOf(statements);
         lock (_lock)
         {
-            if (call is { Id: DbContext, Transaction: null })
+            bool isBegin = call is { Id: DbContext, Transaction: null }, isCommit = call is { Id: DbContext, Transaction: not null };
+            if (isBegin)
             {
                 _transactions[call.Connection] = (call.Id, []);
             }
 
-            bool isInOwnTransaction = _transactions.TryGetValue(call.Connection, out var transaction)
-                && (call.Transaction is not null || call.Id is DbContext);
-            if (call is { Id: DbContext, Transaction: not null } && isInOwnTransaction)
+            bool isInOwnTransaction =
+                _transactions.TryGetValue(call.Connection, out var transaction) && (isBegin || call.Transaction is not null);
+            bool locksTable = Array.Exists(statements, LocksTable);
+            if (isInOwnTransaction && isCommit)
             {
                 Enter(call.Id, call);
                 _claims.AddRange(transaction.Claims);
                 _writers.RemoveWhere(writer => writer == transaction.Id && writer != call.Id);
                 _transactions.Remove(call.Connection);
             }
-            else if (isInOwnTransaction && (!call.Dialect.ReadsPastWriters || Array.Exists(statements, LocksTable)))
+            else if (isInOwnTransaction && (locksTable || !call.Dialect.ReadsPastWriters))
             {
+                // The rows cannot be read again until this transaction ends.
                 Enter(transaction.Id, call);
             }
-            else if (!isInOwnTransaction && (reach.Writes is not [] || Array.Exists(statements, LocksTable)))
+            else if (!isInOwnTransaction && (locksTable || reach.Writes is not []))
             {
                 // No event reports the end of another kind of transaction, so that lasts until the rows are settled.
                 Enter(call.Transaction ?? call.Id, call);
@@ -194,8 +199,9 @@ internal sealed class RowLedger
         List<Snapshot.Difference> differences = present.DifferencesFrom(_rows);
         bool hasOtherWriter = _onlyWriter is (var connection, { } before)
             && Database.Dialect.VersionOfOthers(connection) is { } after && after != before;
-        Table? excess = WriteClaim.FindExcess(differences, _claims, Database.Dialect);
-        if ((excess ?? (hasOtherWriter ? differences.FirstOrDefault()?.Table : null)) is { } table)
+        Table? unexplained = WriteClaim.FindExcess(differences, _claims, Database.Dialect);
+        unexplained ??= hasOtherWriter ? differences.FirstOrDefault()?.Table : null;
+        if (unexplained is { } table)
         {
             throw Fail(table.Layout.Name is "" ? table.Sql : table.Layout.Name);
         }

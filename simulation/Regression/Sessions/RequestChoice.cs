@@ -53,13 +53,13 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
         }
 
         request = request with { Observed = observed };
-        bool isTarget = IsTarget(observed.Route);
-        if (isTarget)
+        bool isComparable = request.HasChanges || RealTimeTrials.ComparesOnlyResponses(observed.Route, observed.Calls);
+        if (IsTarget(observed.Route))
         {
-            isTarget = request.HasChanges || RealTimeTrials.ComparesOnlyResponses(observed.Route, observed.Calls);
-            _isCompared[observed.Route] = isTarget || _isCompared.GetValueOrDefault(observed.Route);
+            _isCompared[observed.Route] = isComparable || _isCompared.GetValueOrDefault(observed.Route);
         }
 
+        bool isTarget = isComparable && IsTarget(observed.Route);
         if (partnerRoute is null)
         {
             // Requests with the same calls would have the same trials.

@@ -61,7 +61,11 @@ internal sealed class RequestWatch : CallListener, IDisposable
 
     public override void OnEnded(object id, int? changedRows, int readRows) => _state.End(id, changedRows, readRows);
 
-    public override bool OnDriverWrite(DriverWrite write) => _driverWrites[write] = true;
+    public override bool OnDriverWrite(DriverWrite write)
+    {
+        _driverWrites.TryAdd(write, true);
+        return true;
+    }
 
     public List<ObservedCall> End()
     {
@@ -81,8 +85,11 @@ internal sealed class RequestWatch : CallListener, IDisposable
         {
             if (_state.Databases is not [])
             {
-                Obstacle ??= _driverWrites.Keys.Select(_state.RefusalOf).Order(StringComparer.Ordinal).LastOrDefault();
-                (Obstacle is null ? effects : null)?.CheckOriginal(_state);
+                Obstacle ??= _driverWrites.Keys.Select(_state.RefusalOf).OfType<string>().Min(StringComparer.Ordinal);
+                if (Obstacle is null)
+                {
+                    effects?.CheckOriginal(_state);
+                }
             }
 
             return Obstacle is null ? _state.Advance() : null;
