@@ -73,7 +73,10 @@ internal sealed class WriteReach(Catalog catalog)
             .SelectMany(name => catalog.Resolve(name.FullName.Split('.')))];
         string[] targets = written is not [] ? written
             : [.. tokens.Where(static token => token.IsName).SelectMany(token => catalog.Resolve(token.Parts()))];
-        bool isCounted = isDirect && !Array.Exists(tokens, static token => token.Is("TRUNCATE", "REPLACE"));
+
+        // The server reports only the rows of the outermost write, as in WITH moved AS (DELETE ...) INSERT ...
+        bool hasInnerWrite = Enumerable.Range(1, tokens.Length - 1).Any(i => tokens[i - 1].Is("(") && KindAt(tokens, i) != WriteKinds.None);
+        bool isCounted = isDirect && !hasInnerWrite && !Array.Exists(tokens, static token => token.Is("TRUNCATE", "REPLACE"));
         Array.ForEach(targets, target => Visit(target, kinds, isCounted));
         return targets is not [];
     }

@@ -124,6 +124,30 @@ public sealed class ReachTests(DatabaseServers servers)
         Assert.Contains("writes nothing", failure.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [Slow]
+    [InlineData(Provider.PostgreSql, "with s as (insert into shelf values (3) returning id) insert into book select 4, id from s")]
+    [InlineData(Provider.PostgreSql, "insert into book values (3, 1), (4, 1) on conflict (id) do update set shelf = 1")]
+    [InlineData(Provider.MariaDb, "insert into book values (3, 1), (4, 1) on duplicate key update shelf = 1")]
+    [InlineData(Provider.SqliteFile, "insert or replace into book values (3, 1), (4, 1)")]
+    [InlineData(Provider.SqliteFile, "delete from shelf where id = 1")]
+    [InlineData(Provider.SqliteFile, "update shelf set id = 3 where id = 1")]
+    public async Task A_statement_may_change_more_rows_than_it_reports(Provider provider, string statement)
+    {
+        (Shop shop, TestDatabase other) = await StartAsync(provider, statement, """
+            create table shelf (id int primary key); insert into shelf values (1), (2);
+            create table book (id int primary key, shelf int,
+              foreign key (shelf) references shelf (id) on delete set null on update cascade);
+            insert into book values (1, 1), (2, 1), (3, null)
+            """);
+        await using (shop)
+        await using (other)
+        {
+            Assert.Contains("trials of POST /custom", await shop.TryAsync("/custom"), StringComparison.Ordinal);
+            Assert.Equal(["1|1", "2|1", "3|null"], other.Run("select * from book"));
+        }
+    }
+
     [Fact]
     public async Task Reading_the_rows_does_not_abort_an_open_query_of_the_request()
     {
