@@ -263,7 +263,7 @@ test('a finding shows its requests, the rows that differ, and its code', () => i
     const marked = (await textsOf(page, '.marked')).join('\n');
     assert.match(marked, /FindAsync\(id\).*SaveChangesAsync.*app.MapPost/s);
     assert.doesNotMatch(marked, /app.Use/);
-    assert.match((await textsOf(page, '.command')).join('\n'), /Paste it into .*Trials.RunAsync\("POST \/shows.*;Copy$/s);
+    assert.match((await textsOf(page, '.command')).join('\n'), /Paste it into .*Trials.RunAsync\("POST \/shows.*; \/\*.*\*\/Copy$/s);
     assert.match(await page.textContent('#content'), /<img src=x/);
     assert.ok(await page.locator('html').evaluate(root => root.scrollWidth <= root.clientWidth));
 }));
