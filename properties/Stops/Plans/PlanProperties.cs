@@ -80,7 +80,7 @@ public sealed class PlanProperties
         });
     }
 
-    internal static PlanSubject SubjectOf(string name) => Subjects.Single(one => one.Scenario.Name == name);
+    private static PlanSubject SubjectOf(string name) => Subjects.Single(one => one.Scenario.Name == name);
 
     private static void Try(PlanSubject subject, int plans, Func<FailingCase, RunResult> run, Action<RunResult>? onResult = null)
     {

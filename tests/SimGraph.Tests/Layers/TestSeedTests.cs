@@ -26,7 +26,8 @@ public sealed class TestSeedTests
     public void No_test_draws_without_a_seed()
     {
         IEnumerable<string> folders = TestProjects.Select(static project => Path.GetDirectoryName(project)!);
-        string[] files = [.. folders.Append(RepositoryFiles.Find("tests", "Shared")).SelectMany(Sources)];
+        string[] linked = [RepositoryFiles.Find("tests", "Shared"), RepositoryFiles.Find("tests", "CoyoteHarness")];
+        string[] files = [.. folders.Concat(linked).SelectMany(Sources)];
         string[] found =
         [
             .. from file in files

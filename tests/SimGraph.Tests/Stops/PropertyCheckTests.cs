@@ -1,10 +1,10 @@
 using FsCheck;
 using FsCheck.Fluent;
+using SimGraph.Properties;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Stops;
-using SimGraph.Simulation.Suites;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Stops.Plans;
 using Xunit;
@@ -15,9 +15,6 @@ public sealed class PropertyCheckTests
 {
     private const int StepsMax = 1000;
     private const int Stages = 4;
-
-    public PropertyCheckTests() =>
-        Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session starts every test to list it, and these take no seeds");
 
     [Theory]
     [InlineData(20, 10)]
@@ -33,10 +30,15 @@ public sealed class PropertyCheckTests
     }
 
     [Theory, Slow]
-    [MemberData(nameof(PlanProperties.Names), MemberType = typeof(PlanProperties))]
+    [InlineData("cluster")]
+    [InlineData("fanout")]
+    [InlineData("backup")]
+    [InlineData("discovery")]
+    [InlineData("query")]
+    [InlineData("http")]
     public void Shrinking_ends_and_its_plans_run(string name)
     {
-        IPlannedScenario scenario = PlanProperties.SubjectOf(name).Scenario;
+        var scenario = (IPlannedScenario)ScenarioCatalog.All.Single(one => one.Name == name);
         Arbitrary<FailingCase> runs = PlannedRuns.Of(scenario, Profiles.Swarm);
         var request = new ScenarioRequest { Seed = 1, Profile = Profiles.Swarm };
         List<FailingCase> steps = [FailingCase.Of(1, scenario.Plan(request))];
