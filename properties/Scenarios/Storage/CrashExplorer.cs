@@ -62,7 +62,7 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
     {
         int each = Math.Max(4, limits.RecoveriesMax / points.Count);
         int chosen = Math.Min(limits.ChosenMax, each / 2);
-        foreach (CrashPoint point in points)
+        foreach (CrashPoint point in worlds.Sample(points, limits, share: 1.0 / limits.DepthMax))
         {
             worlds.Count("storage.crash-points");
             var patterns = new SurvivalPatterns(

@@ -1,6 +1,6 @@
-// For each kind of error, fails the first, second, third ... disk operation that it can affect, until the workload finishes without
-// reaching the failure. Later operations of a long workload are sampled. A crash or power loss follows soon after the failure, later, and
-// at the end of the run, and the disk must then meet the expectation. At the end, a second process also continues before the power fails.
+// For each kind of error, fails the first, second, third ... disk operation that it can affect, up to the number that an undisturbed
+// run has. Later operations of a long workload are sampled. A crash or power loss follows soon after the failure, later, and at the
+// end of the run, and the disk must then meet the expectation. At the end, a second process also continues before the power fails.
 // Each run starts on an empty disk or on one left by an interrupted workload, so that recovery operations fail too. What a recovery has
 // to repair differs from crash to crash, so the first operations also fail after each of several power losses that tore a write.
 
@@ -24,6 +24,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
 
     private const int TornDisksMax = 24;
     private const int RecoveryOperations = 2;
+    private const double RecoveryShare = 1.0 / 3;
 
     // Counts the interruption that produced the initial disk, if there was one.
     private int _faultsBefore;
@@ -53,35 +54,57 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
             (disk, adopted) = recording.CutOff(seed);
         }
 
-        foreach (DiskFaultKind kind in Kinds)
+        IStorageWorkload Continued()
         {
-            bool strikes = true;
-            int nth = 1;
-            for (int failures = 0; strikes && failures < limits.FailuresMax; failures++, nth += DrawDistance(kind, nth))
+            IStorageWorkload workload = create();
+            if (adopted is not null)
             {
-                IStorageWorkload workload = create();
-                if (adopted is not null)
-                {
-                    workload.Adopt(adopted);
-                }
-
-                if (!Fail(workload, create, disk, kind, nth, MomentsMax, out strikes))
-                {
-                    return;
-                }
+                workload.Adopt(adopted);
             }
 
-            if (!strikes)
+            return workload;
+        }
+
+        List<(DiskFaultKind Kind, int Nth)> failures = ListFailures(Continued(), disk);
+        double share = before is null ? 1 : 1 - RecoveryShare;
+        if (!worlds.HasEnded
+            && worlds.Sample(failures, limits, share).All(one => Fail(Continued(), create, disk, one.Kind, one.Nth, MomentsMax)))
+        {
+            worlds.Reached(UnharmedProbe);
+        }
+    }
+
+    // Runs the workload without a failure, to count the operations that each kind can affect.
+    private List<(DiskFaultKind Kind, int Nth)> ListFailures(IStorageWorkload workload, DiskSnapshot disk)
+    {
+        List<(DiskFaultKind Kind, int Nth)> failures = [];
+        worlds.Run(
+            new WorldSetting(disk, workload.RunAsync)
             {
-                worlds.Reached(UnharmedProbe);
-            }
+                FaultsBefore = _faultsBefore,
+                Script = async (_, machine, _) =>
+                {
+                    Array.ForEach(Kinds, kind => machine.Disk.FailAt(kind, long.MaxValue));
+                    await machine.Process!.Exited;
+                    failures.AddRange(Kinds.SelectMany(kind => FailuresOf(kind, machine.Disk.OpportunitiesOf(kind))));
+                },
+            },
+            () => new("without a failure", workload));
+        return failures;
+    }
+
+    private IEnumerable<(DiskFaultKind Kind, int Nth)> FailuresOf(DiskFaultKind kind, long operations)
+    {
+        for (int nth = 1, count = 0; nth <= operations && count < limits.FailuresMax; count++, nth += DrawDistance(kind, nth))
+        {
+            yield return (kind, nth);
         }
     }
 
     private bool FailRecoveries(Func<IStorageWorkload> create, Recording recording)
     {
         CrashPoint[] pending = [.. recording.Points.Where(static point => point.Disk.Pending > 0)];
-        for (int number = 0; number < Math.Min(TornDisksMax, 2 * pending.Length); number++)
+        foreach (int number in worlds.Sample([.. Enumerable.Range(0, Math.Min(TornDisksMax, 2 * pending.Length))], limits, RecoveryShare))
         {
             ulong drawn = Seeds.Derive(seed, ~(ulong)number);
             CrashPoint point = pending[drawn % (ulong)pending.Length];
@@ -92,7 +115,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                 DiskFaultKind kind = number % 2 == 0 ? DiskFaultKind.FailedFlush : Kinds[(drawn >> 32) % (ulong)Kinds.Length];
                 IStorageWorkload workload = create();
                 workload.Adopt(point.Expectation);
-                if (!Fail(workload, create, torn, kind, nth, momentsMax: 0, out _))
+                if (!Fail(workload, create, torn, kind, nth, momentsMax: 0))
                 {
                     return false;
                 }
@@ -106,8 +129,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
         1 + (int)(Seeds.Derive(seed, ((ulong)kind << 32) | (uint)nth) % (ulong)(1 + (nth / OneByOne)));
 
     private bool Fail(
-        IStorageWorkload workload, Func<IStorageWorkload> create, DiskSnapshot disk, DiskFaultKind kind, int nth, int momentsMax,
-        out bool strikes)
+        IStorageWorkload workload, Func<IStorageWorkload> create, DiskSnapshot disk, DiskFaultKind kind, int nth, int momentsMax)
     {
         var moments = new List<CrashPoint>();
         bool struck = false;
@@ -135,7 +157,6 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                 },
             },
             () => new($"with {kind} injected at eligible operation {nth}", workload));
-        strikes = struck;
         if (!continues || !struck)
         {
             return continues;

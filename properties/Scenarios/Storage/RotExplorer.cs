@@ -33,7 +33,7 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
         }
 
         long bytes = files.Sum(static file => file.Bytes);
-        for (int flip = 0; flip < limits.FlipsMax && bytes > 0; flip++)
+        foreach (int flip in worlds.Sample([.. Enumerable.Range(0, bytes > 0 ? limits.FlipsMax : 0)], limits))
         {
             ulong drawn = Seeds.Derive(seed, (ulong)flip);
             long place = (long)(drawn % (ulong)bytes);

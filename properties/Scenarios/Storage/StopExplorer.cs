@@ -44,8 +44,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
             _faultsBefore = 1;
         }
 
-        bool isReached = true;
-        for (int nth = 1, tried = 0; isReached && tried < limits.StopsMax; tried++)
+        IStorageWorkload Continued()
         {
             IStorageWorkload workload = create();
             if (adopted is not null)
@@ -53,13 +52,30 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                 workload.Adopt(adopted);
             }
 
-            if (!Stop(workload, disk, nth, out isReached))
+            return workload;
+        }
+
+        // This stop comes after the end of the workload, so its run only counts the operations.
+        if (!Stop(Continued(), disk, int.MaxValue, out int operations))
+        {
+            return;
+        }
+
+        foreach (int nth in worlds.Sample([.. MomentsUpTo(operations).Take(limits.StopsMax)], limits))
+        {
+            if (!Stop(Continued(), disk, nth, out _))
             {
                 return;
             }
+        }
+    }
 
-            // Try each of the first operations, which open the component, and sample the rest.
-            nth += nth < limits.StopsMax / 2 ? 1 : 1 + (int)(Seeds.Derive(seed, (ulong)nth) % 8);
+    // Each of the first operations, which open the component, and a sample of the rest.
+    private IEnumerable<int> MomentsUpTo(int operations)
+    {
+        for (int nth = 1; nth <= operations; nth += nth < limits.StopsMax / 2 ? 1 : 1 + (int)(Seeds.Derive(seed, (ulong)nth) % 8))
+        {
+            yield return nth;
         }
     }
 
@@ -74,10 +90,11 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
 
     private static string How(bool hangs) => hangs ? "when the disk began to hang" : $"{FullTime} after the disk became full";
 
-    private bool Stop(IStorageWorkload workload, DiskSnapshot disk, int nth, out bool isReached)
+    private bool Stop(IStorageWorkload workload, DiskSnapshot disk, int nth, out int operationsBefore)
     {
         CrashPoint? end = null;
         bool reached = false;
+        int operations = 0;
         bool hangs = Seeds.Derive(~seed, (ulong)nth) % 2 == 0;
         Machine? computer = null;
         bool continues = worlds.Run(
@@ -91,7 +108,6 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                 Script = async (_, machine, harness) =>
                 {
                     computer = machine;
-                    int operations = 0;
                     await Moments.WhenAsync(machine, () => reached |= ++operations == nth);
                     if (reached && !hangs)
                     {
@@ -104,8 +120,8 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                     end = worlds.Capture(operations, machine, workload.Expectation);
                 },
             },
-            () => new($"stop requested {How(hangs)}, at operation {nth}", workload));
-        isReached = reached;
+            () => new(reached ? $"stop requested {How(hangs)}, at operation {nth}" : "before any stop was requested", workload));
+        operationsBefore = operations;
         if (!continues || !reached)
         {
             return continues;

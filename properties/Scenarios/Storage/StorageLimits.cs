@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Shrinking;
 
 namespace SimGraph.Properties.Storage;
 
@@ -28,6 +29,10 @@ internal sealed record StorageLimits
 
     /// <summary>Flipped bits, one per opening.</summary>
     public required int FlipsMax { get; init; }
+
+    /// <summary>The <see cref="WorldSeries.Work"/> after which no further crash point, failure, stop or flipped bit is tried.</summary>
+    [KeptInShrinking]
+    public long WorkMax { get; init; } = WorldSeries.Unlimited;
 
     public static StorageLimits Of(string profile) => profile switch
     {

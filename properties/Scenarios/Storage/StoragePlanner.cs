@@ -6,8 +6,13 @@ namespace SimGraph.Properties.Storage;
 /// <summary>Draws the plan of a run of a storage scenario.</summary>
 internal sealed class StoragePlanner(IReadOnlyList<IStorageSubject> subjects, PlanChoices choices, string profile)
 {
+    /// <summary>About half a CPU second. Many different plans find more than all cases of a few long ones.</summary>
+    private const long WorkMax = 60_000;
+    private const int BrutalFactor = 8;
+
     private readonly PlanRandom _shape = new(choices, "storage.shape");
-    private readonly StorageLimits _limits = StorageLimits.Of(profile);
+    private readonly StorageLimits _limits =
+        StorageLimits.Of(profile) with { WorkMax = profile == Profiles.Brutal ? BrutalFactor * WorkMax : WorkMax };
 
     public StoragePlan Draw()
     {
@@ -38,10 +43,11 @@ internal sealed class StoragePlanner(IReadOnlyList<IStorageSubject> subjects, Pl
         }
     }
 
-    // Crash points need the most worlds per run, so the other modes are drawn more often than their share of the work.
+    // Crash points need the most worlds per run, so the other modes are drawn more often than their share of the work. With this
+    // name of the choice, the first five seeds have the five modes, so that even a short campaign tries them all.
     private StorageMode DrawMode() => profile == Profiles.Performance
         ? StorageMode.Lives
-        : _shape.Next(14) switch
+        : new PlanRandom(choices, "storage.run.explorer").Next(14) switch
         {
             < 2 => StorageMode.CrashPoints,
             < 5 => StorageMode.Failures,

@@ -1,6 +1,6 @@
 // The storage scenarios. Each seed is one plan (component, options, operations, mode), drawn from the run's choices and explored in as many
-// small worlds as the profile allows. With a listener, the run is executed twice: first without the listener, to find the world of
-// interest, then with it for that world and those that produced its disk.
+// small worlds as the profile allows. If its cases need more steps than that, a random sample of them runs. With a listener, the run is
+// executed twice: first without the listener, to find the world of interest, then with it for that world and those that produced its disk.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;

@@ -23,6 +23,13 @@ namespace SimGraph.Properties.Storage;
 internal sealed class WorldSeries(
     ScenarioRequest request, ulong seed, bool chancePoints, Func<long, bool> isShown, IReadOnlyList<DiskOrigin>? origins = null)
 {
+    public const long Unlimited = long.MaxValue;
+    public const string TriedCounter = "storage.cases-tried";
+    public const string LeftOutCounter = "storage.cases-left-out";
+
+    /// <summary>Building a world and its disk takes as long as this many steps.</summary>
+    private const int StepsPerWorld = 50;
+
     private const string MachineName = "storage";
 
     // Counts the faults that led to a violation, across the otherwise independent worlds.
@@ -44,6 +51,9 @@ internal sealed class WorldSeries(
     /// <summary>The number of worlds that have run.</summary>
     public long Worlds { get; private set; }
 
+    /// <summary>The cost of these worlds, in steps. Unlike a time, it is the same on every machine.</summary>
+    public long Work => _steps + (Worlds * StepsPerWorld);
+
     /// <summary>The number of the newest world in which the workload ran; later worlds only check its disk.</summary>
     public long LastWorkload { get; private set; }
 
@@ -63,6 +73,26 @@ internal sealed class WorldSeries(
 
     /// <summary>Marks a probe as reached.</summary>
     public void Reached(string probe) => AddProbe(probe, new ProbeCount(ProbeKind.Reachable, 1, 1));
+
+    /// <summary>
+    /// Yields cases until their worlds have used a part of the limit, and counts the rest. The order is random, so that the end of a long
+    /// workload is tried as often as its beginning. Without a limit, it yields all cases in their order.
+    /// </summary>
+    public IEnumerable<T> Sample<T>(IReadOnlyList<T> cases, StorageLimits limits, double share = 1)
+    {
+        long begun = Work;
+        ulong key = Seeds.Derive(~seed, (ulong)Worlds);
+        IEnumerable<int> order = Enumerable.Range(0, cases.Count);
+        foreach (int index in limits.WorkMax == Unlimited ? order : order.OrderBy(place => Seeds.Derive(key, (ulong)place)))
+        {
+            bool isTried = Work - begun <= limits.WorkMax * share;
+            Count(isTried ? TriedCounter : LeftOutCounter);
+            if (isTried)
+            {
+                yield return cases[index];
+            }
+        }
+    }
 
     /// <summary>Saves the present moment of the running world.</summary>
     public CrashPoint Capture(int number, Machine machine, object expectation)
