@@ -13,6 +13,11 @@ internal sealed class SessionGaps(
     /// <summary>With fewer runs, even a bug that fails one run in ten is missed in more than about 5 % of the sessions.</summary>
     private const int RunsMin = 30;
 
+    private const int ProbeWidth = 120;
+
+    /// <summary>The required probes that too few runs have tried to reach.</summary>
+    public IReadOnlyList<ProbeGap> Probes { get; init; } = [];
+
     /// <summary>The verdict of a valid session without failures.</summary>
     public string Verdict
     {
@@ -46,6 +51,12 @@ internal sealed class SessionGaps(
         if (brief is not [])
         {
             yield return $"Fewer than {RunsMin} runs: {string.Join(", ", brief)}.";
+        }
+
+        string[] probes = [.. Probes.SelectMany(static gap => gap.Probes.Select(probe => $"{probe} in {gap.Scenario}"))];
+        foreach (string list in WrappedList.Lines(probes, ProbeWidth, linesMax: 1))
+        {
+            yield return $"Required probes that no run has hit yet: {list}.";
         }
     }
 

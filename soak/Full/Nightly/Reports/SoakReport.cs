@@ -38,6 +38,8 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
         { Failure: not null } => "Incomplete",
         _ when Totals.Sum(static total => total.Runs) == 0 => "Invalid: no run was completed",
         { Results.UnmetPremises: { } unmet } when !Reasons.Any() => $"Inconclusive: {unmet}",
+        _ when !Reasons.Any() && Results.ProbeGaps.Where(IsOverdue).Select(Describe).ToArray() is [_, ..] gaps =>
+            $"Inconclusive: required, and never hit: {string.Join("; ", gaps)}. These situations were not tested",
         _ => null,
     };
 
@@ -72,7 +74,10 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
 
     private CommandFailure? Failure { get; init; }
 
-    private SessionGaps Gaps => new(Totals, [.. Options.OmittedSuites, .. Scenarios.Select(static one => one.Name)], [.. ChosenTests]);
+    private SessionGaps Gaps => new(Totals, [.. Options.OmittedSuites, .. Scenarios.Select(static one => one.Name)], [.. ChosenTests])
+    {
+        Probes = [.. Results.ProbeGaps.Where(gap => !IsOverdue(gap))],
+    };
 
     private IEnumerable<(string Suite, string Test)> ChosenTests =>
         from program in Programs.Suites
@@ -126,6 +131,12 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
             ? $"What led to it when it was new:\n{failure.Diagnosis.Events}\n\n" : "";
         return SafeText.Of($"{failure.Class}: {failure.Message}\n\n{events}Reproduce: {command}{schedule}");
     }
+
+    private static string Describe(ProbeGap gap) =>
+        SafeText.Of($"{string.Join(", ", gap.Probes)} in {Quantity.Count(gap.Seeds, "run")} of {gap.Scenario}");
+
+    // The same threshold as that of a single campaign.
+    private bool IsOverdue(ProbeGap gap) => Scenarios.Any(one => one.Name == gap.Scenario && gap.Seeds >= one.RunsForProbes);
 
     private bool HasRun(TestSuite suite) => Totals.Any(total => total.Scenario == suite.Name);
 

@@ -22,6 +22,9 @@ internal sealed record SessionResults
     /// <summary>See <see cref="SoakHistory.ProbesMissed"/>.</summary>
     public IReadOnlyList<IGrouping<string, string>> ProbesMissed { get; init; } = [];
 
+    /// <summary>See <see cref="SoakHistory.ProbeGaps"/>.</summary>
+    public IReadOnlyList<ProbeGap> ProbeGaps { get; init; } = [];
+
     /// <summary>Adds turns that these results do not include yet.</summary>
     public SessionResults Plus(IReadOnlyList<(Turn Turn, TurnResult Result)> turns, string revision)
     {

@@ -70,6 +70,24 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
         .Query("SELECT scenario, name FROM probe WHERE session = @p0 GROUP BY scenario, name HAVING max(hit) = 0 ORDER BY 1, 2", session)
         .Where(static row => !Premises.Includes((string)row[1])).ToLookup(static row => (string)row[0], static row => (string)row[1]);
 
+    /// <summary>The required probes that this session has missed, and that no other session of its build has hit either.</summary>
+    public List<ProbeGap> ProbeGaps()
+    {
+        HashSet<(string, string)> hit =
+        [
+            .. database
+                .Query("SELECT scenario, name FROM probe p JOIN build b ON b.session = p.session WHERE b.id = @p0 AND hit = 1", build)
+                .Select(static row => ((string)row[0], (string)row[1])),
+        ];
+        return
+        [
+            .. from missed in ProbesMissed()
+               let probes = missed.Where(probe => !hit.Contains((missed.Key, probe))).ToArray()
+               where probes.Length > 0
+               select new ProbeGap(missed.Key, probes, SeedsOfBuild(missed.Key)),
+        ];
+    }
+
     /// <summary>The <see cref="Premises"/> that no run of this session has met, or null. They are stored as probes.</summary>
     public string? UnmetPremises() => Premises.ShortcomingOf(database.Query("SELECT name, hit FROM probe WHERE session = @p0", session)
         .Select(static row => KeyValuePair.Create((string)row[0], (long)row[1])));
@@ -127,6 +145,25 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
                 .Select(occurrences =>
                     WithDiagnosis(verdicts.Of(occurrences), occurrences.MinBy(static one => one.Session.Started).Failure)),
         ];
+    }
+
+    // Merged files may have explored the same seeds, which count once.
+    private long SeedsOfBuild(string scenario)
+    {
+        List<object[]> turns = database.Query(
+            """
+            SELECT t.first_seed, t.first_seed + t.runs FROM turn t JOIN build b ON b.session = t.session
+            WHERE b.id = @p0 AND t.scenario = @p1 AND t.profile = @p2 AND t.explores = 1 ORDER BY 1
+            """,
+            build, scenario, Profiles.Swarm);
+        long seeds = 0, counted = long.MinValue;
+        foreach ((long first, long end) in turns.Select(static row => ((long)row[0], (long)row[1])))
+        {
+            seeds += Math.Max(0, end - Math.Max(first, counted));
+            counted = Math.Max(counted, end);
+        }
+
+        return seeds;
     }
 
     private Dictionary<string, SessionInfo> SessionsById() => database.Query(

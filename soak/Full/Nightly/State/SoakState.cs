@@ -84,8 +84,13 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
         Known = new SessionResults { Failures = History.Failures(), Totals = History.Scenarios(), Canary = History.Canary() };
 
     /// <summary>Also reads what only the final report needs.</summary>
-    public SessionResults ReadAll() =>
-        Read() with { UnmetPremises = History.UnmetPremises(), Sessions = History.Sessions(), ProbesMissed = [.. History.ProbesMissed()] };
+    public SessionResults ReadAll() => Read() with
+    {
+        UnmetPremises = History.UnmetPremises(),
+        Sessions = History.Sessions(),
+        ProbesMissed = [.. History.ProbesMissed()],
+        ProbeGaps = History.ProbeGaps(),
+    };
 
     /// <summary>Records that the session judges a change.</summary>
     public void MarkAsChange() => database.TryInsert("change_session", session);

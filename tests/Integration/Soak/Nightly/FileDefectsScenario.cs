@@ -13,7 +13,10 @@ public sealed class FileDefectsScenario : IScenario
 
     public string Description => "for tests: the file N.defect breaks the seeds that end with the digit N";
 
-    public IReadOnlyList<string> RequiredProbes => ["test.never"];
+    public IReadOnlyList<string> RequiredProbes => File.Exists("1.defect") ? ["test.never"] : [];
+
+    // The number of runs in a turn depends on the machine, and must not decide a verdict.
+    public long RunsForProbes => long.MaxValue;
 
     public ScenarioOutcome Run(ScenarioRequest request)
     {
