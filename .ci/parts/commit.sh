@@ -105,15 +105,10 @@ planted_defects_apply() {
 # explore NAME SECONDS OPTION...
 explore() { step "explore $1" "${simgraph[@]}" run --time "$2s" --from "$seed" "${@:3}"; }
 
+# The table in properties/Scenarios/ScenarioMix.cs divides the time among the scenarios.
 explore_scenarios() {
     local factor=$1
-    explore swarm $((6 * factor))
-    explore brutal $((3 * factor)) --profile brutal
-    explore fanout $((3 * factor)) --scenario fanout
-    explore query $((2 * factor)) --scenario query
-    explore discovery $((2 * factor)) --scenario discovery
-    explore backup $((2 * factor)) --scenario backup
-    explore primitives "$factor" --scenario primitives
-    step "soak" "${simgraph[@]}" soak --change --time "$((4 * factor))s" --scenario http --scenario consensus \
-        --state "$work/soak-$factor.db"
+    explore swarm $((15 * factor))
+    explore brutal $((4 * factor)) --profile brutal
+    step "soak" "${simgraph[@]}" soak --change --time "$((4 * factor))s" --state "$work/soak-$factor.db"
 }

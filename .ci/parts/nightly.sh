@@ -4,8 +4,7 @@
 
 nightly_exploration() {
     prepare
-    explore_scenarios 8
-    explore storage 16 --scenario storage
+    explore_scenarios 9
     step "kills" env SIMGRAPH_KILLS=200 dotnet "tests/Integration/$built/SimGraph.Integration.Tests.dll" -class '*.KillTests'
     step "coverage" "${simgraph[@]}" coverage --known properties/unexercised.txt
 }

@@ -6,6 +6,7 @@ using System.CommandLine.Parsing;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak;
 
@@ -48,12 +49,13 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
 
     internal RootCommand Build()
     {
+        WeightedScenario[] mix = WeightedScenario.Select(edition.Mix, scenarios);
         List<(Command Command, Example[] Examples)> commands =
         [
             (DemoCommand.Create(terminal), DemoCommand.Examples),
             (TestCommand.Create(terminal), TestCommand.Examples),
-            (RunCommand.Create(scenarios, terminal), RunCommand.Examples),
-            (ExploreCommand.Create(scenarios, terminal), ExploreCommand.Examples),
+            (RunCommand.Create(scenarios, mix, terminal), RunCommand.Examples),
+            (ExploreCommand.Create(scenarios, mix, terminal), ExploreCommand.Examples),
             (GuideCommand.Create(scenarios, terminal), GuideCommand.Examples),
             (ReproCommand.Create(scenarios, edition, terminal), ReproCommand.Examples),
             (HostCommand.Create(edition, terminal), HostCommand.Examples),

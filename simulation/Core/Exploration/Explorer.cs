@@ -1,6 +1,9 @@
 // Runs many cases on many threads. Each run is single-threaded and owns its thread from start to finish, so the threads share only the
 // queue and the counters, under one lock. The calling thread supervises them: it ends the campaign on time, aborts runs that must stop, and
 // does not wait for a run that loops forever within a step. Such a background thread is abandoned, and the campaign fails with its seed.
+//
+// Several scenarios share a campaign run by run: a free thread takes the one that has had the least of its share. Turns of one scenario at
+// a time would leave threads idle at the end of each turn, and would compile the scenarios one after the other.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Faults;
@@ -14,15 +17,11 @@ public sealed class Explorer
     private static readonly TimeSpan WatchInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly object _gate = new();
-    private readonly IScenario _scenario;
+    private readonly IReadOnlyList<CampaignPart> _parts;
     private readonly ExplorerOptions _options;
-    private readonly CaseRunner _runner;
-    private readonly CaseQueue _queue;
-    private readonly CampaignArtifacts _artifacts;
-    private readonly CampaignFold _fold;
     private readonly Stopwatch _clock = new();
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
-    private readonly List<CampaignRun> _running = [];
+    private readonly List<(CampaignRun Run, CampaignPart Part)> _running = [];
     private SearchClock? _searchClock;
     private ulong _lastSeed;
     private long _runs;
@@ -30,6 +29,7 @@ public sealed class Explorer
     private long _faults;
     private long _violations;
     private TimeSpan _virtualTime;
+    private TimeSpan _chargedUntil;
     private bool _closed;
 
     /// <param name="scenario">The scenario to run.</param>
@@ -41,17 +41,16 @@ public sealed class Explorer
 
     /// <summary>Runs the cases of a source in place of consecutive seeds. <see cref="ExplorerOptions.Seeds"/> limits them.</summary>
     internal Explorer(IScenario scenario, ExplorerOptions options, ICaseSource? source)
+        : this([new CampaignPart(scenario, options, source)], options)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(options);
-        options.Validate();
-        _scenario = scenario;
+    }
+
+    /// <summary>Runs several scenarios within the same limits of time. They start in this order, and each gets at least one run.</summary>
+    internal Explorer(IReadOnlyList<CampaignPart> parts, ExplorerOptions options)
+    {
+        _parts = parts;
         _options = options;
         _lastSeed = options.FromSeed;
-        _runner = new CaseRunner(scenario, options);
-        _artifacts = new CampaignArtifacts(scenario, options);
-        _fold = new CampaignFold(scenario, options, _artifacts);
-        _queue = new CaseQueue(source ?? new SeedSource(options.FromSeed, options.Sweeps), _fold, options);
     }
 
     /// <summary>The current progress. May be read on any thread.</summary>
@@ -80,8 +79,17 @@ public sealed class Explorer
     /// <summary>Called on the thread of <see cref="Run"/> at short intervals and after the last run, while the source is idle.</summary>
     internal Action? Watcher { get; init; }
 
+    private bool IsMix => _parts.Count > 1;
+
+    private bool HasFailed => _parts.Any(static part => part.HasFailed);
+
+    private bool IsStartingUp => _parts.Any(static part => !part.HasCompletedRun);
+
     /// <summary>Runs the campaign to its end. Cancellation ends it promptly and returns a report of the work so far.</summary>
-    public CampaignReport Run(CancellationToken cancellation)
+    public CampaignReport Run(CancellationToken cancellation) => RunParts(cancellation).Single();
+
+    /// <summary>Returns a report for each part. Their times add up to those of the campaign.</summary>
+    internal CampaignReport[] RunParts(CancellationToken cancellation)
     {
         if (_clock.IsRunning)
         {
@@ -112,20 +120,21 @@ public sealed class Explorer
         }
 
         threads.ThrowIfFailed();
-        _queue.Finish();
-        CampaignReport report = _fold.Report(_clock.Elapsed, cpu.Elapsed, cancellation.IsCancellationRequested);
-        return _artifacts.SaveAll(report, cancellation);
+        (TimeSpan wallTime, TimeSpan cpuTime) = (_clock.Elapsed, cpu.Elapsed);
+        long charged = _parts.Sum(static part => part.CpuTime.Ticks);
+        double ShareOf(CampaignPart part) => charged == 0 ? 1.0 / _parts.Count : (double)part.CpuTime.Ticks / charged;
+        return [.. _parts.Select(part => part.Finish(wallTime * ShareOf(part), cpuTime * ShareOf(part), cancellation))];
     }
 
     private bool RunNext(CpuClock cpu, CancellationToken cancellation)
     {
         using var abort = new CancellationTokenSource();
-        if (Begin(abort, cpu, cancellation) is not { } run)
+        if (Begin(abort, cpu, cancellation) is not var (run, part))
         {
             return false;
         }
 
-        RunDigest digest = _runner.Run(run.Case, abort.Token);
+        RunDigest digest = part.Runner.Run(run.Case, abort.Token);
 
         // Ctrl-C in a terminal also ends builds and the processes of hosted runs.
         bool isOwnTrouble = digest is { Exception: not null } or { Violation.Class: ViolationClass.Harness };
@@ -136,23 +145,28 @@ public sealed class Explorer
 
         lock (_gate)
         {
-            return Complete(run, digest.Unfinished && run.IsTooLong ? TooLong(digest.Case) : digest);
+            Charge(cpu);
+            return Complete(run, part, digest.Unfinished && run.IsTooLong ? TooLong(digest.Case) : digest);
         }
     }
 
     /// <summary>Waits for the next case. Returns null if there will be none.</summary>
-    private CampaignRun? Begin(CancellationTokenSource abort, CpuClock cpu, CancellationToken cancellation)
+    private (CampaignRun Run, CampaignPart Part)? Begin(CancellationTokenSource abort, CpuClock cpu, CancellationToken cancellation)
     {
         lock (_gate)
         {
-            while (!_closed && !cancellation.IsCancellationRequested && !_queue.HasEnded && !IsTimeUp(cpu, TimeSpan.Zero))
+            while (!_closed && !cancellation.IsCancellationRequested && !HasFailed && OpenParts(cpu) is [_, ..] open)
             {
-                if (_queue.Take() is { } run)
+                foreach (CampaignPart part in open)
                 {
-                    (run.Thread, run.Abort, run.Limit) = (Thread.CurrentThread, abort, new WorkLimit(_options.RunTimeMax));
-                    _running.Add(run);
-                    _lastSeed = Math.Max(_lastSeed, run.Case.Seed);
-                    return run;
+                    if (part.Queue.Take() is { } run)
+                    {
+                        (run.Thread, run.Abort, run.Limit) = (Thread.CurrentThread, abort, new WorkLimit(_options.RunTimeMax));
+                        part.HasStarted = true;
+                        _running.Add((run, part));
+                        _lastSeed = Math.Max(_lastSeed, run.Case.Seed);
+                        return (run, part);
+                    }
                 }
 
                 if (_running.Count == 0)
@@ -167,22 +181,61 @@ public sealed class Explorer
         }
     }
 
-    /// <summary>Returns false if the run has been abandoned.</summary>
-    private bool Complete(CampaignRun run, RunDigest digest)
+    /// <summary>The parts that may start a run, in the order of their claims.</summary>
+    private CampaignPart[] OpenParts(CpuClock cpu)
     {
-        if (!_running.Remove(run))
+        Charge(cpu);
+        bool hasTime = !IsTimeUp(cpu, TimeSpan.Zero);
+        return
+        [
+            .. _parts.Where(part => !part.Queue.HasEnded && (hasTime || (IsMix && !part.HasStarted)))
+                .OrderBy(static part => (part.HasStarted, part.UsedPerWeight)),
+        ];
+    }
+
+    /// <summary>Divides the latest CPU time equally among the runs in progress. .NET has no portable clock for a thread.</summary>
+    private void Charge(CpuClock cpu)
+    {
+        if (!IsMix)
+        {
+            return;
+        }
+
+        TimeSpan now = cpu.Elapsed;
+        foreach ((_, CampaignPart part) in _running)
+        {
+            part.CpuTime += (now - _chargedUntil) / _running.Count;
+        }
+
+        _chargedUntil = now;
+    }
+
+    /// <summary>Returns false if the run has been abandoned.</summary>
+    private bool Complete(CampaignRun run, CampaignPart part, RunDigest digest)
+    {
+        if (!_running.Remove((run, part)))
         {
             return false;
         }
 
-        _searchClock!.EndStartUp();
-        Count(digest);
-        _queue.Complete(run, digest);
+        part.CountCompletedRun();
+        if (!IsStartingUp)
+        {
+            _searchClock!.EndStartUp();
+        }
+
+        // One defect often fails several scenarios, and the first report is enough.
+        if (part.HasFailed || !HasFailed)
+        {
+            Count(digest, part.Options);
+            part.Queue.Complete(run, digest);
+        }
+
         Monitor.PulseAll(_gate);
         return true;
     }
 
-    private void Count(RunDigest run)
+    private void Count(RunDigest run, ExplorerOptions options)
     {
         if (run.Unfinished)
         {
@@ -190,7 +243,7 @@ public sealed class Explorer
         }
 
         _runs += run.IsSweep ? 0 : 1;
-        _violations += run.Violation is null || _options.Accepts(run.Violation) ? 0 : 1;
+        _violations += run.Violation is null || options.Accepts(run.Violation) ? 0 : 1;
         if (run.Result is { } result)
         {
             _steps += result.Steps + Math.Max(0, run.RepeatedSteps);
@@ -210,8 +263,10 @@ public sealed class Explorer
     {
         lock (_gate)
         {
-            _closed |= cancellation.IsCancellationRequested || threads.HasFailed || IsTimeUp(cpu, _options.Grace);
-            foreach (CampaignRun run in _running.ToArray())
+            // Compiling all scenarios of a mix can take longer than a short limit.
+            TimeSpan grace = _options.Grace + (IsMix && IsStartingUp && !HasFailed ? _options.StartUpMax : TimeSpan.Zero);
+            _closed |= cancellation.IsCancellationRequested || threads.HasFailed || IsTimeUp(cpu, grace);
+            foreach ((CampaignRun run, CampaignPart part) in _running.ToArray())
             {
                 bool isLate = run.Limit!.IsReached();
                 if (!run.Abort!.IsCancellationRequested && (_closed || isLate))
@@ -222,7 +277,7 @@ public sealed class Explorer
                 else if (isLate)
                 {
                     threads.Abandon(run.Thread!);
-                    Complete(run, new RunDigest(run.Case) { Violation = EndlessStep.Violation });
+                    Complete(run, part, new RunDigest(run.Case) { Violation = EndlessStep.Violation });
                 }
             }
 
@@ -236,7 +291,7 @@ public sealed class Explorer
         lock (_gate)
         {
             _closed = true;
-            _running.ForEach(static run => run.Abort!.Cancel());
+            _running.ForEach(static one => one.Run.Abort!.Cancel());
         }
     }
 

@@ -8,87 +8,101 @@ using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>What a command does around its campaigns, whatever their cases are: baseline, reports of failures, and result files.</summary>
+/// <summary>What a command does around its campaign, whatever the cases are: baseline, reports of failures, and result files.</summary>
 internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, ReportOptions reporting, Terminal terminal)
 {
-    private SearchResults _results = new([], TimeSpan.Zero);
-    private CampaignReport? _decisive;
-
     public bool IsVerbose => reporting.IsVerbose;
 
-    /// <summary>The exit code and the summary are those of the first campaign with a violation, or else of the last one.</summary>
-    public int ExitCode => _decisive!.ExitCode;
+    /// <summary>That of the concluded campaign.</summary>
+    public int ExitCode { get; private set; }
 
     /// <param name="scenario">The scenario.</param>
     /// <param name="options">The limits.</param>
     /// <param name="explore">Runs the campaign, and prints its figures.</param>
-    public CampaignReport Run(IScenario scenario, ExplorerOptions options, Func<ExplorerOptions, CampaignReport> explore)
+    public void Run(IScenario scenario, ExplorerOptions options, Func<ExplorerOptions, CampaignReport> explore) =>
+        Conclude(new MixReport([(scenario, explore(WithBaseline(scenario, options)))]), options);
+
+    // A failure of the harness says nothing about the system.
+    public ExplorerOptions WithBaseline(IScenario scenario, ExplorerOptions options) =>
+        baseline is { Baseline.IsEmpty: true, Updates: false } ? options
+            : options with { Accepts = found => found.Class != ViolationClass.Harness && IsAccepted(Finding.Of(found, scenario.Name)) };
+
+    /// <summary>Explains the failures of a campaign that has ended, and writes the result files.</summary>
+    public void Conclude(MixReport found, ExplorerOptions options)
     {
-        Finding FindingOf(Violation found) => Finding.Of(found, scenario.Name);
-
-        // A failure of the harness says nothing about the system.
-        bool Accepts(Violation found) => found.Class != ViolationClass.Harness && IsAccepted(FindingOf(found));
-
-        CampaignReport report = explore(baseline is { Baseline.IsEmpty: true, Updates: false } ? options
-            : options with { Accepts = Accepts });
-        Finding[] known =
-            [.. report.Accepted.Select(group => FindingOf(group.First)), .. report.Races.Select(static seen => Finding.Of(seen.Race))];
-        report = report with { Races = [.. report.Races.Where(seen => !IsAccepted(Finding.Of(seen.Race)))] };
-        if (_decisive is not { Violations.Count: > 0 })
-        {
-            _decisive = report;
-            files.Publish(RunSummary.Option, RunSummary.Of(report, options).ToJson);
-        }
+        Finding[] known = [.. found.Reports.SelectMany(KnownFindingsOf)];
+        var mix = new MixReport([.. found.Parts.Select(part => (part.Scenario, WithoutAcceptedRaces(part.Report)))]);
+        int accepted = known.Length - mix.Reports.Sum(static report => report.Races.Count);
+        ExitCode = mix.Decisive.ExitCode;
+        files.Publish(RunSummary.Option, RunSummary.Of(mix, options).ToJson);
 
         // Shrinking takes a while, and a second Ctrl-C ends the process at once, so the files first get the findings without stories.
-        int accepted = known.Length - report.Races.Count;
-        var reports = new FailureReports(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs };
-        if (report.Violations.Count > 0)
+        FailureReports ReportsOf(IScenario scenario) => new(scenario, options.Profile, reporting, terminal) { Jobs = options.Jobs };
+        if (mix.Decisive.Violations is not [])
         {
-            files.Publish(ResultsWith(scenario, report, reports.WithoutStories(report), accepted));
+            files.Publish(ResultsOf(mix, (scenario, report) => ReportsOf(scenario).WithoutStories(report), accepted));
         }
 
-        _results = ResultsWith(scenario, report, reports.Write(report), accepted);
-        files.Publish(_results);
-        RaceView.Write(report, IsVerbose, terminal);
+        files.Publish(ResultsOf(mix, (scenario, report) => ReportsOf(scenario).Write(report), accepted));
+        foreach (CampaignReport report in mix.Reports)
+        {
+            RaceView.Write(report, IsVerbose, terminal);
+        }
+
         baseline.Update(known, terminal.Out);
+        string[] subjects = [Finding.AnySubject, .. mix.Parts.Select(static part => part.Scenario.Name)];
         IEnumerable<BaselineLine> unused = baseline.Baseline.Unused(known, usedTables: [])
-            .Where(line => line.Suite == Finding.Simulation && (line.Subject == scenario.Name || line.Subject == Finding.AnySubject));
+            .Where(line => line.Suite == Finding.Simulation && subjects.Contains(line.Subject));
         baseline.Baseline.DescribeUnused(unused).ForEach(terminal.Out.WriteLine);
-        return report;
     }
+
+    private static IEnumerable<Finding> KnownFindingsOf(CampaignReport report) => report.Accepted
+        .Select(group => Finding.Of(group.First, report.Scenario)).Concat(report.Races.Select(static seen => Finding.Of(seen.Race)));
+
+    private CampaignReport WithoutAcceptedRaces(CampaignReport report) =>
+        report with { Races = [.. report.Races.Where(seen => !IsAccepted(Finding.Of(seen.Race)))] };
 
     private bool IsAccepted(Finding finding) => baseline.Updates || baseline.Baseline.Accepts(finding);
 
-    private SearchResults ResultsWith(IScenario scenario, CampaignReport report, IReadOnlyList<Finding> failures, int accepted)
+    private static SearchResults ResultsOf(MixReport mix, Func<IScenario, CampaignReport, IReadOnlyList<Finding>> failuresOf, int accepted)
     {
-        IEnumerable<Finding> races = report.Races.Select(static seen => Finding.Of(seen.Race) with
+        List<ResultRow> rows = [];
+        List<Finding> findings = [];
+        foreach ((IScenario scenario, CampaignReport report) in mix.Parts)
         {
-            Heading = $"warning: {seen.Race.Machine} has a data race on {seen.Race.Subject}",
-            Story = [.. seen.Race.Lines(), $"First in {seen.First.Describe()}."],
-        });
-        string runs = $"{report.Scenario}, profile {report.Profile}: {Quantity.Count(report.Runs + report.Sweeps, "run")}.";
-        string[] missed = report.RequiredProbesMissed.Count == 0 ? []
-            : [$"Not checked, because no run reached them: {string.Join(", ", report.RequiredProbesMissed)}."];
-        IEnumerable<string> schedules = report.Schedules?.Sentences() ?? [];
-        string[] gaps = [.. RunGaps.Sentences(report.Counters).Except(_results.Gaps)];
+            IReadOnlyList<Finding> failures = failuresOf(scenario, report);
+            rows.Add(RowOf(report, failures, mix.IsInconclusive(report) ? report.Shortcoming : null));
+            findings.AddRange(failures.Concat(RacesOf(report)).Select(new ScenarioSources(scenario).Locate));
+        }
 
-        // An earlier campaign that was too short for a conclusion no longer decides the result.
-        IEnumerable<ResultRow> earlier = _results.Rows.Select(row => ReferenceEquals(report, _decisive) ? row with { Failures = [] } : row);
-        ResultRow[] rows = [.. earlier, RowOf(report, failures), .. gaps.Select(ResultRow.OfGap)];
-        return new SearchResults(rows, _results.Elapsed + report.WallTime)
+        string[] gaps = [.. mix.Reports.SelectMany(static report => RunGaps.Sentences(report.Counters)).Distinct()];
+        var elapsed = new TimeSpan(mix.Reports.Sum(static report => report.WallTime.Ticks));
+        return new SearchResults([.. rows, .. gaps.Select(ResultRow.OfGap)], elapsed)
         {
-            Gaps = [.. _results.Gaps, .. gaps],
-            Findings = [.. _results.Findings, .. failures.Concat(races).Select(new ScenarioSources(scenario).Locate)],
-            Accepted = _results.Accepted + accepted,
-            Shortcoming = _decisive!.Interrupted ? "interrupted" : _decisive.Shortcoming,
-            Summary = [.. _results.Summary, runs, .. schedules, .. ExerciseText.Sentences(report.CountersAndFaults()), .. missed],
+            Gaps = gaps,
+            Findings = findings,
+            Accepted = accepted,
+            Shortcoming = mix.Decisive.Interrupted ? "interrupted" : mix.Shortcoming,
+            Summary = [.. mix.Reports.SelectMany(SentencesOf)],
         };
     }
 
-    private ResultRow RowOf(CampaignReport report, IReadOnlyList<Finding> failures)
+    private static IEnumerable<Finding> RacesOf(CampaignReport report) => report.Races.Select(static seen => Finding.Of(seen.Race) with
     {
-        string? shortcoming = ReferenceEquals(report, _decisive) && !report.Interrupted ? report.Shortcoming : null;
+        Heading = $"warning: {seen.Race.Machine} has a data race on {seen.Race.Subject}",
+        Story = [.. seen.Race.Lines(), $"First in {seen.First.Describe()}."],
+    });
+
+    private static IEnumerable<string> SentencesOf(CampaignReport report)
+    {
+        string runs = $"{report.Scenario}, profile {report.Profile}: {Quantity.Count(report.Runs + report.Sweeps, "run")}.";
+        string[] missed = report.RequiredProbesMissed.Count == 0 ? []
+            : [$"Not checked, because no run reached them: {string.Join(", ", report.RequiredProbesMissed)}."];
+        return [runs, .. report.Schedules?.Sentences() ?? [], .. ExerciseText.Sentences(report.CountersAndFaults()), .. missed];
+    }
+
+    private static ResultRow RowOf(CampaignReport report, IReadOnlyList<Finding> failures, string? shortcoming)
+    {
         return new ResultRow(Finding.Simulation, report.Scenario, report.Profile, report.WallTime)
         {
             Failures = failures is [] && shortcoming is not null ? [new("inconclusive", shortcoming, shortcoming)]

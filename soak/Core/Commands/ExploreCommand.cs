@@ -2,6 +2,7 @@ using System.CommandLine;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Strategies;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 
@@ -12,7 +13,8 @@ internal static class ExploreCommand
 
     private const string Description =
         "Lets a strategy choose the order of tasks, and reports which strategy found which violation (docs/reference/testing.md). "
-            + "Seeds decide faults and delays. Exit codes are those of `run`.";
+            + "Seeds decide faults and delays. Exit codes and default scenarios are those of `run`; dfs alone, or with a bound, "
+            + "explores `cluster`.";
 
     public static Example[] Examples { get; } =
     [
@@ -21,7 +23,7 @@ internal static class ExploreCommand
         new("simgraph explore --strategy pct --depth 2 --scenario mailboxes --seeds 1000", "a thousand runs"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
+    public static Command Create(IReadOnlyList<IScenario> scenarios, IReadOnlyList<WeightedScenario> mix, Terminal terminal)
     {
         var strategy = new StrategyArguments(StrategyCatalog.Names);
         strategy.Strategy.DefaultValueFactory = static _ => StrategyCatalog.Portfolio;
@@ -50,11 +52,22 @@ internal static class ExploreCommand
                 throw new UsageException($"--preemptions is a bound of dfs, and the strategy is {name}: pass --strategy dfs");
             }
 
-            IReadOnlyList<IStrategy> strategies =
+            IReadOnlyList<IStrategy> CreateStrategies() =>
                 StrategyCatalog.CreateAll(name, strategy.BoundsOf(parsed) with { DecisionsMax = parsed.GetValue(decisions) }, bound);
+            IReadOnlyList<IStrategy> strategies = CreateStrategies();
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
             IScenario scenario = what.Of(parsed).Wanted;
             CampaignSession session = campaign.Open(parsed, files, terminal);
+
+            // A number of runs and a finished bound each belong to one scenario.
+            if (mix is not [] && what.IsDefault(parsed) && options.Seeds is null && bound is null && name != StrategyCatalog.DepthFirst)
+            {
+                CampaignPart PartOf(WeightedScenario one, ExplorerOptions own) =>
+                    new(one.Scenario, own, new StrategySource(CreateStrategies(), own.FromSeed), one.Weight);
+                MixedSearch.Run(mix, options, PartOf, session, terminal);
+                return session.ExitCode;
+            }
+
             string seeds = name == StrategyCatalog.DepthFirst ? "seed" : "seeds from";
             terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {name}, {seeds} {options.FromSeed}");
             session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal));

@@ -17,6 +17,9 @@ internal interface IEdition
     /// <summary>The built-in scenarios.</summary>
     IReadOnlyList<IScenario> Scenarios { get; }
 
+    /// <summary>The weights of those that a search explores if none is named.</summary>
+    IReadOnlyList<(string Scenario, int Weight)> Mix { get; }
+
     ShippedScenario.Factory Shipped { get; }
 
     IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal);

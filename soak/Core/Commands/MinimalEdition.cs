@@ -12,6 +12,8 @@ internal sealed class MinimalEdition : IEdition
 
     public IReadOnlyList<IScenario> Scenarios => [];
 
+    public IReadOnlyList<(string Scenario, int Weight)> Mix => [];
+
     public ShippedScenario.Factory Shipped =>
         static (_, _, _, _) => throw new UsageException(MinimalInstallation.Lacks("the graph database"));
 

@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using System.Numerics;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Scenarios;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
@@ -17,7 +17,7 @@ internal static class Parsing
     {
         Description = "What to simulate; `simgraph scenarios` lists them.",
         HelpName = "NAME",
-        DefaultValueFactory = static _ => DefaultMix.Main,
+        DefaultValueFactory = static _ => MixReport.MainScenario,
     };
 
     public static Option<string> ProfileOption()

@@ -3,6 +3,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.UserScenarios;
 using SimGraph.Soak.Variants;
@@ -15,17 +16,17 @@ internal static class RunCommand
     public const string Name = ChildTool.Run;
 
     private const string Description =
-        "Runs seeds until the time is up, no seed is left, or a check fails. Without --scenario and --seeds, `consensus` gets the first "
-        + "tenth of the time, and `cluster` the rest.";
+        "Runs seeds until the time is up, no seed is left, or a check fails. Without --scenario, the scenarios of all parts of the "
+        + "database share the time; with --seeds, only `cluster` runs.";
 
     public static Example[] Examples { get; } =
     [
-        new("simgraph run", "30 seconds on all cores, ending at the first violation"),
+        new("simgraph run", "the whole database for 30 seconds on all cores, ending at the first violation"),
         new("simgraph run --seeds 10000 --profile swarm", "a fixed range: the same result on every machine"),
         new("simgraph run --time 8h --keep-going --artifacts out", "a night; violations are grouped by class and name"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
+    public static Command Create(IReadOnlyList<IScenario> scenarios, IReadOnlyList<WeightedScenario> mix, Terminal terminal)
     {
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
@@ -38,23 +39,17 @@ internal static class RunCommand
             IScenario scenario = what.Of(parsed).Wanted;
             var varied = Variant.Parse(parsed.GetRequiredValue(variant));
             ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
-            IScenario? cheapest = what.IsDefault(parsed) && options.Seeds is null
-                ? scenarios.FirstOrDefault(static one => one.Name == DefaultMix.Cheapest) : null;
             CampaignSession session = campaign.Open(parsed, files, terminal);
-            if (cheapest is not null)
-            {
-                CampaignReport first = Run(cheapest, Variant.Plain, Share(options, DefaultMix.CheapestShare), session, terminal);
-                if (first.Interrupted || (first.Violations is not [] && !options.KeepGoing))
-                {
-                    return session.ExitCode;
-                }
 
-                terminal.Out.WriteLine();
-                options = Share(options, DefaultMix.MainShare);
+            // A number of seeds and a variant each belong to one scenario.
+            if (mix is [] || !what.IsDefault(parsed) || options.Seeds is not null || varied.Method != Variant.Run)
+            {
+                Run(scenario, varied, options, session, terminal);
+                return session.ExitCode;
             }
 
-            Run(scenario, varied, options, session, terminal);
-            if (cheapest is not null && session.ExitCode == ExitCodes.Held)
+            MixedSearch.Run(mix, options, PartOf, session, terminal);
+            if (session.ExitCode == ExitCodes.Held)
             {
                 WriteNextSteps(terminal.Out);
             }
@@ -68,8 +63,7 @@ internal static class RunCommand
     public static Option<string> VariantOption() => new("--variant") { Hidden = true, DefaultValueFactory = static _ => Variant.Run };
 
     /// <summary>Runs seeds and their sweeps, shows the progress, and prints the findings.</summary>
-    public static CampaignReport Run(
-        IScenario scenario, Variant variant, ExplorerOptions options, CampaignSession session, Terminal terminal)
+    public static void Run(IScenario scenario, Variant variant, ExplorerOptions options, CampaignSession session, Terminal terminal)
     {
         try
         {
@@ -81,7 +75,7 @@ internal static class RunCommand
         }
 
         options = options with { Sweeps = variant.Method == Variant.Run ? Sweep.PlannerFor(scenario, options.Profile) : null };
-        return session.Run(scenario, options, limits => Explore(scenario, variant, limits, session.IsVerbose, terminal));
+        session.Run(scenario, options, limits => Explore(scenario, variant, limits, session.IsVerbose, terminal));
     }
 
     private static void WriteNextSteps(TextWriter output)
@@ -94,25 +88,16 @@ internal static class RunCommand
         output.WriteLine($"  {simgraph} {DemoCommand.Name}");
     }
 
-    private static ExplorerOptions Share(ExplorerOptions options, double share) =>
-        options with { Time = options.Time * share, CpuTime = options.CpuTime * share };
+    private static CampaignPart PartOf(WeightedScenario one, ExplorerOptions options) =>
+        new(one.Scenario, options with { Sweeps = Sweep.PlannerFor(one.Scenario, options.Profile) }, source: null, one.Weight);
 
     private static CampaignReport Explore(IScenario scenario, Variant variant, ExplorerOptions options, bool isVerbose, Terminal terminal)
     {
         var source = new SeedSource(options.FromSeed, options.Sweeps) { CaseOf = variant.CaseOf };
-        var campaign = new BackgroundCampaign(new Explorer(scenario, options, source), terminal.Interrupted);
-        var heading = new CampaignHeading(scenario, options);
-        if (terminal.IsInteractive)
-        {
-            LiveView.Watch(campaign, heading, terminal.Console);
-        }
-        else
-        {
-            PlainProgress.Watch(campaign, heading, isVerbose, terminal.Out);
-        }
-
-        CampaignReport report = ScenarioAssembly.CompareWithNewProcess(scenario, campaign.Report, terminal.Interrupted);
-        SummaryView.Write(report, heading, isVerbose, terminal);
+        var heading = new CampaignHeading(scenario.Name, scenario.Description, options);
+        CampaignReport report = BackgroundCampaign.Watch(new Explorer(scenario, options, source), heading, isVerbose, terminal).Single();
+        report = ScenarioAssembly.CompareWithNewProcess(scenario, report, terminal.Interrupted);
+        SummaryView.Write(new MixReport([(scenario, report)]), heading, isVerbose, terminal);
         return report;
     }
 }

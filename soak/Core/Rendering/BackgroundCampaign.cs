@@ -8,10 +8,10 @@ internal sealed class BackgroundCampaign
 {
     private readonly Explorer _explorer;
     private readonly Thread _thread;
-    private CampaignReport? _report;
+    private CampaignReport[]? _reports;
     private ExceptionDispatchInfo? _failure;
 
-    public BackgroundCampaign(Explorer explorer, CancellationToken cancellation)
+    private BackgroundCampaign(Explorer explorer, CancellationToken cancellation)
     {
         _explorer = explorer;
         _thread = new Thread(() => Run(cancellation)) { Name = "simgraph.campaign", IsBackground = true };
@@ -20,15 +20,21 @@ internal sealed class BackgroundCampaign
 
     public CampaignProgress Progress => _explorer.Progress;
 
-    /// <summary>Blocks until the campaign has ended, and rethrows its exception, if any.</summary>
-    public CampaignReport Report
+    /// <summary>Shows the progress until the campaign has ended. Returns a report for each scenario, or rethrows its exception.</summary>
+    public static CampaignReport[] Watch(Explorer explorer, CampaignHeading heading, bool isVerbose, Terminal terminal)
     {
-        get
+        var campaign = new BackgroundCampaign(explorer, terminal.Interrupted);
+        if (terminal.IsInteractive)
         {
-            _thread.Join();
-            _failure?.Throw();
-            return _report!;
+            LiveView.Watch(campaign, heading, terminal.Console);
         }
+        else
+        {
+            PlainProgress.Watch(campaign, heading, isVerbose, terminal.Out);
+        }
+
+        campaign._failure?.Throw();
+        return campaign._reports!;
     }
 
     public bool Wait(TimeSpan timeout) => _thread.Join(timeout);
@@ -37,7 +43,7 @@ internal sealed class BackgroundCampaign
     {
         try
         {
-            _report = _explorer.Run(cancellation);
+            _reports = _explorer.RunParts(cancellation);
         }
 #pragma warning disable CA1031 // Rethrown on the thread that reads the report.
         catch (Exception exception)

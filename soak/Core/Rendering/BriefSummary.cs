@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Linearizability;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Rendering;
 
@@ -14,11 +15,14 @@ internal static class BriefSummary
     private const int PromiseLinesMax = 8;
     private const int ProbeLinesMax = 3;
 
-    public static IEnumerable<string> Lines(CampaignReport report, IScenario scenario, int width)
+    public static IEnumerable<string> Lines(MixReport mix, int width)
     {
+        CampaignReport report = mix.Sum();
         int room = Math.Max(WidthMin, width) - NameWidth;
         IEnumerable<string> missed = report.RequiredProbesMissed.Union(report.Probes.Keys.Where(name => report.Probes[name].Hits == 0));
-        string[] untested = [.. missed.Select(name => (scenario as IDescribedProbes)?.DescribeProbe(name) ?? name)];
+        string[] untested = [.. missed.Select(name => Describe(name, mix))];
+        string[] scenarios =
+            mix.Parts.Count == 1 ? [] : [.. mix.Reports.Select(static one => $"{one.Scenario} {Quantity.Count(one.Runs)}")];
         int hit = report.Probes.Count(static probe => probe.Value.Hits > 0);
         IReadOnlyList<KeyValuePair<string, long>> tolerated = HostedChecks.ToleratedIn(report.Counters);
         string[] requests = [.. ExerciseText.Requests(report.Counters)];
@@ -26,6 +30,7 @@ internal static class BriefSummary
         return
         [
             .. Rows("runs", WrappedList.Lines([.. RunsOf(report)], room, int.MaxValue)),
+            .. Rows("by scenario", WrappedList.Lines(scenarios, room, int.MaxValue)),
             .. Rows("virtual time", report.VirtualTime > TimeSpan.Zero ? [Quantity.Time(report.VirtualTime)] : []),
             .. Counted("commits", report.Counters.GetValueOrDefault(Counters.Commits), string.Empty),
             .. Rows("requests", requests),
@@ -39,6 +44,9 @@ internal static class BriefSummary
             .. Counted("tolerated", tolerated.Sum(static kind => kind.Value), " unhandled exceptions, which --verbose lists"),
         ];
     }
+
+    private static string Describe(string probe, MixReport mix) =>
+        mix.Parts.Select(part => (part.Scenario as IDescribedProbes)?.DescribeProbe(probe)).OfType<string>().FirstOrDefault(probe);
 
     private static IEnumerable<string> RunsOf(CampaignReport report)
     {

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
+using SimGraph.Soak.Results;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Rendering;
@@ -10,7 +11,7 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Prints the summary of a campaign.</summary>
 internal static class SummaryView
 {
-    public static void Write(CampaignReport report, CampaignHeading heading, bool isVerbose, Terminal terminal)
+    public static void Write(MixReport mix, CampaignHeading heading, bool isVerbose, Terminal terminal)
     {
         IAnsiConsole console = terminal.Console;
         if (terminal.IsInteractive)
@@ -19,30 +20,47 @@ internal static class SummaryView
             terminal.Out.WriteLine(heading.Subject);
         }
 
-        console.WriteLine();
         if (isVerbose)
         {
-            WriteNumbers(report, console);
-            foreach (string line in ExerciseText.Requests(report.Counters))
+            foreach (CampaignReport report in mix.Reports)
             {
-                terminal.Out.WriteLine($"  requests to {line}");
+                WriteDetails(report, hasTitle: mix.Parts.Count > 1, terminal);
             }
-
-            WriteFaults(report, console);
-            ToleratedView.Write(report.Counters, terminal);
-            WriteProbes(report, console);
-            WritePromises(report, terminal.Out);
         }
-        else
+
+        if (!isVerbose || mix.Parts.Count > 1)
         {
-            foreach (string line in BriefSummary.Lines(report, heading.Scenario, console.Profile.Width))
+            console.WriteLine();
+            foreach (string line in BriefSummary.Lines(mix, console.Profile.Width))
             {
                 terminal.Out.WriteLine(line);
             }
         }
 
-        GapText.Write(report.Counters, terminal);
-        WriteVerdict(report, isVerbose, console);
+        CampaignReport sum = mix.Sum();
+        GapText.Write(sum.Counters, terminal);
+        WriteVerdict(sum, mix.Shortcoming, isVerbose, console);
+    }
+
+    private static void WriteDetails(CampaignReport report, bool hasTitle, Terminal terminal)
+    {
+        IAnsiConsole console = terminal.Console;
+        console.WriteLine();
+        if (hasTitle)
+        {
+            console.MarkupLine($"[bold]Scenario {Markup.Escape(report.Scenario)}[/]");
+        }
+
+        WriteNumbers(report, console);
+        foreach (string line in ExerciseText.Requests(report.Counters))
+        {
+            terminal.Out.WriteLine($"  requests to {line}");
+        }
+
+        WriteFaults(report, console);
+        ToleratedView.Write(report.Counters, terminal);
+        WriteProbes(report, console);
+        WritePromises(report, terminal.Out);
     }
 
     private static void WriteNumbers(CampaignReport report, IAnsiConsole console)
@@ -142,10 +160,13 @@ internal static class SummaryView
         Array.ForEach(PromiseText.Unchecked(report), promise => output.WriteLine($"Not checked: {promise}"));
     }
 
-    public static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console)
+    public static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console) =>
+        WriteVerdict(report, report.Shortcoming, isVerbose, console);
+
+    private static void WriteVerdict(CampaignReport report, string? shortcoming, bool isVerbose, IAnsiConsole console)
     {
         console.WriteLine();
-        if (report.Shortcoming is { } shortcoming)
+        if (shortcoming is not null)
         {
             console.MarkupLine($"[red bold]WARNING: {Markup.Escape(shortcoming)}.[/]");
         }
@@ -163,7 +184,7 @@ internal static class SummaryView
 
         if (report.Violations.Count == 0)
         {
-            bool isInconclusive = report is { Shortcoming: not null, Interrupted: false };
+            bool isInconclusive = shortcoming is not null && !report.Interrupted;
             string? caveat = isInconclusive ? "the result is inconclusive" : HistoryCounters.CaveatOf(report.Counters);
             console.MarkupLine($"[bold]Violations[/]: {(caveat is null ? "[green bold]none[/]" : $"none, but {caveat}")}");
             return;

@@ -58,6 +58,12 @@ internal sealed record RunSummary
     /// <summary>What the runs of hosted programs have not checked; null if there is no such gap.</summary>
     public IReadOnlyList<string>? Gaps { get; init; }
 
+    /// <summary>Every scenario of a mix; null for a single scenario. The other members repeat the one that decides the exit code.</summary>
+    public IReadOnlyList<RunSummary>? Scenarios { get; init; }
+
+    public static RunSummary Of(MixReport mix, ExplorerOptions options) =>
+        Of(mix.Decisive, options) with { Scenarios = mix.Parts.Count == 1 ? null : [.. mix.Reports.Select(report => Of(report, options))] };
+
     public static RunSummary Of(CampaignReport report, ExplorerOptions options) => new()
     {
         Scenario = report.Scenario,

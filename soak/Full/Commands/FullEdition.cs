@@ -22,6 +22,8 @@ internal sealed class FullEdition(IClusterBench? clusterBench) : IEdition
 
     public IReadOnlyList<IScenario> Scenarios => ScenarioCatalog.All;
 
+    public IReadOnlyList<(string Scenario, int Weight)> Mix => ScenarioMix.Weights;
+
     public ShippedScenario.Factory Shipped => ShippedSystems.Create;
 
     public IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal) =>

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Properties.Interleavings;
+using SimGraph.Properties;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing.Discovery;
 using SimGraph.Soak.Nightly;
@@ -151,7 +151,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         return parsed.GetRequiredValue(_tests) is not [] ? []
             : parsed.GetValue(_scenario) is { Length: > 0 } names
             ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => ScenarioNames.Find(all, name)))]
-            : [.. all.Except(InterleavingScenarios.Broken).Where(static one => one is not TestScenario { RunsOnlyByName: true })];
+            : IsMix(parsed) ? [.. WeightedScenario.Select(ScenarioMix.Weights, own).Select(static one => one.Scenario)]
+            : [.. all.Where(static one => one is not TestScenario { RunsOnlyByName: true })];
     }
 
     /// <exception cref="UsageException">The shard is malformed, or is given for a fleet.</exception>
@@ -185,6 +186,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         {
             Time = parsed.GetValue(_time),
             Methods = methods.Length > 0 ? methods : isNight && !isFleet && !IsHosted(parsed) ? Variant.Methods : [Variant.Run],
+            Weights = (IsMix(parsed) ? ScenarioMix.Weights : []).ToDictionary(StringComparer.Ordinal),
             Suites = omitsSuites ? [] : suites,
             OmittedSuites = omitsSuites ? [.. suites.Select(static choice => choice.Suite.Name)] : [],
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
@@ -209,6 +211,9 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
                 ?? (buildsItself ? null : $"dotnet build -c Release{(isOwn ? " soak -p:RunAnalyzers=false" : "")}"),
         };
     }
+
+    private bool IsMix(ParseResult parsed) =>
+        parsed.GetValue(_assembly) is null && parsed.GetValue(_scenario) is not [_, ..] && !NeedsHosting(parsed);
 
     private bool IsHosted(ParseResult parsed) => parsed.GetRequiredValue(_compose) is not [] || _hosted.MachinesOf(parsed) is not [];
 

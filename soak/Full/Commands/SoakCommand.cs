@@ -11,16 +11,16 @@ using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph soak</c>: explores all scenarios, night after night.</summary>
+/// <summary><c>simgraph soak</c>: explores scenarios, night after night.</summary>
 internal static class SoakCommand
 {
     public const string Name = IEdition.SoakCommandName;
 
     private const string Description =
         """
-        Explores all scenarios in turns, or a system of hosted programs, and remembers what it finds: failures are reported as
-        new, known or fixed, over all sessions that share the file of --state. In a checkout of SimGraph it also explores Coyote
-        schedules and stop plans.
+        Explores scenarios in turns, or a system of hosted programs, and remembers what it finds: failures are reported as
+        new, known or fixed, over all sessions that share the file of --state. The default scenarios and their shares are those of
+        `run`. In a checkout of SimGraph it also explores Coyote schedules and stop plans.
         The same command continues a killed session. Exit codes as of `run`; with --change only new failures count.
         """;
 

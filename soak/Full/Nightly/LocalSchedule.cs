@@ -33,17 +33,17 @@ internal static class LocalSchedule
         await session.RunCanaryAsync(cancellation);
 
         // Sessions that are short or often killed must not always explore the same first scenarios.
-        var order = new TurnOrder(session.Subjects.OrderBy(state.History.TurnsOf));
+        var order = new TurnOrder(session.Subjects.OrderBy(state.History.TurnsOf), options.Weights);
         int subjects = session.Subjects.Count();
         do
         {
             TimeSpan begun = clock.Elapsed;
-            TimeSpan TurnAmong(int sharers) => new(Math.Clamp(
-                Math.Min(options.Time.Ticks / TurnsPerSubjectMin / sharers, (options.Time - before - begun).Ticks), TurnMin.Ticks,
+            TimeSpan TurnOf(double part) => new(Math.Clamp(
+                Math.Min((options.Time * part / TurnsPerSubjectMin).Ticks, (options.Time - before - begun).Ticks), TurnMin.Ticks,
                 TurnMax.Ticks));
             if (options.Suites.Count > 0 && (subjects == 0 || suites.IsDue(begun)))
             {
-                await suites.ExploreAsync(TurnAmong(TestSuite.All.Count), clock, cancellation);
+                await suites.ExploreAsync(TurnOf(1.0 / TestSuite.All.Count), clock, cancellation);
                 await session.DiagnoseAsync(cancellation);
             }
             else
@@ -53,7 +53,7 @@ internal static class LocalSchedule
                 var turn = new Turn(scenario, profile, state.History.NextSeed(scenario, profile, options.FirstSeed, options.LastSeed))
                 {
                     Variant = state.History.NextVariant(subject),
-                    Time = TurnAmong(subjects),
+                    Time = TurnOf(order.PartOf(subject)),
                 };
                 TurnResult result = await RunTurnAsync(session, state.Turns, turn, clock, cancellation);
                 order.Add(subject, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));

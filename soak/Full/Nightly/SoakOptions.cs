@@ -12,6 +12,9 @@ internal sealed record SoakOptions
     /// <summary>The ways to explore that share the time.</summary>
     public required IReadOnlyList<string> Methods { get; init; }
 
+    /// <summary>The weights of the scenarios, by name. Empty if the user has chosen the scenarios.</summary>
+    public IReadOnlyDictionary<string, int> Weights { get; init; } = new Dictionary<string, int>();
+
     /// <summary>The tests under Coyote and FsCheck that share the time with the scenarios.</summary>
     public IReadOnlyList<SuiteChoice> Suites { get; init; } = [];
 

@@ -50,8 +50,8 @@ public sealed class FirstRunTests : IDisposable
     }
 
     [Theory]
-    [InlineData(DefaultMix.Main)]
-    [InlineData(DefaultMix.Cheapest)]
+    [InlineData("cluster")]
+    [InlineData("consensus")]
     public void A_default_scenario_has_promises_and_describes_each_probe_that_it_misses(string name)
     {
         IScenario scenario = ScenarioNames.Find(ScenarioCatalog.All, name);

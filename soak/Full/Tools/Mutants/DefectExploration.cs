@@ -7,7 +7,6 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Tools.Mutants;
 
@@ -70,9 +69,9 @@ internal sealed class DefectExploration(Workspace workspace, MutantsOptions opti
         PlantedDefect defect, string program, long firstSeed, Action<string> onStage, CancellationToken cancellation)
     {
         var outcome = new DefectOutcome { Defect = defect, Verdict = DefectVerdict.Survived };
-        foreach ((string scenario, double share) in DefaultMix.SharesOf(defect.Scenarios))
+        foreach (string scenario in defect.Scenarios)
         {
-            TimeSpan time = options.Time * share;
+            TimeSpan time = options.Time / defect.Scenarios.Count;
             onStage($"explores {scenario}");
             string[] limits = ["--from", Text($"{firstSeed}"), "--cpu-time", Text($"{time.TotalMilliseconds:0}ms"), "--jobs", "1"];
             (RunSummary? summary, ChildResult child) = await RunAsync(program, defect, scenario, limits, time + Grace, cancellation);
