@@ -68,7 +68,7 @@ public sealed class StaleMemberTests
     public void A_member_that_had_another_state_at_the_end_of_the_backup_is_refused_after_further_writes() =>
         Run(flushEntries: 1_000, async (harness, taker, isolateAndWrite) =>
         {
-            var taken = await taker.TakeAsync(None);
+            BackupSummary taken = await taker.TakeAsync(None);
             var folder = new BackupFolder(harness.Disk, Folder);
             await folder.PublishAsync(await folder.LoadAsync(None) with { EndDigest = 1 }, None);
             await isolateAndWrite();
