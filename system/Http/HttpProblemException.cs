@@ -70,8 +70,9 @@ internal sealed class HttpProblemException(int status, string code, string detai
             GraphError.Conflict => (409, "conflict", "the property does not have the expected value"),
             GraphError.Overflow => (422, "overflow", "the sum does not fit into 64 bits"),
             GraphError.TooLarge => (422, "too-large", $"an element would exceed a limit, or the command changes more than "
-                + $"{GraphLimits.SideEffectsPerCommandMax} further elements: send delete-node and define-index as commands of their own, "
-                + "which take any number"),
+                + $"{GraphLimits.SideEffectsPerCommandMax} further elements, or elements with more than "
+                + $"{GraphLimits.RewrittenBytesPerCommandMax >> 20} MiB: split it, and send delete-node and define-index as commands of "
+                + "their own, which take any number"),
             GraphError.NoSuchIndex =>
                 (422, "no-such-index", "there is no finished index on that property: create one with the define-index operation"),
             GraphError.IndexExists => (409, "index-exists", "there is an index on that property already"),

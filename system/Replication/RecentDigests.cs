@@ -1,4 +1,4 @@
-using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication;

@@ -1,11 +1,12 @@
-// Divides the heap among everything that grows with the load. With 512 MiB, the shares add up to about 360 MiB; the rest is for the state
-// machine and its tree. No share affects the result of a command, so the members of a cluster may have different heaps.
+// Divides the heap among everything that grows with the load. With 512 MiB, the shares add up to about 390 MiB; the rest is for the state
+// machine and its caches. No share affects the result of a command, so members may have different heaps.
 
 using SimGraph.Http;
 using SimGraph.Query;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
+using SimGraph.Replication.StateMachine;
 
 namespace SimGraph.Server;
 
@@ -36,6 +37,7 @@ internal sealed class MemoryShares(long heapBytes)
         LogBytesMax = Math.Min(node.LogBytesMax, Share(8)),
         InboxBytesMax = Math.Min(node.InboxBytesMax, Share(64)),
         ClientBytesMax = Share(32),
+        State = Fit(node.State),
     };
 
     // The queues of message sockets count messages, each of which may be a command of 1 MiB.
@@ -50,9 +52,12 @@ internal sealed class MemoryShares(long heapBytes)
     {
         HighWaterMark = CommandsIn(Share(16), replica.HighWaterMark),
         InboxMax = CommandsIn(Share(16), replica.InboxMax),
+        State = Fit(replica.State),
     };
 
     private static int CommandsIn(long bytes, int countMax) => (int)Math.Min(countMax, bytes / MiB);
+
+    private StateMachineOptions Fit(StateMachineOptions state) => state with { Tree = state.Tree with { OpenTableBytesMax = Share(16) } };
 
     private long Share(int divisor) => Math.Max(ShareMin, heapBytes / divisor);
 }

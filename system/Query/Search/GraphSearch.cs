@@ -14,6 +14,9 @@ public sealed record GraphSearch(ElementFilter Start)
     /// <summary>The sort key that orders groups by their number of elements.</summary>
     public const string CountKey = "count";
 
+    // The work for one result grows with the product of these lists, and cannot be interrupted.
+    private const int KeysMax = GraphLimits.PropertiesPerElementMax;
+
     /// <summary>The steps to follow, in order. If there are none, the results are the start elements.</summary>
     public ImmutableArray<EdgeStep> Steps { get; init; } = [];
 
@@ -43,6 +46,9 @@ public sealed record GraphSearch(ElementFilter Start)
     public void Validate()
     {
         Require(Limit is null or >= 1, "'limit' is below 1");
+        Require(
+            Sort.Length <= KeysMax && (Grouping is null || (Grouping.By.Length <= KeysMax && Grouping.Sums.Length <= KeysMax)),
+            $"'sort', 'by' and 'sum' may each have {KeysMax} properties");
         Require(Steps.IsEmpty || Start.Kind == ElementKind.Node, "'follow' goes with 'nodes', not with 'edges'");
         Start.Validate();
         foreach (EdgeStep step in Steps)

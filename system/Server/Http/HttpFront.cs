@@ -60,6 +60,9 @@ internal sealed class HttpFront : IAsyncDisposable
             options.Limits.MaxRequestBodySize = null;
             options.Limits.MaxConcurrentConnections = MemoryShares.OfProcess().HttpConnectionsMax;
             options.Limits.MaxRequestBufferSize = ReceiveBufferBytes;
+
+            // The URL of a next page holds an indexed value of up to 4 KiB, with up to eight characters for each byte.
+            options.Limits.MaxRequestLineSize = ReceiveBufferBytes;
             options.Limits.Http2.InitialStreamWindowSize = ReceiveBufferBytes;
             options.Limits.Http2.InitialConnectionWindowSize = 2 * ReceiveBufferBytes;
             options.Listen(local, address.Port, listen => Configure(listen, tls));

@@ -54,6 +54,9 @@ public sealed record LsmOptions
     /// <summary>Maximum number of open table files, exceeded only if more are in use; at least 1. Default 1000.</summary>
     public int TablesOpenMax { get; init; } = 1000;
 
+    /// <summary>Maximum memory for the indexes and filters of open tables, exceeded only if more are in use. Default 256 MiB.</summary>
+    internal long OpenTableBytesMax { get; init; } = 256 << 20;
+
     /// <summary>Longest key in bytes, 1 to 64 KiB. Default 64 KiB.</summary>
     public int KeyBytesMax { get; init; } = WriteBatch.KeyBytesMax;
 

@@ -8,7 +8,7 @@ namespace SimGraph.Transfer.Csv;
 /// <summary>Reads a table of nodes or of edges, as its <see cref="CsvHeader"/> describes it.</summary>
 internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
 {
-    private readonly List<(string Key, PropertyValue Value)> _properties = [];
+    private List<(string Key, PropertyValue Value)> _properties = [];
     private CsvDialect _dialect;
 
     public override bool DiffersFromFirstReader => _dialect != CsvDialect.Standard;
@@ -90,7 +90,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         });
         return id is null && header.HasIds
             ? throw new FormatException("the node has no id")
-            : new SourceNode(id, labels, PropertyMap.Of([.. _properties]), rows.Line);
+            : new SourceNode(id, labels, TakeProperties(), rows.Line);
     }
 
     private static string[] LabelsOf(CsvHeader header, string cell) => header.ExportVersion > 0
@@ -126,7 +126,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         });
         return from is null || to is null
             ? throw new FormatException("the edge has no node at one of its ends")
-            : new SourceEdge(from, to, type, PropertyMap.Of([.. _properties]), rows.Line);
+            : new SourceEdge(from, to, type, TakeProperties(), rows.Line);
     }
 
     /// <summary>Collects the properties, and passes the other non-empty cells to <paramref name="take"/>.</summary>
@@ -168,6 +168,14 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
                     break;
             }
         }
+    }
+
+    /// <summary>An import may have many files, so none keeps its last row.</summary>
+    private PropertyMap TakeProperties()
+    {
+        PropertyMap properties = PropertyMap.Of([.. _properties]);
+        _properties = [];
+        return properties;
     }
 
     private void AddProperty(CsvHeader header, CsvColumn column, string cell) => _properties.Add((column.Key, column.Kind switch

@@ -16,6 +16,9 @@ internal sealed class XmlCursor : IDisposable
     /// <summary>The maximum total length of distinct element, attribute and namespace names, all of which the parser retains.</summary>
     public const int NamesLengthMax = 256 * 1024;
 
+    /// <summary>The maximum length of xml:lang, which the parser retains for each open element.</summary>
+    public const int LanguageLengthMax = 1024;
+
     /// <summary>The maximum length of a value. The largest property value fits, even as JSON with every byte escaped.</summary>
     public const int ValueLengthMax = 1024 * 1024;
 
@@ -70,6 +73,7 @@ internal sealed class XmlCursor : IDisposable
         return _reader.NodeType != XmlNodeType.Element ? true
             : _reader.Depth >= DepthMax ? throw Refused($"the depth of nested elements exceeds the limit of {DepthMax}")
             : _reader.AttributeCount > AttributesMax ? throw Refused($"an element exceeds the limit of {AttributesMax} attributes")
+            : _reader.XmlLang.Length > LanguageLengthMax ? throw Refused($"xml:lang exceeds the limit of {LanguageLengthMax} characters")
             : true;
     }
 

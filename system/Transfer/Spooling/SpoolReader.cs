@@ -86,6 +86,7 @@ internal sealed class SpoolReader(string name, IFile file, long start, long end,
     protected override void Dispose(bool disposing)
     {
         _blocks.Clear();
+        _current = default;
         base.Dispose(disposing);
     }
 }

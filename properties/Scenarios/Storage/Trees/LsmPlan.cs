@@ -28,7 +28,10 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
     /// Surveys are as frequent as retries, so that they overlap the operations of some plans. As in a node, slow work is outwaited.
     /// </summary>
     [JsonIgnore]
-    public LsmOptions TreeOptions => Options with { LevelCount = 4, SurveyInterval = Options.RetryDelay, WaitsForSlowWork = true };
+    public LsmOptions TreeOptions => Options with
+    {
+        LevelCount = 4, SurveyInterval = Options.RetryDelay, WaitsForSlowWork = true, OpenTableBytesMax = 512L * Options.TablesOpenMax,
+    };
 
     public static LsmPlan Draw(Random random, StorageSize size)
     {

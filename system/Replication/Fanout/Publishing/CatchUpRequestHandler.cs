@@ -94,11 +94,11 @@ internal sealed class CatchUpRequestHandler(
         bool isFull = _transfers.Count >= options.TransfersMax;
         StateTransfer? replaced = isFull ? _transfers.Find(static transfer => transfer.IsComplete) : null;
         bool checksHistory = HistoryFrame.IsWantedBy(job.Request);
-        ulong previous = job.FromIndex - 1;
+        ulong copyEnd = job.FromIndex - 1;
         var inspection = new CatchUpInspection(job.FromIndex, bytesMax, mayFreeze: !isFull || replaced is not null)
         {
             Cluster = checksHistory ? node.Cluster : null,
-            NeedsState = checksHistory && previous > 0 && feed.Recall(previous).Index > previous,
+            NeedsState = checksHistory && copyEnd > 0 && feed.Recall(copyEnd).Index > copyEnd,
         };
         if (!await node.InspectAsync(inspection, cancellationToken))
         {

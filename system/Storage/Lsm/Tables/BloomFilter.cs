@@ -25,6 +25,8 @@ internal sealed class BloomFilter
         _salt = SaltOf(number);
     }
 
+    public int MemoryBytes => _lines.Length;
+
     /// <summary>The hash of a key, the same for all tables.</summary>
     public static ulong HashOf(ReadOnlySpan<byte> key) => XxHash3.HashToUInt64(key);
 

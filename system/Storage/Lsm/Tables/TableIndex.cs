@@ -1,6 +1,7 @@
 // The locations of the data blocks, held in memory while the table is open. A lookup is a binary search over separators, without I/O.
 
 using System.Buffers.Binary;
+using System.Runtime.CompilerServices;
 
 namespace SimGraph.Storage.Lsm.Tables;
 
@@ -18,6 +19,8 @@ internal sealed class TableIndex
 
     /// <summary>Number of data blocks.</summary>
     public int Count => _separators.Length;
+
+    public long MemoryBytes => _payload.Length + ((long)Count * Unsafe.SizeOf<Separator>());
 
     /// <summary>Length of all data blocks.</summary>
     public long DataBytes => Count == 0 ? 0 : OffsetOf(Count - 1) + BytesOf(Count - 1);

@@ -29,6 +29,9 @@ internal sealed class TableReader : IAsyncDisposable
 
     public TableSummary Summary => _parts.Summary;
 
+    /// <summary>The memory of the index and the filter.</summary>
+    public long MemoryBytes => _parts.Index.MemoryBytes + _parts.Filter.MemoryBytes;
+
     /// <summary>The range tombstones, ordered by start, then by end, then by descending sequence.</summary>
     public IReadOnlyList<RangeTombstone> RangeTombstones => _parts.RangeTombstones;
 

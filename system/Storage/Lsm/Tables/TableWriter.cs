@@ -14,6 +14,8 @@ internal sealed class TableWriter
 {
     private const int WriteBytes = 128 << 10;
     private const int BufferBytesMin = 2 << 10;
+    private const int ShortSeparatorBytes = 256;
+    private const int BlockBytesPerSeparatorByte = 16;
     private readonly IFile _file;
     private readonly ulong _number;
     private readonly TableOptions _options;
@@ -117,7 +119,7 @@ internal sealed class TableWriter
         {
             BeginBlock();
         }
-        else if (_block.Bytes + key.Length + value.Length > _options.BlockBytes)
+        else if (_block.Bytes + key.Length + value.Length > _options.BlockBytes && IsWorthIndexing(key))
         {
             _index.Add(EndBlock(), LastKey, key, sequence);
             BeginBlock();
@@ -136,6 +138,10 @@ internal sealed class TableWriter
         _rawValueBytes += value.Length;
         NoteSequence(sequence);
     }
+
+    // The index is held in memory. With long keys that differ only at their ends, it would be as large as the data.
+    private bool IsWorthIndexing(ReadOnlySpan<byte> next) =>
+        LastKey.CommonPrefixLength(next) <= Math.Max(ShortSeparatorBytes, _block.Bytes / BlockBytesPerSeparatorByte);
 
     private void Remember(ReadOnlySpan<byte> key)
     {

@@ -1,4 +1,4 @@
-// Opens tables on first read, and closes the least recently used ones (second chance) when too many are open.
+// Opens tables on first read, and closes the least recently used ones (second chance) when they are too many or too large.
 //
 // Concurrency: readers of open tables take no lock (LsmTable). Opening and closing are serialised by one AsyncLock. A table that was
 // retired because no version refers to it is reported as gone: the caller has an old version, and retries with the current one.
@@ -20,6 +20,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options, Action<
     private readonly List<LsmTable> _open = [];
 
     private readonly List<LsmTable> _closedTables = [];
+    private long _openBytes;
     private int _hand;
     private bool _closed;
 
@@ -27,6 +28,8 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options, Action<
 
     /// <summary>Number of tables that were closed while leased, and whose leases are still outstanding.</summary>
     public int LeasedAfterClose => _closedTables.Count(static table => table.IsLeasedAfterEnd);
+
+    private bool IsOverLimit => _open.Count > options.TablesOpenMax || _openBytes > options.OpenTableBytesMax;
 
     public string PathOf(ulong number) => DiskPath.Join(options.Folder, TreeFiles.TableOf(number));
 
@@ -53,6 +56,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options, Action<
         if (reader is not null)
         {
             _open.Remove(table);
+            _openBytes -= reader.MemoryBytes;
             await reader.DisposeAsync();
         }
 
@@ -117,6 +121,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options, Action<
         bool opened = table.TryOpen(reader, RangeTombstoneSet.Of(reader.RangeTombstones));
         Invariant.Check(opened, "tables are never opened and ended concurrently");
         _open.Add(table);
+        _openBytes += reader.MemoryBytes;
         await CloseUnusedAsync();
         return reader;
     }
@@ -124,7 +129,7 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options, Action<
     private async ValueTask CloseUnusedAsync()
     {
         // Two rounds, because the first may only clear the marks.
-        for (int tries = _open.Count * 2; tries > 0 && _open.Count > options.TablesOpenMax; tries--)
+        for (int tries = _open.Count * 2; tries > 0 && IsOverLimit; tries--)
         {
             _hand = _hand >= _open.Count ? 0 : _hand;
             if (_open[_hand].TryCloseUnused(out TableReader? reader))
@@ -132,7 +137,8 @@ internal sealed class OpenTables(IPlatform platform, LsmOptions options, Action<
                 _open[_hand] = _open[^1];
                 _open.RemoveAt(_open.Count - 1);
                 platform.Probes.Reachable("lsm.table-closed-unused");
-                await reader!.DisposeAsync();
+                _openBytes -= reader!.MemoryBytes;
+                await reader.DisposeAsync();
             }
             else
             {
