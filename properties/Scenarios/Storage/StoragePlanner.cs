@@ -8,7 +8,7 @@ internal sealed class StoragePlanner(IReadOnlyList<IStorageSubject> subjects, Pl
 {
     /// <summary>About half a CPU second. Many different plans find more than all cases of a few long ones.</summary>
     private const long WorkMax = 60_000;
-    private const int BrutalFactor = 8;
+    private const int BrutalFactor = 3;
 
     private readonly PlanRandom _shape = new(choices, "storage.shape");
     private readonly StorageLimits _limits =
