@@ -23,7 +23,7 @@ internal sealed class HttpMember(ClusterNode node, HttpPlan plan, HttpOptions ht
     private AuditLog? _audit;
 
     public static IReadOnlyList<string> Scopes { get; } =
-        ["http", "front", "audit", "changes", "export", "monitoring", "leaked", "memory-pressure"];
+        ["http", "front", "audit", "changes", "export", "monitoring", "leaked", "memory-pressure", "shared-connections"];
 
     public ClusterNode Member => node;
 
