@@ -52,6 +52,9 @@ internal static class Exemptions
     public static Exemption TooFewSessions { get; } = new(
         "too-few-sessions", "With fewer sessions than writers, the others may evict one writer's session before each of its writes.");
 
+    public static Exemption DigestNotSeen { get; } = new(
+        "digest-not-seen", "If the checker has seen no member's state at an entry, it compares only the term of a read replica there.");
+
     public static Exemption AuditLogLost { get; } = new(
         "audit-log-lost", "An audit log is local to its member, so the lines of earlier requests may be gone with a disk.");
 
@@ -61,7 +64,7 @@ internal static class Exemptions
     public static ImmutableArray<Exemption> All { get; } =
     [
         DiskErrorEndsServer, DamageEndsNode, FolderTaken, SlowStop, UncertainVote, CutLogAccepted, NoProgressPromised, CutFromLeader,
-        SnapshotLimit, ElectionAfterOtherFault, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions, AuditLogLost,
-        UnansweredChangeNotAudited,
+        SnapshotLimit, ElectionAfterOtherFault, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions, DigestNotSeen,
+        AuditLogLost, UnansweredChangeNotAudited,
     ];
 }

@@ -62,9 +62,11 @@ internal static class ExploreCommand
             // A number of runs and a finished bound each belong to one scenario.
             if (mix is not [] && what.IsDefault(parsed) && options.Seeds is null && bound is null && name != StrategyCatalog.DepthFirst)
             {
-                CampaignPart PartOf(WeightedScenario one, ExplorerOptions own) =>
-                    new(one.Scenario, own, new StrategySource(CreateStrategies(), own.FromSeed), one.Weight);
-                MixedSearch.Run(mix, options, PartOf, session, terminal);
+                Dictionary<IScenario, StrategySource> sources =
+                    mix.ToDictionary(static one => one.Scenario, _ => new StrategySource(CreateStrategies(), options.FromSeed));
+                MixedSearch.Run(
+                    mix, options, (one, own) => new CampaignPart(one.Scenario, own, sources[one.Scenario], one.Weight), session, terminal,
+                    (failed, report) => StrategyView.Write(sources[failed].Report(report.WithAccepted()), terminal));
                 return session.ExitCode;
             }
 

@@ -151,7 +151,6 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         return parsed.GetRequiredValue(_tests) is not [] ? []
             : parsed.GetValue(_scenario) is { Length: > 0 } names
             ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => ScenarioNames.Find(all, name)))]
-            : IsMix(parsed) ? [.. WeightedScenario.Select(ScenarioMix.Weights, own).Select(static one => one.Scenario)]
             : [.. all.Where(static one => one is not TestScenario { RunsOnlyByName: true })];
     }
 

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Results;
 
@@ -14,6 +15,9 @@ internal sealed record SoakOptions
 
     /// <summary>The weights of the scenarios, by name. Empty if the user has chosen the scenarios.</summary>
     public IReadOnlyDictionary<string, int> Weights { get; init; } = new Dictionary<string, int>();
+
+    /// <summary>Whether the session gives a scenario new seeds. It repeats the known failures of the others too.</summary>
+    public bool Explores(IScenario scenario) => Weights.Count == 0 || Weights.ContainsKey(scenario.Name);
 
     /// <summary>The tests under Coyote and FsCheck that share the time with the scenarios.</summary>
     public IReadOnlyList<SuiteChoice> Suites { get; init; } = [];

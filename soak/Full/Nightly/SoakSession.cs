@@ -18,7 +18,7 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
 {
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(5);
 
-    private readonly Canary? _canary = Canary.Draw(programs.Scenarios, options);
+    private readonly Canary? _canary = Canary.Draw([.. programs.Scenarios.Where(options.Explores)], options);
     private readonly IsolatedRuns _runs = new(options);
     private readonly ScratchClone _clone = new(options, terminal.Error);
 
@@ -35,7 +35,7 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
     public IEnumerable<Subject> Subjects => (
         from method in options.Methods
         from profile in method == Variant.Run && options.Compose is null ? [Profiles.Swarm, Profiles.Brutal] : new[] { Profiles.Swarm }
-        from scenario in programs.Scenarios
+        from scenario in programs.Scenarios.Where(options.Explores)
         select new Subject(scenario.Name, profile, method == Variant.Guide && scenario is not IPlannedScenario ? Variant.Run : method))
         .Distinct();
 

@@ -58,7 +58,7 @@ public sealed class ClusterLivenessTests
     {
         RunResult result = new ClusterScenario().Run(new WorldOptions { Seed = 1 }, plan).Result;
         Assert.Null(result.Violation);
-        Assert.False(result.Counters.ContainsKey("cluster.progress-excused"));
+        Assert.Equal(0, result.Counters[Exemptions.NoProgressPromised.Counter]);
         return result;
     }
 }

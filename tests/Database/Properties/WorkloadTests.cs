@@ -16,12 +16,12 @@ public sealed class WorkloadTests
     [Fact]
     public void Every_pair_of_workloads_is_drawn_or_excluded_with_a_reason()
     {
-        WorkloadKind[][] drawn = [.. Enumerable.Range(1, 600).Select(seed => WorkloadKinds.Of(PlanOf((ulong)seed)).ToArray())];
+        ClusterPlan[] plans = [.. Enumerable.Range(1, 600).Select(seed => PlanOf((ulong)seed))];
 
         IEnumerable<string> wrong =
             from first in WorkloadKinds.All
             from second in WorkloadKinds.All
-            let runs = drawn.Count(kinds => kinds.Contains(first) && kinds.Contains(second))
+            let runs = plans.Count(plan => first.IsIn(plan) && second.IsIn(plan))
             let reason = WorkloadKinds.WhyExcluded(first, second)
             where runs > 0 != string.IsNullOrWhiteSpace(reason)
             select $"{first.Name} and {second.Name}: {runs} runs, excluded because '{reason}'";
@@ -54,7 +54,7 @@ public sealed class WorkloadTests
         // The sweep strikes during the handover of this seed, whose deadline assumes that nothing else fails.
         const ulong Seed = 4;
         Assert.Contains(PlanOf(Seed).Maneuvers, static maneuver => maneuver.IsHandover);
-        var swept = (ClusterPlan)Sweep.PlanOf(_scenario, Seed, Profiles.Swarm, "sweep 12527973853381301893 34920000 2 0 200000")!;
+        var swept = (ClusterPlan)Sweep.PlanOf(_scenario, Seed, Profiles.Swarm, "12527973853381301893 34920000 2 0 200000")!;
         Assert.NotEmpty(swept.Triggers);
 
         RunResult result = _scenario.Run(new ScenarioRequest { Seed = Seed }, swept).Result;

@@ -64,7 +64,7 @@ public sealed class FileSystemDiskTests : IDisposable
     {
         var disk = new FileSystemDisk(_folder);
         File.CreateSymbolicLink(Path.Combine(_folder, "loop"), Path.Combine(_folder, "loop"));
-        string unknown = path.Replace("long", new string('a', 300), StringComparison.Ordinal);
+        string unknown = path.Replace("long", string.Join('/', Enumerable.Repeat(new string('a', 255), 17)), StringComparison.Ordinal);
         await DiskExpectations.FailsWithAsync(DiskError.InputOutput, async () => await disk.ExistsAsync(unknown, CancellationToken.None));
         await DiskExpectations.FailsWithAsync(DiskError.InputOutput, async () => await disk.ListAsync(unknown, CancellationToken.None));
         await DiskExpectations.FailsWithAsync(DiskError.InputOutput, () => disk.FlushDirectoryAsync(unknown, CancellationToken.None));

@@ -59,7 +59,11 @@ internal sealed class FaultInjector(ClusterRun run, TaskScope scope)
     {
         Machine[] nodes = [.. Cluster.Nodes.Select(static node => node.Machine)];
         MachineFaultKind[] intolerable = [.. WorkloadKinds.IntolerableIn(Plan)];
-        new TriggeredFaults(run.Platform.Clock, run.Machines, scope) { SweptKinds = [.. ClusterFaults.Swept.Except(intolerable)] }
+
+        // A cut between the members does not reach the machines of a workload.
+        IEnumerable<MachineFaultKind> swept = run.Programs.Machines.Any()
+            ? ClusterFaults.Swept.Append(MachineFaultKind.CutOff) : ClusterFaults.Swept;
+        new TriggeredFaults(run.Platform.Clock, run.Machines, scope) { SweptKinds = [.. swept.Except(intolerable)] }
             .Start([.. Plan.Triggers.Where(one => IsSwept(one) && !intolerable.Contains(one.Kind))], InjectAsync, ClusterFaults.All.KeyOf);
         new TriggeredFaults(run.Platform.Clock, nodes, scope) { SweptKinds = [] }
             .Start([.. Plan.Triggers.Where(static one => !IsSwept(one))], InjectAsync, ClusterFaults.All.KeyOf);

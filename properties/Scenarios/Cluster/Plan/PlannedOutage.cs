@@ -26,7 +26,11 @@ public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int 
     public int CutLinks { get; init; }
 
     /// <summary>Whether an affected leader may stay in office without serving clients: it is only slow, or recovers in between.</summary>
-    internal bool MayKeepLeader => Faults.Duration > TimeSpan.Zero || Faults.Kinds is [Clog or DiskStall or Starve, ..];
+    internal bool MayKeepLeader =>
+        !LeavesNoTimeToServe && (Faults.Duration > TimeSpan.Zero || Faults.Kinds is [Clog or DiskStall or Starve, ..]);
+
+    /// <summary>True for a <see cref="ServerOutage"/>, whose faults are long and follow each other without a pause.</summary>
+    internal bool LeavesNoTimeToServe { get; init; }
 
     /// <summary>Draws one of the weakest conditions for progress: only a bare quorum runs, or only a bare quorum is connected.</summary>
     internal static PlannedOutage DrawBareQuorum(Func<string, int, int> draw)

@@ -29,7 +29,8 @@ internal static class ScriptedPresets
         Network = plan.Network,
         Disk = disk,
         Triggers = [.. plan.Triggers.Where(FaultInjector.IsSwept)],
-        Outage = outage is null ? null : new PlannedOutage(outage.Faults, FaultTarget.Numbered, outage.Server, Operations: 2),
+        Outage = outage is null ? null
+            : new PlannedOutage(outage.Faults, FaultTarget.Numbered, outage.Server, Operations: 2) { LeavesNoTimeToServe = true },
     };
 
     /// <summary>Draws faults at events and at rare sites, for any machine that the workload's script numbers.</summary>

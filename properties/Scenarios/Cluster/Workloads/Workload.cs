@@ -43,6 +43,9 @@ internal abstract class Workload(ClusterRun run)
     /// <summary>The faults have healed. The returned task may run until the outage has ended.</summary>
     public virtual Task BeginRecoveryAsync() => Task.CompletedTask;
 
+    /// <summary>Checks what a restart would repair, because the outage may restart members.</summary>
+    public virtual Task CheckBeforeOutageAsync() => Task.CompletedTask;
+
     /// <summary>Only a bare quorum of the members is healthy, and it must serve the workload.</summary>
     public virtual Task ServeDuringOutageAsync(MajorityProgress majority) => Task.CompletedTask;
 

@@ -74,7 +74,8 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
 
     private CommandFailure? Failure { get; init; }
 
-    private SessionGaps Gaps => new(Totals, [.. Options.OmittedSuites, .. Scenarios.Select(static one => one.Name)], [.. ChosenTests])
+    private SessionGaps Gaps => new(
+        Totals, [.. Options.OmittedSuites, .. Scenarios.Where(Options.Explores).Select(static one => one.Name)], [.. ChosenTests])
     {
         Probes = [.. Results.ProbeGaps.Where(gap => !IsOverdue(gap))],
     };

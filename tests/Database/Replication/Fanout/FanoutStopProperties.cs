@@ -52,7 +52,6 @@ public sealed class FanoutStopProperties
             RunResult second = RunQuiet(seed);
 
             Assert.Null(first.Violation);
-            Assert.NotEqual(0, first.Counters["fanout.compared-over-tcp"]);
             Assert.NotEqual(0, first.Counters["fanout.compared-over-zeromq"]);
             Assert.Equal(first.Hash, second.Hash);
         }

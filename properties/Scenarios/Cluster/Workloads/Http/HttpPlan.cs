@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
@@ -139,7 +140,8 @@ public sealed record HttpPlan : IScriptedPlan
 
     internal DiskFaultOptions ServerDisk => Disk with { Flush = DiskLatency.Around(FlushTime) };
 
-    /// <summary>If this is true, the first machine of the script is the one that polls the health of the members.</summary>
+    /// <summary>If this is true, the first machine of the script is the monitor. A sweep must not change that.</summary>
     internal bool HasDiskErrors => DiskFailures.CanOccur(Disk)
-        || Triggers.Select(static fault => fault.Kind).Concat(Faults.Select(static fault => fault.Kind)).Any(DiskFailures.AreCausedBy);
+        || Triggers.Any(static fault => DiskFailures.AreCausedBy(fault.Kind) && !FaultInjector.IsSwept(fault))
+        || Faults.Any(static fault => DiskFailures.AreCausedBy(fault.Kind));
 }

@@ -102,6 +102,9 @@ internal sealed class HttpWorkload : Workload
             () => _clients.Take(_plan.Clients).Any(client => Run.CanServe(client, replicas)));
     }
 
+    /// <summary>Another outage than this workload's must begin at once, so that the recovery itself has only a bare quorum.</summary>
+    public override Task CheckBeforeOutageAsync() => _plan.Outage is null ? Task.CompletedTask : RequireReadyAsync();
+
     public override Task ServeDuringOutageAsync(MajorityProgress majority) =>
         majority.RequireAnswersAsync("http.no-progress", "an HTTP client", () => Answers);
 
@@ -114,11 +117,8 @@ internal sealed class HttpWorkload : Workload
 
     public override async Task ConvergeAsync()
     {
-        TimeSpan healed = World.Now;
-        await Run.WaitUntilAsync(() => FindUnready() is null, "http.stays-unready", () => FindUnready()!);
+        await RequireReadyAsync();
         await Run.Programs.EndAsync([_monitor.Machine], Run.Plan.StopLimit);
-
-        string? FindUnready() => _monitor.FindUnreadySince(healed, Cluster.Members);
     }
 
     public override async Task FinishAsync()
@@ -142,6 +142,14 @@ internal sealed class HttpWorkload : Workload
         {
             _counters.ForEach(_audit.CheckUnanswered);
         }
+    }
+
+    private Task RequireReadyAsync()
+    {
+        TimeSpan healed = World.Now;
+        return Run.WaitUntilAsync(() => FindUnready() is null, "http.stays-unready", () => FindUnready()!);
+
+        string? FindUnready() => _monitor.FindUnreadySince(healed, Cluster.Members);
     }
 
     private void AddClient(string name)

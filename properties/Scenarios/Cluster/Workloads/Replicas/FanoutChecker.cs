@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Simulation.Kernel;
@@ -31,7 +32,7 @@ internal sealed class FanoutChecker(World world, CommitChecker commits)
                 ViolationClass.Safety, "fanout.diverged",
                 $"{machine} has entry {index} of term {state.AppliedTerm} after {how}, but entry {index} of term {term} is committed");
         }
-        else if (digest is not null && digest != state.Digest)
+        else if (!Exemptions.DigestNotSeen.AppliesIf(digest is null, world) && digest != state.Digest)
         {
             world.Fail(
                 ViolationClass.Safety, "fanout.diverged",

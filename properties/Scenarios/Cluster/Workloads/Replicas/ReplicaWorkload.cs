@@ -24,6 +24,7 @@ internal sealed class ReplicaWorkload : Workload
 {
     private const string StrangerName = "newer";
     private const string ForeignerName = "foreign";
+    private const string NoConvergence = "fanout.no-convergence";
     private const string GoneName = "gone";
     private const int CentrePort = 9190;
     private const int ClosedPort = 9191;
@@ -124,21 +125,30 @@ internal sealed class ReplicaWorkload : Workload
         return Task.CompletedTask;
     }
 
+    /// <summary>The replicas must also get the last entry when no further write tells them that they lack it.</summary>
     public override async Task ServeDuringOutageAsync(MajorityProgress majority)
     {
         await majority.RequireAnswersAsync("fanout.no-progress", "a writer", () => Acknowledged);
-        ulong newest = _checker.Newest;
+        await CatchUpDuringWritesAsync(_followers, findProblem => majority.UntilAsync(NoConvergence, findProblem));
+        Action reconnect = Run.CutOffWriters();
         await majority.UntilAsync(
-            "fanout.no-convergence",
-            () => _followers.Find(one => one.AppliedIndex < newest) is { } behind ? $"{behind.Machine.Name} lacks entry {newest}" : null);
+            NoConvergence,
+            () => _followers.Find(one => one.AppliedIndex < _checker.Newest) is { } behind
+                ? $"{behind.Machine.Name} lacks entry {_checker.Newest} while nobody writes" : null);
+        reconnect();
     }
 
-    /// <summary>A read replica that stays faulty must not keep the others from catching up.</summary>
+    /// <summary>A read replica that stays faulty must keep neither the writers from writing nor the others from catching up.</summary>
     public override Task CatchUpAsync()
     {
         Machine[] faulty = _plan.Outage?.Among([.. _followers.Select(static follower => follower.Machine)]) ?? [];
-        return Run.CheckDespiteAsync(
-            _plan.Outage?.Faults, faulty, () => CatchUpDuringWritesAsync([.. _followers.Where(one => !faulty.Contains(one.Machine))]));
+        return Run.CheckDespiteAsync(_plan.Outage?.Faults, faulty, async () =>
+        {
+            await Run.WaitForProgressAsync(() => Acknowledged, "fanout.no-progress");
+            await CatchUpDuringWritesAsync(
+                _followers.FindAll(one => !faulty.Contains(one.Machine)),
+                findProblem => Run.WaitUntilAsync(() => findProblem() is null, NoConvergence, () => findProblem()!));
+        });
     }
 
     public override async Task FinishAsync()
@@ -153,17 +163,15 @@ internal sealed class ReplicaWorkload : Workload
     }
 
     /// <summary>A replica must get the entries that were written during its state transfer, although the writers never pause.</summary>
-    private async Task CatchUpDuringWritesAsync(FanoutFollower[] followers)
+    private async Task CatchUpDuringWritesAsync(List<FanoutFollower> followers, Func<Func<string?>, Task> waitWhile)
     {
         ulong newest = _checker.Newest;
         foreach (FanoutFollower follower in followers)
         {
             int before = follower.StatesInstalled;
             bool Repeats() => follower.StatesInstalled - before > StatesMax;
-            await Run.WaitUntilAsync(
-                () => follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats(),
-                "fanout.no-convergence",
-                () => $"{follower.Machine.Name} does not catch up while the writers continue");
+            await waitWhile(() => follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats() ? null
+                : $"{follower.Machine.Name} does not catch up while the writers continue");
             if (Repeats())
             {
                 World.Fail(
@@ -226,7 +234,7 @@ internal sealed class ReplicaWorkload : Workload
     public override async Task ConvergeAsync()
     {
         await Run.WaitUntilAsync(
-            () => _followers.TrueForAll(follower => follower.AppliedIndex >= _checker.Newest), "fanout.no-convergence",
+            () => _followers.TrueForAll(follower => follower.AppliedIndex >= _checker.Newest), NoConvergence,
             () => $"entry {_checker.Newest} is not applied everywhere");
         await Run.WaitUntilAsync(
             () => _followers.TrueForAll(follower => follower.Replica?.Status.Health == ReplicaHealth.Healthy),
@@ -258,7 +266,7 @@ internal sealed class ReplicaWorkload : Workload
         foreach (FanoutFollower follower in _followers)
         {
             Run.AddGoal(
-                "fanout.no-convergence", $"{follower.Machine.Name} applies none of the entries that it lacks",
+                NoConvergence, $"{follower.Machine.Name} applies none of the entries that it lacks",
                 () => (long)follower.AppliedIndex, () => follower.AppliedIndex < _checker.Newest && Run.CanServe(follower.Machine));
         }
     }
