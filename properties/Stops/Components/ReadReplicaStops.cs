@@ -51,7 +51,9 @@ internal sealed class ReadReplicaStops : DatabaseSubject
         options = options with { State = options.State with { Tree = options.State.Tree with { BlockCacheBytes = 0 } } };
         if (lab.Plan.HasShortQueues)
         {
+            // With the smallest batches, the loop also spills large entries to tables.
             options = options with { InboxMax = 1, HighWaterMark = 2 };
+            options = options with { State = options.State with { Tree = options.State.Tree with { BatchBytesMax = 1 << 10 } } };
         }
 
         var state = new ObservedState();
