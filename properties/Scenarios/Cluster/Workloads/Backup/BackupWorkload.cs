@@ -23,7 +23,7 @@ internal sealed class BackupWorkload : Workload
     private BackupWorkload(ClusterRun run)
         : base(run)
     {
-        _plan = run.Plan.Backup! with { Cluster = run.Plan };
+        _plan = run.Plan.Backup! with { Cluster = run.Plan, SessionsMax = Cluster.Nodes[0].Options.State.SessionsMax };
         Machine machine = World.AddMachine("b", StrictMachines.Options with { Disk = _plan.Disk });
         _keeper = run.Programs.Add(new BackupKeeper(World, machine, _plan, Cluster));
         _restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);
