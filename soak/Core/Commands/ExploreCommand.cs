@@ -60,7 +60,8 @@ internal static class ExploreCommand
             CampaignSession session = campaign.Open(parsed, files, terminal);
 
             // A number of runs and a finished bound each belong to one scenario.
-            if (mix is not [] && what.IsDefault(parsed) && options.Seeds is null && bound is null && name != StrategyCatalog.DepthFirst)
+            bool needsOneScenario = options.Seeds is not null || bound is not null || name == StrategyCatalog.DepthFirst;
+            if (mix is not [] && what.IsDefault(parsed) && !needsOneScenario)
             {
                 Dictionary<IScenario, StrategySource> sources =
                     mix.ToDictionary(static one => one.Scenario, _ => new StrategySource(CreateStrategies(), options.FromSeed));

@@ -5,7 +5,7 @@
 // All parts have the same sequence, so nothing orders two changes of one key in different parts: the owner must change each key in only
 // one part. A lookup stops at the newest table that hides its key, so deleted ranges must be in the first part.
 //
-// The files are changed by a task of the tree, like all its other files, because the writer may run within an event loop that goes on.
+// A task of the tree writes the parts, because the caller may be part of an event loop that does not wait for the disk.
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Runtime;
