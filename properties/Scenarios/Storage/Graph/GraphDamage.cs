@@ -35,17 +35,18 @@ internal static class GraphDamage
         (byte[] key, byte[] value) = pairs[(int)(number / 2 % (ulong)pairs.Count)];
         byte[] adjacent = [.. key[..^1], (byte)(key[^1] ^ 1)];
         bool isAdded = number % 2 == 0 && !pairs.Exists(pair => pair.Key.AsSpan().SequenceEqual(adjacent));
-        var batch = new WriteBatch();
+        SpillingBatch batch = graph.Tree.CreateSpillingBatch();
+        batch.Begin(graph.Tree.LastSequence + 1);
         if (isAdded)
         {
-            batch.Put(adjacent, value);
+            batch.Changes.Put(adjacent, value);
         }
         else
         {
-            batch.Delete(key);
+            batch.Changes.Delete(key);
         }
 
-        await graph.Tree.ApplyAsync(batch, graph.Tree.LastSequence + 1, stop);
+        await batch.ApplyAsync(stop);
         try
         {
             if ((await graph.Store.VerifyAsync(stop)).IsSound)

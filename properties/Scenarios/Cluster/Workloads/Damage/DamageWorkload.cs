@@ -32,7 +32,7 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
         {
             ulong committed = Cluster.Commits.Newest;
             await Run.Steady.WriteDuringAsync(() => Run.WaitUntilAsync(
-                () => Cluster.Nodes.All(other => other.Damage.IsReported || Cluster.Commits.AppliedBy(other.Id) > committed),
+                () => Cluster.Members.All(other => other.Damage.IsReported || Cluster.Commits.AppliedBy(other.Id) > committed),
                 "liveness.no-progress-beside-damage", () => $"n{node.Id} has a damaged file, and not all others apply new writes"));
             await RequireDamageReportedAsync(node);
             if (node.Damage.IsReported)
