@@ -1,5 +1,5 @@
 // Limits of counts and of sizes multiply: 256 requests of 8 MiB each exceed most heaps, and an OutOfMemoryException may strike any task. So
-// whoever allocates memory for a client first reserves it here, and is refused if there is none.
+// code that allocates memory for a client must reserve it here first. The reservation fails if the budget is used up.
 //
 // A lease may grow only if it leaves four times its size free, or an eighth of the budget if that is less. Large consumers therefore cannot
 // starve small ones, without any threshold between the two.

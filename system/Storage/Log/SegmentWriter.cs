@@ -165,7 +165,7 @@ internal sealed class SegmentWriter : IAsyncDisposable
     }
 
     /// <summary>
-    /// Only this process knows that nobody has acknowledged the batch. If its part stayed, the next start would have to suspect damage, and
+    /// Removes a partly written batch, which was never acknowledged. The next start could not tell it from damage, and
     /// the node's vote would be uncertain (see <see cref="TailCut"/>).
     /// </summary>
     private async Task RemoveFailedBatchAsync()
