@@ -52,7 +52,8 @@ public sealed class PropertyCheckTests
         // An invalid value stays in the plan for many steps, so a few runs suffice.
         foreach (FailingCase[] stage in steps.Chunk((steps.Count / Stages) + 1))
         {
-            Assert.Null(scenario.Run(request, stage[^1].Plan).Result.Violation);
+            Violation? violation = scenario.Run(request, stage[^1].Plan).Result.Violation;
+            Assert.True(violation is null, $"{violation} in {stage[^1].Plan}");
         }
     }
 

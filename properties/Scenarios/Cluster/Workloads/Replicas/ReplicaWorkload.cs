@@ -85,7 +85,7 @@ internal sealed class ReplicaWorkload : Workload
     private FanoutFollower? Late => _plan.LateReplicaAt > TimeSpan.Zero ? _followers.LastOrDefault() : null;
 
     /// <summary>With too few sessions, only some writer must succeed.</summary>
-    private IEnumerable<long> Acknowledged => Exemptions.TooFewSessions.AppliesIf(_plan.EvictsSessions, World)
+    private IEnumerable<long> Acknowledged => Exemptions.TooFewSessions.AppliesIf(_plan.EvictsSessions && _writers.Count > 1, World)
         ? [_writers.Sum(static writer => writer.Acknowledged)] : _writers.Select(static writer => writer.Acknowledged);
 
     public override IEnumerable<MemberComponent> CreateComponents(ClusterNode node, IPlatform platform) =>
