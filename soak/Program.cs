@@ -6,6 +6,11 @@ using SimGraph.Soak.Commands;
 [assembly: TypeForwardedTo(typeof(LockService.LockServer))]
 [assembly: TypeForwardedTo(typeof(SimGraph.Soak.Demo.LockPlan))]
 
+if (InterceptedRestart.TryRun(args) is { } exitCode)
+{
+    return exitCode;
+}
+
 RuntimeRestart.IfUseful(args);
 using var signals = new StopSignals();
 

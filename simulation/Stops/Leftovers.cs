@@ -1,11 +1,7 @@
 // Decides what in a process belongs to a component that has stopped: the entries of the ledger, and the async methods that wait. The tasks
 // of the test share that process, so what a caller has created is excused while its call is pending, and judged afterwards.
 //
-// A cancelled wait needs a step to unwind, and correct code leaves such steps behind: the loser of a Task.WhenAny, or the timer of a
-// timeout. So timers and methods are judged when the queued continuations have run. A method that nothing awaited when the stop began,
-// such as a background loop, has no such excuse: the stop had to wait for it.
-//
-// The timeout of a Task.WhenAny is often not even cancelled. Its timer runs no code, so only a strict component must end it.
+// StopRule says what may remain, and for how long.
 
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
@@ -16,12 +12,12 @@ namespace SimGraph.Simulation.Stops;
 /// <summary>Fails the run if anything of a stopped component is still alive.</summary>
 internal sealed class Leftovers(StopLab lab, StopComponent component)
 {
+    private const string Outlived = "stop.outlived";
     private const int ShownMax = 8;
     private const int FramesMax = 2;
 
     private readonly Incarnation _process = lab.Machine.Process!;
     private readonly List<SimulatedTask> _calling = [];
-    private Task[]? _background;
 
     /// <summary>Whether nothing of the component is alive.</summary>
     public bool IsEmpty => !Methods().Any() && !Entries().Any();
@@ -31,16 +27,7 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
     /// <summary>Marks the running task as waiting for a call of the component, until the result is disposed.</summary>
     public IDisposable BeginCall() => new Call(_calling, lab.World.Scheduler.Current!);
 
-    /// <summary>
-    /// Notes the methods that nothing awaits when the first stop begins. Those of the platform do not count, because they may report their
-    /// end through another task.
-    /// </summary>
-    public void BeginStop() => _background ??=
-    [
-        .. from method in Methods()
-           where method.Method.Module != typeof(TaskScope).Module && !TaskInternals.IsAwaited(method.Task)
-           select method.Task,
-    ];
+    public void BeginStop() => _process.StopRule.BeginStop();
 
     /// <summary>Fails the run after a time, and lists what is alive then.</summary>
     public Alarm FailAfter(TimeSpan time, string name, string statement) =>
@@ -54,31 +41,23 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
     public void RequireNoMethods(string when)
     {
         WaitingMethod[] waiting = [.. Methods().Where(method => !IsOfPendingCall(method))];
-        Report(when, [.. waiting.Where(IsInBackground)]);
+        Report(when, [.. waiting.Where(_process.StopRule.MustAwait)]);
         if (waiting.Length > 0)
         {
-            _ = new Alarm(lab.World, StopLab.Instant, () => Report(when, [.. waiting.Where(static method => !method.Task.IsCompleted)]));
+            _ = new Alarm(lab.World, StopRule.Instant, () => Report(when, [.. waiting.Where(static method => !method.Task.IsCompleted)]));
         }
     }
 
-    /// <summary>Checks what the stop could have waited for now, and everything when the queued continuations have run.</summary>
+    /// <summary>Checks everything when the queued continuations have run, and then what the stop could have waited for.</summary>
     public async Task RequireNoneAfterUnwindingAsync(string when)
     {
-        if (component is { CanStopWait: true, IsStopIncomplete: false })
-        {
-            Report(when, Left(IsInBackground, static entry => entry.Kind != LedgerKind.Timer));
-        }
-
+        bool couldWait = component is { CanStopWait: true, IsStopIncomplete: false };
+        string? unawaited = couldWait && Left(_process.StopRule.MustAwait, StopRule.MustAwait) is [_, ..] left ? MessageOf(when, left) : null;
         await lab.SettleAsync();
         Report(when, Left(static _ => true, static _ => true));
-    }
-
-    /// <summary>Ends the timers that the checks have excused, so that the process can exit.</summary>
-    public void DisposeAbandonedTimers()
-    {
-        foreach (LedgerEntry entry in _process.Ledger.Snapshot().Where(IsAbandoned))
+        if (unawaited is not null)
         {
-            entry.Timer!.Dispose();
+            _process.StopRule.ReportCancelledWork(Outlived, unawaited);
         }
     }
 
@@ -110,9 +89,8 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
         _ => false,
     };
 
-    private bool IsAbandoned(LedgerEntry entry) => !lab.IsStrict && entry.Timer is { IsAbandoned: true };
-
-    private bool IsOfComponent(LedgerEntry entry) => !BelongsToTest(entry) && !IsAbandoned(entry) && component.Owns(entry);
+    private bool IsOfComponent(LedgerEntry entry) =>
+        !BelongsToTest(entry) && (lab.IsStrict || !StopRule.MayStay(entry)) && component.Owns(entry);
 
     private IEnumerable<LedgerEntry> Entries() => _process.Ledger.Snapshot().Where(IsOfComponent);
 
@@ -135,21 +113,21 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
         .. Entries().Where(entry => isEntryDue(entry) && !_calling.Exists(task => task.Path == entry.CreatedBy)),
     ];
 
-    private bool IsInBackground(WaitingMethod method) => _background!.Contains(method.Task);
-
     private bool IsOfPendingCall(WaitingMethod method) => _calling.Contains(method.Owner);
 
     private void Report(string when, object[] left)
     {
         if (left.Length > 0)
         {
-            Fail(ViolationClass.Leak, "stop.outlived", when, left);
+            Fail(ViolationClass.Leak, Outlived, when, left);
         }
     }
 
-    private void Fail(ViolationClass violationClass, string name, string statement, object[] alive) => lab.Machine.Fail(
-        violationClass, name,
-        alive.Length == 0 ? statement : $"{statement}; still alive: {string.Join('\n', alive.Take(ShownMax).Select(Describe))}");
+    private void Fail(ViolationClass violationClass, string name, string statement, object[] alive) =>
+        lab.Machine.Fail(violationClass, name, MessageOf(statement, alive));
+
+    private string MessageOf(string statement, object[] alive) =>
+        alive.Length == 0 ? statement : $"{statement}; still alive: {string.Join('\n', alive.Take(ShownMax).Select(Describe))}";
 
     private sealed class Call : IDisposable
     {

@@ -29,9 +29,6 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     /// <summary>The number of timed events after which <see cref="StopPlan.IdleTime"/> ends early. It keeps long plans cheap.</summary>
     public const int IdleEventsMax = 1000;
 
-    /// <summary>The shortest virtual time. It passes only when no continuation is queued.</summary>
-    public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
-
     /// <summary>The shortest pause of a caller between two calls.</summary>
     public static readonly TimeSpan Think = TimeSpan.FromMilliseconds(2);
 
@@ -144,7 +141,7 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
         delay > TimeSpan.Zero ? platform.Clock.DelayAsync(delay, Uncancelled) : Task.CompletedTask;
 
     /// <summary>Waits until all continuations that are queued have run, but practically no time has passed.</summary>
-    public Task SettleAsync() => WaitAsync(Instant);
+    public Task SettleAsync() => WaitAsync(StopRule.Instant);
 
     /// <summary>Waits without a timer of any process, so that no check can take the wait for a leftover.</summary>
     public async Task WaitAsync(TimeSpan delay)

@@ -252,7 +252,6 @@ internal sealed class StopRun
             await AbandonAsync();
         }
 
-        _leftovers.DisposeAbandonedTimers();
         _callers.Release();
         await _callers.EndAsync();
         await starter.StopAsync();

@@ -26,8 +26,9 @@ public sealed record StopTestOptions<T>
 
     /// <summary>
     /// Makes one call in the component's process. Up to three tasks repeat it until the stop returns. The token is never cancelled, so the
-    /// stop must end the call. It may throw an <see cref="IOException"/>, a <see cref="TimeoutException"/>, an
-    /// <see cref="OperationCanceledException"/>, an <see cref="InvalidOperationException"/>, or an exception of the component's assembly.
+    /// stop must end the call. It may throw an <see cref="IOException"/>, an <c>HttpRequestException</c>, a
+    /// <see cref="TimeoutException"/>, an <see cref="OperationCanceledException"/>, an <see cref="InvalidOperationException"/>, or an
+    /// exception of the component's assembly.
     /// </summary>
     public Func<T, CancellationToken, Task>? Call { get; init; }
 
@@ -60,6 +61,12 @@ public sealed record StopTestOptions<T>
 
     /// <summary>Whether the stop may be called before the start has returned. Default false.</summary>
     public bool StopsDuringStart { get; init; }
+
+    /// <summary>
+    /// Whether the stop may return while a loop that it has cancelled still has to end, if that takes no virtual time. Default false: a
+    /// stop must await its tasks. Work that continues its job is a violation either way.
+    /// </summary>
+    public bool AllowsCancelledLoops { get; init; }
 
     /// <exception cref="ArgumentException">A value is out of its range.</exception>
     internal void Validate()

@@ -30,19 +30,25 @@ internal static partial class RuntimeRestart
         }
     }
 
+    /// <summary>Replaces this process with a program that gets further environment variables. Returns only if that fails.</summary>
+    public static void Replace(string program, string[] command, string[] settings)
+    {
+        List<string?> variables = [.. settings];
+        foreach (DictionaryEntry variable in Environment.GetEnvironmentVariables())
+        {
+            variables.Add($"{variable.Key}={variable.Value}");
+        }
+
+        _ = Execute(program, [.. command, null], [.. variables, null]);
+    }
+
     private static void Restart(string[] settings)
     {
         try
         {
-            string?[] command = [.. File.ReadAllText("/proc/self/cmdline").TrimEnd('\0').Split('\0'), null];
-            List<string?> variables = [.. settings, $"{Added}={string.Join(' ', Array.ConvertAll(settings, RuntimeSettings.NameOf))}"];
-            foreach (DictionaryEntry variable in Environment.GetEnvironmentVariables())
-            {
-                variables.Add($"{variable.Key}={variable.Value}");
-            }
-
-            variables.Add(null);
-            _ = Execute(Environment.ProcessPath!, command, [.. variables]);
+            string[] command = File.ReadAllText("/proc/self/cmdline").TrimEnd('\0').Split('\0');
+            string names = string.Join(' ', Array.ConvertAll(settings, RuntimeSettings.NameOf));
+            Replace(Environment.ProcessPath!, command, [.. settings, $"{Added}={names}"]);
         }
         catch (IOException)
         {

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -13,13 +14,13 @@ public sealed record BuildIdentity(IReadOnlyList<KeyValuePair<string, Guid>> Mod
     public static BuildIdentity Of(Assembly root)
     {
         ArgumentNullException.ThrowIfNull(root);
-        string runtimeFolder = Path.GetDirectoryName(typeof(object).Assembly.Location) ?? string.Empty;
+        string?[] runtimeFolders = [DotNetCode.Folder, Path.GetDirectoryName(typeof(object).Assembly.Location)];
         var modules = new SortedDictionary<string, Guid>(StringComparer.Ordinal);
         var open = new Stack<Assembly>([root, typeof(BuildIdentity).Assembly]);
         while (open.TryPop(out Assembly? assembly))
         {
             string name = assembly.GetName().Name ?? string.Empty;
-            if (Path.GetDirectoryName(assembly.Location) == runtimeFolder
+            if (runtimeFolders.Contains(Path.GetDirectoryName(assembly.Location))
                 || !modules.TryAdd(name, assembly.ManifestModule.ModuleVersionId))
             {
                 continue;

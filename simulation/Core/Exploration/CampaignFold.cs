@@ -96,11 +96,17 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         }
     }
 
+    // A campaign that ends at its first violation reports only that one, and not the lesser ones before it.
     private ViolationGroup[] GroupsOf(bool areAccepted) =>
     [
-        .. _groups.Values.Where(group => options.Accepts(group.First) == areAccepted)
-            .OrderBy(static group => group.FirstSeed).ThenBy(static group => group.First.Name, StringComparer.Ordinal),
+        .. _groups.Values.Where(group => options.Accepts(group.First) == areAccepted && (areAccepted || !Ended || !IsLesser(group.First)))
+            .OrderBy(group => IsLesser(group.First)).ThenBy(static group => group.FirstSeed)
+            .ThenBy(static group => group.First.Name, StringComparer.Ordinal),
     ];
+
+    // Cancelled work that a stop has not awaited may occur in every run. It must not hide a worse failure of a later one.
+    private bool IsLesser(Violation violation) =>
+        StopRule.IsOfCancelledWork(violation) && options is not { Seeds: null, Time: null, CpuTime: null };
 
     private void CountResult(RunResult result)
     {
@@ -141,9 +147,10 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
                 Hash = run.Result?.Hash ?? 0,
                 Runs = 1,
                 Sample = RunSample.Of(run.Case, run.Result),
-                CanRunAgain = run.Result is not null,
-                ArtifactPath = options.Accepts(violation) ? null : artifacts.SaveAtOnce(run),
+                CanRunAgain = run.Result is not null && violation.Name != StepWatchdog.ViolationName,
+                ArtifactPath = options.Accepts(violation) || violation.Name == StepWatchdog.ViolationName ? null
+                    : artifacts.SaveAtOnce(run),
             };
-        Ended = !options.KeepGoing && !options.Accepts(violation);
+        Ended = !options.KeepGoing && !options.Accepts(violation) && !IsLesser(violation);
     }
 }

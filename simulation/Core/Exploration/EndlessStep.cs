@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>
-/// A run checks its limits only between steps, so a run that loops within a step cannot be stopped. Its background thread is abandoned.
+/// The verdict on a step that even the <see cref="StepWatchdog"/> cannot end, such as one in native code. Its thread is abandoned.
 /// </summary>
 internal static class EndlessStep
 {
@@ -12,7 +12,7 @@ internal static class EndlessStep
 
     public static Violation Violation { get; } = new(
         ViolationClass.Liveness,
-        "liveness.endless-step",
+        StepWatchdog.ViolationName,
         $"the run has computed or blocked for {Grace.TotalSeconds:0} s since it was aborted: a step loops or waits without an await",
         0,
         TimeSpan.Zero);

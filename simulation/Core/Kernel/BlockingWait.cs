@@ -3,6 +3,7 @@
 // the caller's stack.
 
 using System.Diagnostics;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -22,6 +23,7 @@ internal static class BlockingWait
     /// <exception cref="InvalidOperationException">Nothing completes the wait.</exception>
     public static int Run(World world, Func<int, int> wait, int limit)
     {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
         var clock = Stopwatch.StartNew();
         int result = Wait(wait, limit, WaitTimeout);
         if (result != TimedOut || limit == 0)

@@ -18,8 +18,8 @@ internal static class CallSites
             CultureInfo.InvariantCulture,
             $"    {NameOf(frame.GetMethod()!)} ({Path.GetFileName(frame.GetFileName())}:{frame.GetFileLineNumber()})")));
 
-    public static bool IsOwn(Type? type) => type?.FullName is { } name
-        && !name.StartsWith("System.", StringComparison.Ordinal)
+    /// <summary>Whether a type is the user's or that of a package: neither .NET nor the simulator.</summary>
+    public static bool IsOwn(Type? type) => type?.FullName is { } name && !DotNetCode.Includes(type.Assembly)
         && !name.StartsWith("SimGraph.Simulation.", StringComparison.Ordinal)
         && !name.StartsWith("SimGraph.Hosting.", StringComparison.Ordinal);
 

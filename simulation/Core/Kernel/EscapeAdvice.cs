@@ -1,8 +1,14 @@
+using SimGraph.Simulation.Kernel.Interception;
+
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Describes how code escaped from the simulation, and what to use instead.</summary>
 internal static class EscapeAdvice
 {
+    public const string RunsUnchanged = "such code runs unchanged under `simgraph test`";
+
+    private const string NeedsPackage = $"With the package {PatchedRuntime.Package}, the timers and the thread pool of .NET are simulated";
+
     private const string NeedsThreads = "code that needs real threads runs unchanged under `simgraph test`";
 
     /// <summary>The advice for code that starts threads or work items itself.</summary>
@@ -25,13 +31,14 @@ internal static class EscapeAdvice
             _ when call.IsInPackage && !isPool => $"give that package IPlatform.Clock or an infinite timeout; {NeedsThreads}",
             _ => isPool ? InsteadOfPool(call) : InsteadOfTimer(call),
         };
-        return $"{call.Name} {what}{(place is null ? string.Empty : $": {place}")} ({instead}). Stack:\n{call.Stack}";
+        return $"{call.Name} {what}{(place is null ? string.Empty : $": {place}")} ({instead}). {NeedsPackage}. "
+            + $"Stack:\n{call.Stack}";
     }
 
     /// <summary>Describes a task with a thread of its own. No event shows its start, so the line is unknown.</summary>
     public static string DescribeLongRunning(SimulatedTask starter) =>
         $"TaskCreationOptions.LongRunning starts a real thread, in task {starter.Path} of {starter.Incarnation.Machine.Name} "
-        + $"({InsteadOfThreads})";
+        + $"({InsteadOfThreads}). {NeedsPackage}";
 
     private static bool StartsWork(OutsideCall call) => !call.IsAwait && call.Type is "Task" or "TaskFactory" or "ThreadPool" or "Parallel";
 

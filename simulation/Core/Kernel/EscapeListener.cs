@@ -27,6 +27,12 @@ internal sealed class EscapeListener : EventListener
     /// <summary>Whether the runtime raises the events.</summary>
     public static bool IsListening => Instance.Value is { _receivesPoolEvents: true };
 
+    /// <summary>Why the runtime raises no events; null if they are not turned off.</summary>
+    public static string? Problem => AppContext.TryGetSwitch(SupportSwitch, out bool isSupported) && !isSupported
+        ? $"the switch {SupportSwitch} is false, so .NET does not reveal its real timers and its thread pool. "
+            + "Set EventSourceSupport to true in the test project"
+        : null;
+
     /// <summary>Registers a run that starts on this thread.</summary>
     /// <param name="world">The world to notify; null if the run may use real timers and the pool.</param>
     /// <returns>The value to pass to <see cref="Leave"/>.</returns>
@@ -92,7 +98,7 @@ internal sealed class EscapeListener : EventListener
 
     private static EscapeListener? Create()
     {
-        if (AppContext.TryGetSwitch(SupportSwitch, out bool isSupported) && !isSupported)
+        if (Problem is not null)
         {
             return null;
         }

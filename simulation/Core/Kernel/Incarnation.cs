@@ -9,6 +9,9 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>One process: a machine between a boot and the end of its program.</summary>
 public sealed partial class Incarnation
 {
+    /// <summary>The path of <see cref="HttpPoolTask"/>.</summary>
+    internal const string HttpPool = "HttpClient's pool";
+
     private readonly Dictionary<string, ulong> _taskInstances;
     private readonly List<SimulatedTimer> _timers = [];
 
@@ -54,6 +57,11 @@ public sealed partial class Incarnation
 
     /// <summary>The owner of the work that the callbacks of timers start.</summary>
     internal SimulatedTask TimerTask => field ??= CreateTask("timer callback", StopRequest.Token);
+
+    /// <summary>The owner of the connections that <c>HttpClient</c> opens on a patched runtime.</summary>
+    internal SimulatedTask HttpPoolTask => field ??= CreateTask(HttpPool, CancellationToken.None);
+
+    internal StopRule StopRule => field ??= new StopRule(this);
 
     internal CancellationTokenSource StopRequest { get; } = new();
 

@@ -29,6 +29,7 @@ public sealed class Machine
         RequiresStopTokens = options.RequiresStopTokens;
         ChangesAreAwaited = options.ChangesAreAwaited;
         CallsAreAwaited = options.CallsAreAwaited;
+        AllowsCancelledLoops = options.AllowsCancelledLoops;
         _clockStopsWhileSuspended = options.ClockStopsWhileSuspended;
         Clock = new MachineClock(world, options);
         Random = new SimulatedRandomSource(this);
@@ -84,6 +85,11 @@ public sealed class Machine
 
     internal bool CallsAreAwaited { get; }
 
+    internal bool AllowsCancelledLoops { get; }
+
+    /// <summary>Whether nothing may be left at the very moment at which its program returns. See <see cref="StopRule"/>.</summary>
+    internal bool IsStrict => CallsAreAwaited || World.Tasks is null || this == World.Harness;
+
     internal IStopObserver? StopObserver { get; set; }
 
     internal SimulatedRandomSource Random { get; }
@@ -133,6 +139,11 @@ public sealed class Machine
         }
 
         World.Trace.Emit(TraceKind.StopRequested, this);
+        if (!IsStrict)
+        {
+            process.StopRule.BeginStop();
+        }
+
         using var watch = new StopWatchdog(World, process, limit + process.EndStarvationForStop());
         process.CreateTask("signal", CancellationToken.None)
             .Post(static state => ((CancellationTokenSource)state!).Cancel(), process.StopRequest);
@@ -276,8 +287,7 @@ public sealed class Machine
         // As for a task in a scope, cancellation after a stop request counts as a clean stop.
         if (failure is null || (failure is OperationCanceledException && process.StopRequest.IsCancellationRequested))
         {
-            GracefulExit.Check(process);
-            EndProcess(new ProcessExit(ProcessExitKind.Returned), TraceKind.Exit);
+            GracefulExit.Check(process, () => EndProcess(new ProcessExit(ProcessExitKind.Returned), TraceKind.Exit));
             if (this == World.Harness)
             {
                 World.Scheduler.Halt();

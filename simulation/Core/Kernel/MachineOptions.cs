@@ -58,9 +58,16 @@ public sealed record MachineOptions
     /// <summary>
     /// Whether a task must await a connection write, a message socket connect, or the closing of a file, lock, connection or listener
     /// before it waits for anything else. Otherwise it causes the violation <c>leak.not-awaited</c>. Such calls usually complete
-    /// immediately, which hides the bug until a peer is slow or the connection uses TLS. Default false.
+    /// immediately, which hides the bug until a peer is slow or the connection uses TLS. Such a program must also leave nothing
+    /// at all when it returns, not even a timer that nothing waits for. Default false.
     /// </summary>
     public bool CallsAreAwaited { get; init; }
+
+    /// <summary>
+    /// Whether the program may return while work that it has cancelled still has to end, if that takes no virtual time. Default false: a
+    /// stop must await its tasks. Work that continues its job is a violation either way.
+    /// </summary>
+    public bool AllowsCancelledLoops { get; init; }
 
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>

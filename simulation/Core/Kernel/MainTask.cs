@@ -22,7 +22,8 @@ internal sealed class MainTask(
             failure = exception;
         }
 
-        task.HasEnded = true;
+        // The exit gives cancelled work its last steps, and then judges it.
+        (task.HasEnded, task.MayBeOutlived) = (true, task.MayBeOutlived || !machine.IsStrict);
         task.Incarnation.Ledger.Remove(entry);
 
         // The program may end inside the call that completes its last await. After that call, Task.WaitAsync still disposes its timer,

@@ -21,6 +21,9 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
     /// <summary>Whether code without symbols makes the call, which the user probably cannot change.</summary>
     public bool IsInPackage { get; private init; }
 
+    /// <summary>The type whose static constructor makes the call; null for none.</summary>
+    public Type? InitializedType { get; private init; }
+
     /// <summary>Finds the call on the current stack.</summary>
     public static OutsideCall Find() => In(new StackTrace(1).GetFrames());
 
@@ -46,6 +49,8 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
             string.Concat(frames.Skip(called).Select(TextOf)))
         {
             IsInPackage = Array.Find(frames, IsOfUser) is { } nearest && LineOf(nearest) is null,
+            InitializedType = Array.Find(frames, static frame => frame.GetMethod() is ConstructorInfo { IsStatic: true })
+                ?.GetMethod()!.DeclaringType,
         };
     }
 
@@ -128,8 +133,7 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
     private static bool IsOfUser(StackFrame frame) => !IsOfBaseLibrary(frame) && AssemblyOf(frame) is { } assembly
         && assembly != typeof(World).Assembly && assembly != typeof(Runtime.IPlatform).Assembly;
 
-    private static bool IsOfBaseLibrary(StackFrame frame) =>
-        AssemblyOf(frame)?.GetName().Name is not { } name || name == "System" || name.StartsWith("System.", StringComparison.Ordinal);
+    private static bool IsOfBaseLibrary(StackFrame frame) => AssemblyOf(frame) is not { } assembly || DotNetCode.Includes(assembly);
 
     private static Assembly? AssemblyOf(StackFrame frame) => frame.GetMethod()?.Module.Assembly;
 }

@@ -13,6 +13,8 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>The platform of one simulated process.</summary>
 internal sealed class SimulatedPlatform(Incarnation process) : IPlatform
 {
+    public Incarnation Process => process;
+
     public Machine Machine => process.Machine;
 
     public string MachineName => process.Machine.Name;

@@ -50,8 +50,8 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>True once the body has ended. A continuation that arrives later is orphaned work.</summary>
     internal bool HasEnded { get; set; }
 
-    /// <summary>True if the task has called <c>Task.Run</c>. Such work belongs to the process, so it is not orphaned.</summary>
-    internal bool HasStartedPoolWork { get; set; }
+    /// <summary>True if work that the task has started belongs to the process, as that of <c>Task.Run</c> does. It is not orphaned.</summary>
+    internal bool MayBeOutlived { get; set; }
 
     StateMachinePool IStateMachinePoolOwner.StateMachines => Incarnation.World.Scheduler.StateMachines;
 
@@ -70,4 +70,23 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
 
     /// <inheritdoc/>
     public override SynchronizationContext CreateCopy() => this;
+
+    /// <summary>Makes this the running task, within the current step, until the result is disposed.</summary>
+    internal Interruption Enter()
+    {
+        Scheduler scheduler = Incarnation.World.Scheduler;
+        var outer = new Interruption(scheduler, scheduler.Current, Current);
+        scheduler.Current = this;
+        SetSynchronizationContext(this);
+        return outer;
+    }
+
+    internal readonly struct Interruption(Scheduler scheduler, SimulatedTask? task, SynchronizationContext? context) : IDisposable
+    {
+        public void Dispose()
+        {
+            scheduler.Current = task;
+            SetSynchronizationContext(context);
+        }
+    }
 }

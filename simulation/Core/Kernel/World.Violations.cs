@@ -6,6 +6,8 @@ namespace SimGraph.Simulation.Kernel;
 
 public sealed partial class World
 {
+    private (Violation Violation, long Cause)? _lesser;
+
     /// <summary>Returns lines about the state of the system for the message of a violation. It must change nothing.</summary>
     internal Func<IEnumerable<string>>? DescribeState { get; set; }
 
@@ -30,13 +32,25 @@ public sealed partial class World
         Scheduler.Halt();
     }
 
-    internal void ReportOrphan(SimulatedTask task, object? continuation)
+    /// <summary>Reports a violation at the end of the run, unless another one has ended it.</summary>
+    internal void FailAtEnd(Violation violation) => _lesser ??= (violation, Scheduler.CurrentCause);
+
+    /// <summary>Judges a continuation of a task that has ended. Returns false if another task has taken its method over.</summary>
+    internal bool ReportsOrphan(SimulatedTask task, object? continuation)
     {
-        WaitingMethod? method = TaskInternals.TaskResumedBy(continuation) is { } resumed ? WaitingMethod.Of(resumed, task) : null;
+        Task? resumed = TaskInternals.TaskResumedBy(continuation);
+        if (resumed is not null && !task.Incarnation.Machine.IsStrict && task.Incarnation.AsyncMethods.IsKept(resumed))
+        {
+            task.MayBeOutlived = true;
+            return false;
+        }
+
+        WaitingMethod? method = resumed is null ? null : WaitingMethod.Of(resumed, task);
         Fail(
             task, ViolationClass.Leak, "leak.orphan",
             $"a continuation of {NameOf(task)} is queued after the task has ended: an async call that it did not await outlived it"
                 + $"{(method is null ? string.Empty : $": {method}")}. Await the call, or start it with TaskScope.Run");
+        return true;
     }
 
     /// <summary>Reports the exception of a task that nothing has awaited, unless the scenario expects it.</summary>

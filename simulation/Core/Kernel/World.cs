@@ -1,15 +1,16 @@
 // One run: machines, network, disks, choices, trace and verdict. A run is a pure function of its scenario and its choices. It owns one
 // thread for the duration of Run. It has no static state, so any number of worlds can run concurrently on their own threads.
-// Most work for the thread pool becomes a step (PoolWork). The rest of it, and real timers, are detected at once (EscapeListener). Other
-// work that leaves the thread is detected when it runs: the scheduler catches continuations from other threads, and a new thread that
-// inherits the run's ExecutionContext triggers an AsyncLocal's handler.
+// On a patched runtime, .NET's own thread pool, timers and clocks are part of the run (CallInterceptor). Otherwise most work for the pool
+// becomes a step (PoolWork), and the rest of it, and real timers, are detected at once (EscapeListener). Other work that leaves the thread
+// is detected when it runs: the scheduler catches continuations from other threads, and a new thread that inherits the run's
+// ExecutionContext triggers an AsyncLocal's handler.
 
-using System.Diagnostics;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
@@ -47,7 +48,9 @@ public sealed partial class World
         _pickSite = _choices.Picks ? Site("schedule.pick") : null;
         Trace = new TraceRecorder(this, options.TraceListener);
         EventContext = new EventContext(this);
-        Tasks = options is { TracksTasks: true, HostsPrograms: false } && ActiveTaskHook.Instance is { } hook ? new(this, hook) : null;
+        Tasks = options is { TracksTasks: true, HostsPrograms: false } && TrackingGap.Reason is null
+            ? new(this, ActiveTaskHook.Instance!) : null;
+        Interceptor = Tasks is not null && PatchedRuntime.IsLoaded ? new(this, Tasks) : null;
         Sweep = new SweptFaults(this);
         Hold = new FaultHold(this);
         Network = new SimulatedNetwork(this, options.Network);
@@ -91,6 +94,9 @@ public sealed partial class World
 
     /// <summary>Schedules the work of the thread pool during the run; null if all such work is an escape.</summary>
     internal PoolWork? Pool { get; private set; }
+
+    /// <summary>Answers the calls of a patched runtime; null on a plain one.</summary>
+    internal CallInterceptor? Interceptor { get; }
 
     internal IReadOnlyDictionary<string, long> FaultCounts => _faults;
 
@@ -185,43 +191,6 @@ public sealed partial class World
         Count(PromiseCounters.NameOf(promise), isChecked ? 1 : 0);
     }
 
-    /// <summary>Runs the scenario to its end, a violation or a limit. The scenario runs as a task of the <see cref="Harness"/>.</summary>
-    public RunResult Run(Func<World, IPlatform, Task> scenario)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        Invariant.Check(!_ended && !Harness.IsOn, "a world runs once");
-        Invariant.Check(Scheduler.IsOwnerThread, "a world runs on the thread that created it");
-        SynchronizationContext? outer = SynchronizationContext.Current;
-        World? outerWorld = EscapeListener.Enter(Options.HostsPrograms ? null : this);
-        Pool = Tasks is not null && EscapeListener.IsListening && LocalPoolQueue.Install() is { } queue ? new(this, Tasks, queue) : null;
-        Tasks?.Start();
-        SchedulerEnd end = default;
-        try
-        {
-            ExecutionContext.Run(
-                ExecutionContext.Capture()!,
-                _ =>
-                {
-                    _mark.Value = this;
-                    Harness.ExpectsFailure = ReportScenarioFailure;
-                    Harness.Boot((platform, _) => scenario(this, platform));
-                    end = RunScheduler();
-                },
-                null);
-        }
-        finally
-        {
-            Tasks?.Stop();
-            Pool?.Dispose();
-            EscapeListener.Leave(outerWorld);
-            SynchronizationContext.SetSynchronizationContext(outer);
-        }
-
-        Conclude(end);
-        bool stopped = end == SchedulerEnd.Aborted || (end == SchedulerEnd.StepLimit && Options.StopAtStep <= Options.StepsMax);
-        return Result(stopped && Violation is null);
-    }
-
     /// <summary>
     /// Queries the choice source. A diverging replay fails the run instead of throwing, because an exception inside an await would crash
     /// the process.
@@ -276,7 +245,7 @@ public sealed partial class World
     internal string ReportBlockingWait(OutsideCall call, TimeSpan waited)
     {
         string message = $"{call.Name} blocks the only thread of the run: {call.Place ?? DescribeRunner()} (use await). "
-            + $"Nothing completed it in {waited.TotalSeconds:0.##} s of real time. Stack:\n{call.Stack}";
+            + $"Nothing completed it in {waited.TotalSeconds:0.##} s of real time; {EscapeAdvice.RunsUnchanged}. Stack:\n{call.Stack}";
         Fail(ViolationClass.Liveness, "liveness.blocking-wait", message);
         return message;
     }
@@ -288,24 +257,6 @@ public sealed partial class World
     internal IDisk OpenDisk(Incarnation process) => process.Machine.Disk.OpenFor(process);
 
     private static void Count(Dictionary<string, long> counts, string name, long by) => counts[name] = counts.GetValueOrDefault(name) + by;
-
-    private SchedulerEnd RunScheduler()
-    {
-        long stepsMax = Math.Min(Options.StepsMax, Options.StopAtStep);
-        if (Options.BreakAtStep < stepsMax)
-        {
-            SchedulerEnd end = Scheduler.Run(Options.BreakAtStep, Options.VirtualTimeMax.Ticks);
-            if (end != SchedulerEnd.StepLimit)
-            {
-                return end;
-            }
-
-            // The requested step runs next: step into item.Callback.
-            Debugger.Break();
-        }
-
-        return Scheduler.Run(stepsMax, Options.VirtualTimeMax.Ticks);
-    }
 
     private bool ReportScenarioFailure(Exception exception)
     {
@@ -322,59 +273,6 @@ public sealed partial class World
         }
     }
 
-    private string DescribeRunner() =>
+    internal string DescribeRunner() =>
         Scheduler.Current is { } task ? $"task {task.Path} of {task.Incarnation.Machine.Name}" : "a timed event";
-
-    private void Conclude(SchedulerEnd end)
-    {
-        if (_escapes.Conclude(Violation, end == SchedulerEnd.Idle) is { } escape)
-        {
-            Violation = new Violation(ViolationClass.Nondeterminism, Escapes.Name, escape, Scheduler.Steps, Now);
-        }
-
-        // A lost exception is often the reason why a run hangs, so it is reported first.
-        if (Violation is null && end != SchedulerEnd.Aborted && Scheduler.Steps < Options.StopAtStep)
-        {
-            Tasks?.Conclude();
-        }
-
-        switch (end)
-        {
-            case SchedulerEnd.Idle:
-                ReportNoEnd("liveness.deadlock", subject: null, "nothing is ready and no timer is set, but the scenario has not ended");
-                break;
-            case SchedulerEnd.TimeLimit:
-                ReportNoEnd("liveness.time-limit", "the run", $"exceeded {Options.VirtualTimeMax} of virtual time");
-                break;
-            case SchedulerEnd.StepLimit when Options.StopAtStep > Options.StepsMax:
-                ReportNoEnd("liveness.step-limit", "the run", $"exceeded {Options.StepsMax} steps");
-                break;
-        }
-
-        if (Options is { TracksTasks: true, HostsPrograms: false } && Tasks is null)
-        {
-            CountPromise("no async method is forgotten, which this version of .NET does not reveal", isChecked: false);
-        }
-
-        _ended = true;
-    }
-
-    private string DescribeAlive() => string.Join(
-        " | ",
-        _machines.Where(machine => machine.IsOn).Select(machine => $"{machine.Name}: {GracefulExit.DescribeAlive(machine.Process!)}"));
-
-    private RunResult Result(bool stopped) => new()
-    {
-        Seed = Options.Seed,
-        Hash = Scheduler.Hash,
-        Steps = Scheduler.Steps,
-        EventsFired = Scheduler.EventsFired,
-        VirtualTime = Now,
-        Violation = Violation,
-        Stopped = stopped,
-        Faults = new SortedDictionary<string, long>(_faults, StringComparer.Ordinal),
-        Probes = Probes.Snapshot(),
-        Counters = new SortedDictionary<string, long>(_counters, StringComparer.Ordinal),
-        Checkpoints = Trace.Checkpoints,
-    };
 }

@@ -61,6 +61,9 @@ public sealed record WorldOptions
     /// </summary>
     internal bool TracksTasks { get; init; } = true;
 
+    /// <summary>How long one step may compute, without the delays of a busy machine.</summary>
+    internal TimeSpan StepTimeMax { get; init; } = TimeSpan.FromSeconds(30);
+
     /// <summary>The first step in which <see cref="CaptureStacks"/> applies.</summary>
     internal long StacksFromStep { get; init; }
 

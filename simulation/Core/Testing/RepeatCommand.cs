@@ -12,13 +12,13 @@ internal static class RepeatCommand
 {
     private const string XunitRunner = "xunit.v3.core";
 
-    public static RunCommands OfSeed(ulong seed, string test) =>
+    public static RunCommands OfSeed(ulong seed, TestName test) =>
         OfRun((TestVariables.SeedName, seed.ToString(CultureInfo.InvariantCulture)), test);
 
-    public static RunCommands OfRecording(string path, string test) => OfRun((TestVariables.ReplayName, path), test);
+    public static RunCommands OfRecording(string path, TestName test) => OfRun((TestVariables.ReplayName, path), test);
 
     /// <summary>Returns the command, prefixed with assignments of environment variables.</summary>
-    public static string With(string test, params (string Name, string Value)[] variables)
+    public static string With(TestName test, params (string Name, string Value)[] variables)
     {
         bool isXunit = AppDomain.CurrentDomain.GetAssemblies().Any(static assembly => assembly.GetName().Name == XunitRunner);
         string? entry = Assembly.GetEntryAssembly()?.GetName().Name;
@@ -29,31 +29,31 @@ internal static class RepeatCommand
         return string.Concat(assignments) + (OperatingSystem.IsWindows() ? PowerShellSyntax.Call(command) : command);
     }
 
-    /// <param name="test">The name of the test method.</param>
+    /// <param name="test">The test.</param>
     /// <param name="entry">The name of this process's entry assembly.</param>
     /// <param name="process">The path of the executable.</param>
     /// <param name="arguments">The command line, starting with the program.</param>
     /// <param name="isXunit">Whether xunit v3, which has its own filter options, runs the test.</param>
-    public static string Of(string test, string? entry, string? process, string[] arguments, bool isXunit)
+    public static string Of(TestName test, string? entry, string? process, string[] arguments, bool isXunit)
     {
         // VSTest has its own host process, which starts xunit programs with a response file.
         if (entry is "testhost" or "testhost.x86" || arguments is [_, "@@", ..])
         {
-            return $"dotnet test --filter \"FullyQualifiedName~{test}\"";
+            return $"dotnet test --filter \"{test.Filter}\"";
         }
 
         if (arguments.Contains("--server"))
         {
-            return isXunit ? $"dotnet test -- --filter-method \"*.{test}\"" : $"dotnet test -- --filter \"FullyQualifiedName~{test}\"";
+            return isXunit ? $"dotnet test -- --filter-method \"{test.XunitPattern}\"" : $"dotnet test -- --filter \"{test.Filter}\"";
         }
 
         string program = Path.GetFileNameWithoutExtension(process) == "dotnet"
             ? $"dotnet {Quoted(arguments[0])}"
             : Quoted(process ?? arguments[0]);
-        return isXunit ? $"{program} -method \"*.{test}\"" : string.Join(' ', [program, .. arguments.Skip(1).Select(Quoted)]);
+        return isXunit ? $"{program} -method \"{test.XunitPattern}\"" : string.Join(' ', [program, .. arguments.Skip(1).Select(Quoted)]);
     }
 
-    private static RunCommands OfRun((string Name, string Value) run, string test) =>
+    private static RunCommands OfRun((string Name, string Value) run, TestName test) =>
         new(With(test, run), With(test, run, (TestVariables.BreakName, "{step}")));
 
     private static string Quoted(string argument) => OperatingSystem.IsWindows() ? PowerShellSyntax.Quote(argument)

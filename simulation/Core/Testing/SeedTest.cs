@@ -11,7 +11,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Testing;
 
 /// <summary>Repeats one run on the thread of the test, for a debugger to step through, and writes its events to files.</summary>
-internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options, string test)
+internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options, TestName test)
 {
     private string? _caveat;
 

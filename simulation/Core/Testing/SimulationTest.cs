@@ -3,7 +3,6 @@ using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Strategies;
-using SimGraph.Simulation.Testing.Discovery;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -41,13 +40,12 @@ public static class SimulationTest
             return;
         }
 
-        // The caller may be a method that several tests share, and a command can select only a test.
-        test = TestMethod.OnStack()?.Name ?? test;
+        var name = TestName.OfCaller(test);
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
-        if (!TryRunSelected(scenario, options, test, variables))
+        if (!TryRunSelected(scenario, options, name, variables))
         {
             TimeSpan? limit = variables.Time ?? time ?? (options.Seeds is null ? DefaultTime : null);
-            TestOutput.WriteLine($"{test}: {new TimedTest(scenario, options, test).Run(limit)}");
+            TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name).Run(limit)}");
         }
     }
 
@@ -102,16 +100,16 @@ public static class SimulationTest
             return new ScheduleCoverage { Obstacle = "the scenario was only collected" };
         }
 
-        test = TestMethod.OnStack()?.Name ?? test;
+        var name = TestName.OfCaller(test);
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
-        if (TryRunSelected(scenario, options, test, variables))
+        if (TryRunSelected(scenario, options, name, variables))
         {
             return new ScheduleCoverage { Obstacle = "an environment variable has selected a single run" };
         }
 
         ScheduleCoverage coverage =
-            new TimedTest(scenario, options, test).RunSchedules(preemptions, seed, variables.Time ?? time ?? DefaultTimeOfSchedules);
-        TestOutput.WriteLine($"{test}: {coverage}");
+            new TimedTest(scenario, options, name).RunSchedules(preemptions, seed, variables.Time ?? time ?? DefaultTimeOfSchedules);
+        TestOutput.WriteLine($"{name}: {coverage}");
         return coverage;
     }
 
@@ -139,7 +137,7 @@ public static class SimulationTest
     }
 
     /// <summary>Returns false if the variables select no single run.</summary>
-    private static bool TryRunSelected(IScenario scenario, SimulationTestOptions options, string test, TestVariables variables)
+    private static bool TryRunSelected(IScenario scenario, SimulationTestOptions options, TestName test, TestVariables variables)
     {
         var single = new SeedTest(scenario, options, test) { CauseTime = variables.CauseTime };
         if (variables.Recording is { } recording)

@@ -3,9 +3,9 @@
 
 using System.Diagnostics;
 using System.Reflection;
-using System.Runtime.InteropServices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Processes;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing.Discovery;
 
 namespace SimGraph.Simulation.Testing;
@@ -14,7 +14,6 @@ namespace SimGraph.Simulation.Testing;
 internal static class TestProcess
 {
     private const string ChildName = "SIMGRAPH_REPEATS_TEST";
-    private const string DataOfHostedRun = "SimGraph.Checks.Report";
 
     public static bool IsChild => Environment.GetEnvironmentVariable(ChildName) is not null;
 
@@ -25,8 +24,7 @@ internal static class TestProcess
     public static CampaignReport Compare(CampaignReport report, IScenario scenario, ScenarioIdentity identity)
     {
         MethodInfo? test = TestMethod.OnStack();
-        string folder = RuntimeEnvironment.GetRuntimeDirectory();
-        string dotnet = Path.GetFullPath(Path.Join(folder, "..", "..", "..", OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet"));
+        string dotnet = Path.Join(DotNetCode.Root, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet");
         if (ObstacleOf(test, dotnet) is { } obstacle)
         {
             return report with { NotCompared = obstacle };
@@ -35,7 +33,7 @@ internal static class TestProcess
         var start = new ProcessStartInfo(dotnet, ["exec", test!.Module.Assembly.Location]);
         start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(TestProcess).Assembly.Location;
         start.Environment[ChildName] = "1";
-        return new ProcessComparison(scenario, start, test.DeclaringType!.Name, test.Name, identity.ToString())
+        return new ProcessComparison(scenario, start, DeclarerOf(test), test.Name, identity.ToString())
             .Apply(report, CancellationToken.None);
     }
 
@@ -54,7 +52,7 @@ internal static class TestProcess
             void Keep(RepeatReply next) => reply = reply is null || EqualRunsOf(next) > EqualRunsOf(reply) ? next : reply;
 
             IEnumerable<TestMethod> tests = TestMethod.In(Assembly.GetEntryAssembly()!)
-                .Where(test => test.Method.DeclaringType!.Name == request.Scenario[0] && test.Method.Name == request.Scenario[1]);
+                .Where(test => DeclarerOf(test.Method) == request.Scenario[0] && test.Method.Name == request.Scenario[1]);
             foreach (TestMethod test in tests)
             {
                 List<object?[]> rows = [];
@@ -87,11 +85,14 @@ internal static class TestProcess
         });
     }
 
+    // The full name, without the arguments of a generic class, which a stack does not show.
+    private static string DeclarerOf(MethodInfo test) => test.DeclaringType!.ToString().Split('[')[0];
+
     private static string? ObstacleOf(MethodInfo? test, string dotnet) => test switch
     {
         null => "no test of xunit, NUnit, MSTest or TUnit is on the stack",
         _ when Debugger.IsAttached => "a debugger is attached",
-        _ when AppContext.GetData(DataOfHostedRun) is not null => "`simgraph test` simulates this process",
+        _ when DotNetCode.IsSimulated => "`simgraph test` simulates this process",
         _ when test.Module.Assembly is not { EntryPoint: not null, Location: not "" } => "the assembly of the test is no program",
         _ when !File.Exists(dotnet) => $"there is no {dotnet}",
 

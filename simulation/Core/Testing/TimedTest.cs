@@ -11,7 +11,7 @@ using SimGraph.Simulation.Strategies;
 namespace SimGraph.Simulation.Testing;
 
 /// <summary>Runs the campaign of a test within its time, and reports the first failure.</summary>
-internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, string test)
+internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, TestName test)
 {
     /// <summary>Runs seeds from 1 upwards, and their sweeps. Returns a sentence about what has passed.</summary>
     /// <param name="time">Null to run the number of seeds in the options.</param>

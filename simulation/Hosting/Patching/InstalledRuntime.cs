@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Patching;
 
@@ -51,7 +52,7 @@ internal sealed class InstalledRuntime
     /// <summary>The latest major version for which programs can be hosted on this machine.</summary>
     public static int LatestMajor => Later().Select(static one => one.Number.Major).Append(Environment.Version.Major).Max();
 
-    private static string OwnFolder => Path.GetDirectoryName(typeof(object).Assembly.Location) ?? "";
+    private static string OwnFolder => DotNetCode.Folder;
 
     /// <summary>Returns the runtime of this process or, if that is too old for a program, the closest one that is not.</summary>
     /// <param name="major">The major version that the program needs.</param>

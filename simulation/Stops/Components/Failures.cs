@@ -3,10 +3,13 @@ namespace SimGraph.Simulation.Stops.Components;
 /// <summary>Tells the exceptions that a fault can cause from mistakes in the code. An inner exception counts too.</summary>
 internal static class Failures
 {
+#pragma warning disable RS0030 // Only the type of the exception is used.
     public static bool IsOfInputOrOutput(Exception? exception) =>
-        exception is not null && (exception is IOException || IsOfInputOrOutput(exception.InnerException));
+        exception is not null && (exception is IOException or HttpRequestException || IsOfInputOrOutput(exception.InnerException));
+#pragma warning restore RS0030
 
     /// <summary>Also accepts the ways in which code gives up waiting.</summary>
     public static bool IsOfEnvironment(Exception? exception) => exception is not null
-        && (exception is IOException or TimeoutException or OperationCanceledException || IsOfEnvironment(exception.InnerException));
+        && (exception is TimeoutException or OperationCanceledException || IsOfInputOrOutput(exception)
+            || IsOfEnvironment(exception.InnerException));
 }

@@ -41,6 +41,8 @@ internal sealed class UserSubject<T> : StopSubject
 
     public override string MachineName => Options.Machine;
 
+    public override MachineOptions MachineOptions => new() { AllowsCancelledLoops = Options.AllowsCancelledLoops };
+
     public override TimeSpan Bound => Options.StopLimit + Grace;
 
     public override TimeSpan BoundWithoutFault => Bound;

@@ -52,7 +52,8 @@ internal static class ScenarioAssembly
             return report;
         }
 
-        var start = new ProcessStartInfo(ChildCommand.Dotnet, ["exec", ChildTool.EntryAssembly, ChildTool.RepeatRuns]);
+        var start = new ProcessStartInfo(
+            ChildCommand.Dotnet, ["exec", .. InterceptedRestart.HostOptionsOf(path), ChildTool.EntryAssembly, ChildTool.RepeatRuns]);
         report = new ProcessComparison(scenario, start, path, scenario.Name).Apply(report, cancellation);
         return report.ProcessGap is not { } gap ? report
             : report with { Counters = RunGaps.Add(report.Counters, new CoverageGap(GapKind.NotTried, gap, string.Empty)) };

@@ -1,6 +1,8 @@
 using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Soak.UserScenarios;
 
@@ -28,6 +30,13 @@ internal sealed class ScenarioLoadContext(string path, AssemblyDependencyResolve
         Assembly simulation = typeof(IScenario).Assembly;
         Assembly runtime = typeof(Runtime.IPlatform).Assembly;
         AssemblyName[] names = [simulation.GetName(), .. simulation.GetReferencedAssemblies(), .. runtime.GetReferencedAssemblies()];
-        return [.. names.Select(static name => name.Name!)];
+        return [.. names.Select(static name => name.Name!), .. PatchedRuntime.IsLoaded ? NamesInFrameworks() : []];
     }
+
+    // ASP.NET Core and the user's code must agree on the types of Microsoft.Extensions and on the patched assemblies.
+    private static IEnumerable<string> NamesInFrameworks() =>
+        from file in ((string)AppContext.GetData("APP_CONTEXT_DEPS_FILES")!).Split(';')
+        where file.StartsWith(System.IO.Path.Join(DotNetCode.Root, "shared"), StringComparison.Ordinal)
+        from assembly in Directory.GetFiles(System.IO.Path.GetDirectoryName(file)!, "*.dll")
+        select System.IO.Path.GetFileNameWithoutExtension(assembly);
 }

@@ -80,7 +80,7 @@ public sealed class SweepTests
             .Message;
         string path = report.Split(TestVariables.ReplayName)[1].Split(RunArtifact.Extension)[0].TrimStart('=', ' ', '\'', '"');
         SimulationFailedException again = Assert.Throws<SimulationFailedException>(
-            () => new SeedTest(_scenario, options, "again").RunRecording(path + RunArtifact.Extension, breakAtStep: null));
+            () => new SeedTest(_scenario, options, new("again")).RunRecording(path + RunArtifact.Extension, breakAtStep: null));
         Assert.Equal(SweepScenario.Check, again.Violation!.Name);
     }
 

@@ -53,7 +53,7 @@ public sealed class TestFunctionTests : IDisposable
         string shrunk = Regex.Match(Run("shrink", found, "--artifacts", _folder.Path).Out, "\n  recording +(.*)").Groups[1].Value;
 
         void Replay(bool flushes) =>
-            new SeedTest(new FunctionScenario("Store", UserTests.StoreOf(flushes), new()), new(), "Store").RunRecording(shrunk, null);
+            new SeedTest(new FunctionScenario("Store", UserTests.StoreOf(flushes), new()), new(), new("Store")).RunRecording(shrunk, null);
 
         Assert.Contains("the write is lost", Assert.Throws<SimulationFailedException>(() => Replay(flushes: false)).Message);
         Replay(flushes: true);

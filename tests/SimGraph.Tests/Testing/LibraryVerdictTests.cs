@@ -48,7 +48,7 @@ public sealed class LibraryVerdictTests
         SimulationTest.Run(scenario, options: options);
 
         Assert.Equal([1ul, 2, 3], seeds.Distinct().Order().ToArray());
-        Assert.Equal("3 seeds passed.", new TimedTest(scenario, options, "test").Run(time: null));
+        Assert.Equal("3 seeds passed.", new TimedTest(scenario, options, new("test")).Run(time: null));
         Assert.Throws<ArgumentException>(() => SimulationTest.Run(scenario, TimeSpan.FromSeconds(1), options));
     }
 

@@ -31,7 +31,7 @@ public sealed class RunSchedulesTests
         Assert.True(File.Exists(Regex.Match(failure.Message, "\n  page +(.*)").Groups[1].Value), failure.Message);
 
         string recording = Regex.Match(failure.Message, @"\n  reproduce .*SIMGRAPH_REPLAY=['""]?(.*\.simgraph)").Groups[1].Value;
-        var alone = new SeedTest(bug, new SimulationTestOptions(), "Any_test");
+        var alone = new SeedTest(bug, new SimulationTestOptions(), new("Any_test"));
         SimulationFailedException again = Assert.Throws<SimulationFailedException>(() => alone.RunRecording(recording, breakAtStep: null));
         Assert.Equal((failure.Violation.Name, failure.Violation.Step), (again.Violation!.Name, again.Violation.Step));
     }

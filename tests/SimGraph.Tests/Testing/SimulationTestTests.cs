@@ -83,7 +83,7 @@ public sealed class SimulationTestTests
         Assert.Matches($"\n  original .*SIMGRAPH_SEED='?{failure.Seed}", failure.Message);
 
         string recording = Regex.Match(failure.Message, @"\n  reproduce .*SIMGRAPH_REPLAY=['""]?(.*\.simgraph)").Groups[1].Value;
-        var alone = new SeedTest(new Bakery.Scenario<int>(), options, "Any_test");
+        var alone = new SeedTest(new Bakery.Scenario<int>(), options, new("Any_test"));
         Assert.Equal(failure.Violation, Fail(() => alone.RunRecording(recording, breakAtStep: null)).Violation);
     }
 
@@ -92,7 +92,7 @@ public sealed class SimulationTestTests
     {
         var scenario = new LockScenario(fencing: false);
         ulong seed = Fail(() => SimulationTest.Run(scenario, Time)).Seed!.Value;
-        var alone = new SeedTest(scenario, new SimulationTestOptions(), "Any_test");
+        var alone = new SeedTest(scenario, new SimulationTestOptions(), new("Any_test"));
         SimulationFailedException failure = Fail(() => alone.Run(seed, breakAtStep: null));
         Assert.Equal(("lock.lost-increment", seed), (failure.Violation!.Name, failure.Seed));
         string path = Regex.Match(failure.Message, "\n  events +(.*)").Groups[1].Value;
@@ -104,7 +104,7 @@ public sealed class SimulationTestTests
     [Fact]
     public void The_cause_of_a_failure_is_searched_on_request()
     {
-        var alone = new SeedTest(new ErrandScenario(), new SimulationTestOptions(), "Any_test") { CauseTime = Time };
+        var alone = new SeedTest(new ErrandScenario(), new SimulationTestOptions(), new("Any_test")) { CauseTime = Time };
         string message = Fail(() => alone.Run(ErrandScenario.FailingSeed, breakAtStep: null)).Message;
         Assert.Contains(
             "\n  needed      Road.Holes at its default: nothing fails, nor with 16 other seeds\n", message, StringComparison.Ordinal);
@@ -114,7 +114,7 @@ public sealed class SimulationTestTests
     [Fact]
     public void Breaking_at_a_step_needs_a_debugger()
     {
-        var alone = new SeedTest(new LockScenario(fencing: true), new SimulationTestOptions(), "Any_test");
+        var alone = new SeedTest(new LockScenario(fencing: true), new SimulationTestOptions(), new("Any_test"));
         string message = Assert.Throws<InvalidOperationException>(() => alone.Run(seed: 1, breakAtStep: 5)).Message;
         Assert.Contains("no debugger is attached", message, StringComparison.Ordinal);
     }

@@ -19,7 +19,7 @@ public sealed class UndecidedHistoryTests
     [Fact]
     public void A_test_counts_them_and_is_inconclusive_if_there_are_no_others()
     {
-        string Run(int seeds) => new TimedTest(Scenario, new() { Seeds = seeds }, "test").Run(time: null);
+        string Run(int seeds) => new TimedTest(Scenario, new() { Seeds = seeds }, new("test")).Run(time: null);
 
         if (!ScenarioCollector.TryCollect(Scenario))
         {

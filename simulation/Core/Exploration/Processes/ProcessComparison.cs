@@ -49,8 +49,12 @@ internal sealed class ProcessComparison(IScenario scenario, ProcessStartInfo sta
         }
 
         var request = new RepeatRequest(locator, report.Profile, runs);
+        long began = Stopwatch.GetTimestamp();
         RepeatReply reply = RepeatingProcess.Ask(start, request, cancellation);
-        double wanted = Math.Min(ProcessesMax, 1 + (report.WallTime / TimePerProcess));
+
+        // A process that starts a web host takes several times as long, and further ones must not cost more than the campaign itself.
+        double seconds = Math.Max(TimePerProcess.TotalSeconds, Stopwatch.GetElapsedTime(began).TotalSeconds);
+        double wanted = Math.Min(ProcessesMax, 1 + (report.WallTime.TotalSeconds / seconds));
         for (int next = 2; next <= wanted && reply is { Problem: "", Position: < 0 }; next++)
         {
             reply = RepeatingProcess.Ask(start, request, cancellation);

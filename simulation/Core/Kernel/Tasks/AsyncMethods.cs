@@ -23,6 +23,21 @@ internal sealed class AsyncMethods(Incarnation process)
 
     public SimulatedTask? OwnerOf(Task task) => Current().FindLast(entry => entry.Task == task).Owner;
 
+    /// <summary>Whether a method of a running task awaits this one, or keeps it for later, also through the methods that await it.</summary>
+    public bool IsKept(Task task)
+    {
+        IEnumerable<Task> keepers = Current().Where(static one => !one.Owner.HasEnded && !one.Task.IsCompleted).Select(static one => one.Task);
+        HashSet<Task> kept = [.. HeldTasks.In(keepers)];
+        HashSet<Task> seen = [];
+        Task? next = task;
+        while (next is not null && !kept.Contains(next) && seen.Add(next))
+        {
+            next = TaskInternals.WaiterOf(next);
+        }
+
+        return next is not null && kept.Contains(next);
+    }
+
     /// <summary>Returns the async methods that are suspended, and the work of <c>Task.Run</c> that has not begun, oldest first.</summary>
     public IReadOnlyList<WaitingMethod> Waiting() => [.. Current().Select(static entry => WaitingMethod.Of(entry.Task, entry.Owner))
         .OfType<WaitingMethod>()];

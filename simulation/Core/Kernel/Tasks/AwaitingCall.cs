@@ -8,7 +8,7 @@ namespace SimGraph.Simulation.Kernel.Tasks;
 /// shows only the code that wakes it, but the call that matters is the waiting one.
 /// </summary>
 /// <param name="Task">The task of the method.</param>
-/// <param name="Machine">Its state machine; for <c>ValueTask.AsTask</c>, which has none, the task.</param>
+/// <param name="Machine">Its state machine; for <c>ValueTask.AsTask</c> and runtime-async, which have none, the task.</param>
 /// <param name="Number">The number of its await.</param>
 /// <param name="Awaited">The task or other source that it awaits.</param>
 internal sealed record AwaitingCall(Task Task, object Machine, int Number, object? Awaited)
@@ -22,7 +22,7 @@ internal sealed record AwaitingCall(Task Task, object Machine, int Number, objec
             {
                 yield return new AwaitingCall(task, machine, number, TaskInternals.AwaitedBy(machine));
             }
-            else if (TaskInternals.SourceOf(task) is { } source)
+            else if ((TaskInternals.SourceOf(task) ?? RuntimeAsyncFrame.AwaitedIn(task)) is { } source)
             {
                 yield return new AwaitingCall(task, task, 0, source);
             }

@@ -12,9 +12,9 @@ internal sealed class DetachedContinuation(IThreadPoolWorkItem operation, Action
     /// <summary>Returns null if the operation keeps its continuation in another way.</summary>
     public static DetachedContinuation? TakeFrom(IThreadPoolWorkItem operation)
     {
-        FieldInfo? callbackField = FieldOf(operation.GetType(), "_continuation");
-        FieldInfo? stateField = FieldOf(operation.GetType(), "_continuationState");
-        FieldInfo? isReusedField = FieldOf(operation.GetType(), "_pooled");
+        FieldInfo? callbackField = RuntimeMembers.FindField(operation.GetType(), "_continuation");
+        FieldInfo? stateField = RuntimeMembers.FindField(operation.GetType(), "_continuationState");
+        FieldInfo? isReusedField = RuntimeMembers.FindField(operation.GetType(), "_pooled");
         if (stateField is null || isReusedField is null || callbackField?.GetValue(operation) is not Action<object?> callback)
         {
             return null;
@@ -27,15 +27,11 @@ internal sealed class DetachedContinuation(IThreadPoolWorkItem operation, Action
 
     /// <summary>Whether an operation is still in its channel's list of waiters, and was not cancelled.</summary>
     public static bool IsPending(IThreadPoolWorkItem operation) =>
-        FieldOf(operation.GetType(), "<Next>k__BackingField")?.GetValue(operation) is not null
-        && FieldOf(operation.GetType(), "_error")?.GetValue(operation) is null;
+        RuntimeMembers.Read(operation, "<Next>k__BackingField") is not null && RuntimeMembers.Read(operation, "_error") is null;
 
     public void Execute()
     {
         operation.Execute();
         callback(state);
     }
-
-    private static FieldInfo? FieldOf(Type? type, string name) =>
-        type is null ? null : type.GetField(name, BindingFlags.Instance | BindingFlags.NonPublic) ?? FieldOf(type.BaseType, name);
 }

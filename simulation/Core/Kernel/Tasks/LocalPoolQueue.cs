@@ -4,26 +4,23 @@
 
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using static SimGraph.Simulation.Kernel.RuntimeMembers;
 
 namespace SimGraph.Simulation.Kernel.Tasks;
 
 /// <summary>Catches the work items that the current thread queues to the thread pool, until it is disposed.</summary>
 internal sealed class LocalPoolQueue : IDisposable
 {
-    private const BindingFlags Any = BindingFlags.Instance | BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
-
-    private static readonly Type? LocalsType = typeof(ThreadPool).Assembly.GetType("System.Threading.ThreadPoolWorkQueueThreadLocals");
-    private static readonly FieldInfo? LocalsOfThread = LocalsType?.GetField("threadLocals", Any);
-    private static readonly FieldInfo? QueueOfLocals = LocalsType?.GetField("workStealingQueue", Any);
+    private static readonly Type? LocalsType = FindType("System.Threading.ThreadPoolWorkQueueThreadLocals");
+    private static readonly FieldInfo? LocalsOfThread = FindField(LocalsType, "threadLocals");
+    private static readonly FieldInfo? QueueOfLocals = FindField(LocalsType, "workStealingQueue");
     private static readonly MethodInfo? Pop = QueueOfLocals?.FieldType.GetMethod("LocalPop", Any, []);
-    private static readonly FieldInfo? GlobalQueueOfLocals = LocalsType?.GetField("assignedGlobalWorkItemQueue", Any);
-    private static readonly object? Pool = typeof(ThreadPool).GetField("s_workQueue", Any)?.GetValue(null);
-    private static readonly object? GlobalQueue = Pool?.GetType().GetField("workItems", Any)?.GetValue(Pool);
+    private static readonly FieldInfo? GlobalQueueOfLocals = FindField(LocalsType, "assignedGlobalWorkItemQueue");
+    private static readonly object? GlobalQueue = Read(FindField(typeof(ThreadPool), "s_workQueue")?.GetValue(null), "workItems");
 
     // The method has the second name since .NET 11.
-    private static readonly Action<Task, Thread?>? ExecuteTask =
-        (typeof(Task).GetMethod("ExecuteFromThreadPool", Any) ?? typeof(Task).GetMethod("ExecuteDirectly", Any))
-        ?.CreateDelegate<Action<Task, Thread?>>();
+    private static readonly Action<Task, Thread?> ExecuteTask =
+        Method(typeof(Task), "ExecuteFromThreadPool", "ExecuteDirectly").CreateDelegate<Action<Task, Thread?>>();
 
     private readonly object? _outer = LocalsOfThread!.GetValue(null);
     private readonly Func<object?> _pop;
@@ -45,7 +42,7 @@ internal sealed class LocalPoolQueue : IDisposable
     /// <summary>Returns null on a runtime whose thread pool is built differently.</summary>
     public static LocalPoolQueue? Install()
     {
-        object?[] members = [LocalsOfThread, Pop, GlobalQueueOfLocals, GlobalQueue, ExecuteTask];
+        object?[] members = [LocalsOfThread, Pop, GlobalQueueOfLocals, GlobalQueue];
         return members.Contains(null) ? null : new LocalPoolQueue();
     }
 
@@ -53,7 +50,7 @@ internal sealed class LocalPoolQueue : IDisposable
     {
         if (workItem is Task task)
         {
-            ExecuteTask!(task, null);
+            ExecuteTask(task, null);
         }
         else
         {

@@ -11,6 +11,7 @@ namespace SimGraph.Simulation.Kernel.Tasks;
 /// <summary>Runs the work items of the thread pool as steps of the scheduler, and reports those that it cannot catch.</summary>
 internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue queue) : IDisposable
 {
+    private readonly PoolSteps _steps = new(world, tasks);
     private Announcement? _announced;
 
     /// <summary>Notes that the running code is about to queue a work item.</summary>
@@ -54,11 +55,11 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
         bool isHarmless = item is null && announced.Detached is null && (IsHousekeeping(announced) || WasCancelled(announced));
         if (announced.Detached is var (continuation, resumed))
         {
-            Schedule(continuation, resumed);
+            _steps.Schedule(continuation, resumed);
         }
         else if (item is not null && !IsFileAccess(item))
         {
-            Schedule(item, TaskInternals.TaskResumedBy(item));
+            _steps.Schedule(item, TaskInternals.TaskResumedBy(item));
         }
         else if (!isHarmless)
         {
@@ -84,42 +85,10 @@ internal sealed class PoolWork(World world, TaskTracker tasks, LocalPoolQueue qu
     // A task that is cancelled before it has begun takes itself out of the queue.
     private bool WasCancelled(Announcement announced) => tasks.All().Any(task => task.IsCanceled && HasHash(task, announced.Hash));
 
-    private void Schedule(object item, Task? resumed)
-    {
-        if (resumed is not null && tasks.IsOfEndedProcess(resumed))
-        {
-            return;
-        }
-
-        // A combinator or an adapter belongs to whichever tasks await it, so it completes even if the process that has triggered it ends.
-        bool isShared = TaskInternals.CompletesCombinator(item) || (resumed is not null && TaskInternals.SourceOf(resumed) is not null);
-        SimulatedTask? owner = isShared ? null
-            : (resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current
-                ?? (SynchronizationContext.Current as EventContext)?.Process?.TimerTask;
-        if (owner is null)
-        {
-            world.Scheduler.Schedule(new UnownedItem(item), 0);
-            return;
-        }
-
-        if (item is Task { Status: TaskStatus.WaitingToRun } started)
-        {
-            owner.HasStartedPoolWork = true;
-            owner.Incarnation.Services.NoteStart(started);
-        }
-
-        owner.Post(static state => LocalPoolQueue.Execute(state!), item);
-    }
-
     private sealed record Announcement(int Hash, QueuingStack Stack)
     {
         public OutsideCall? UsersAwait { get; init; }
 
         public (DetachedContinuation Continuation, Task Resumed)? Detached { get; init; }
-    }
-
-    private sealed class UnownedItem(object item) : ScheduledEvent
-    {
-        protected internal override void Fire() => LocalPoolQueue.Execute(item);
     }
 }

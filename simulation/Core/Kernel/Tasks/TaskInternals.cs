@@ -1,10 +1,11 @@
 // .NET has no public way to list the async methods that wait, or to ask whether the exception of a task was observed. This class reads
-// the private members that debuggers read for the same purpose. A member that a later runtime lacks reads as null.
+// the private members that debuggers read for the same purpose. TrackingGap tests that a runtime still has them.
 
 using System.Collections.Concurrent;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
+using static SimGraph.Simulation.Kernel.RuntimeMembers;
 
 namespace SimGraph.Simulation.Kernel.Tasks;
 
@@ -15,15 +16,26 @@ internal static class TaskInternals
     private const int WrappersMax = 6;
 
     private static readonly ConcurrentDictionary<(Type Type, string Prefix), FieldInfo[]> Fields = new();
-    private static readonly FieldInfo? DelegateField = typeof(Task).GetField("m_action", OfInstance);
-    private static readonly FieldInfo? ContinuationField = typeof(Task).GetField("m_continuationObject", OfInstance);
-    private static readonly FieldInfo? PropertiesField = typeof(Task).GetField("m_contingentProperties", OfInstance);
+    private static readonly ConcurrentDictionary<Type, bool> HasConfiguredAwait = new();
+    private static readonly FieldInfo DelegateField = Field(typeof(Task), "m_action");
+    private static readonly FieldInfo ContinuationField = Field(typeof(Task), "m_continuationObject");
+    private static readonly FieldInfo PropertiesField = Field(typeof(Task), "m_contingentProperties");
 
     /// <summary>Returns the state machine in the task of an async method; null for other objects.</summary>
     public static object? StateMachineOf(object? task) => Read(task, "StateMachine");
 
     /// <summary>Returns the number of the await at which a state machine is suspended; null while it runs, and after its end.</summary>
     public static int? AwaitNumberOf(object stateMachine) => Read(stateMachine, "<>1__state") is int state and >= 0 ? state : null;
+
+    /// <summary>Whether a state machine is known to be running, or to have ended.</summary>
+    public static bool IsRunning(object stateMachine) => Read(stateMachine, "<>1__state") is int and < 0;
+
+    /// <summary>Whether the async method of a task has an await with <c>ConfigureAwait</c>.</summary>
+    public static bool MayResumeWithoutContext(Task task) => HasConfiguredAwait.GetOrAdd(
+        task.GetType(),
+        static box => FindField(box, "StateMachine") is not null && Array.Exists(
+            box.GenericTypeArguments[^1].GetFields(OfInstance),
+            static field => field.FieldType.Name.StartsWith("Configured", StringComparison.Ordinal)));
 
     /// <summary>Returns the task or other source that a suspended state machine awaits.</summary>
     public static object? AwaitedBy(object stateMachine) => FieldsOf(stateMachine, "<>u__")
@@ -38,12 +50,12 @@ internal static class TaskInternals
         FieldsOf(task, "_task") is [_, ..] fields ? PartsOf(task, fields).Where(static part => SourceOf(part) is not null) : [];
 
     /// <summary>Returns what a task of <c>Task.Run</c> will execute.</summary>
-    public static Delegate? DelegateOf(Task task) => DelegateField?.GetValue(task) as Delegate;
+    public static Delegate? DelegateOf(Task task) => DelegateField.GetValue(task) as Delegate;
 
     /// <summary>Returns the first exception of a faulted task, unless code has awaited the task or read its exception.</summary>
     public static Exception? UnobservedExceptionOf(Task task)
     {
-        object? holder = task.IsFaulted ? Read(PropertiesField?.GetValue(task), "m_exceptionsHolder") : null;
+        object? holder = task.IsFaulted ? Read(PropertiesField.GetValue(task), "m_exceptionsHolder") : null;
         return Read(holder, "m_isHandled") is false && Read(holder, "m_faultExceptions") is List<ExceptionDispatchInfo> exceptions
             ? exceptions.Select(static info => info.SourceException).FirstOrDefault(static one => one is not OperationCanceledException)
             : null;
@@ -54,24 +66,28 @@ internal static class TaskInternals
     {
         for (int depth = 0; depth < WrappersMax && continuation is not (null or Task); depth++)
         {
-            continuation = (continuation as Delegate)?.Target
-                ?? Read(continuation, "_continuation") ?? Read(continuation, "m_action") ?? Read(continuation, "_state");
+            continuation = (continuation as Delegate)?.Target ?? Read(continuation, "_continuationState")
+                ?? Read(continuation, "_continuation") ?? Read(continuation, "m_action") ?? Read(continuation, "_state")
+                ?? Read(continuation, "RuntimeAsyncTask");
         }
 
         return continuation as Task;
     }
 
+    /// <summary>Returns the task of the only method or combinator that waits for a task; null if there is none.</summary>
+    public static Task? WaiterOf(Task task) => TaskResumedBy(ContinuationField.GetValue(task));
+
     /// <summary>Whether any code waits for a task, also through tasks that only combine others, as for <c>Task.WhenAll</c>.</summary>
-    public static bool IsAwaited(Task task) => ContinuationField?.GetValue(task) switch
+    public static bool IsAwaited(Task task) => ContinuationField.GetValue(task) switch
     {
-        null => ContinuationField is null,
-        Task next when StateMachineOf(next) is null => IsAwaited(next),
+        null => false,
+        Task next when StateMachineOf(next) is null && !RuntimeAsyncFrame.IsTask(next.GetType()) => IsAwaited(next),
         _ => true,
     };
 
     /// <summary>Whether a task has had continuations, and all of them have been removed again.</summary>
     public static bool HasLostItsContinuations(Task task) =>
-        ContinuationField?.GetValue(task) is List<object?> continuations && continuations.TrueForAll(static one => one is null);
+        ContinuationField.GetValue(task) is List<object?> continuations && continuations.TrueForAll(static one => one is null);
 
     /// <summary>Whether a work item only completes a task that combines others, as for <c>Task.WhenAny</c> and <c>WaitAsync</c>.</summary>
     public static bool CompletesCombinator(object workItem) => workItem.GetType().Name == "CompletionActionInvoker";
@@ -90,8 +106,6 @@ internal static class TaskInternals
     private static FieldInfo[] FieldsOf(object owner, string prefix) => Fields.GetOrAdd(
         (owner.GetType(), prefix),
         static key => Array.FindAll(key.Type.GetFields(OfInstance), field => field.Name.StartsWith(key.Prefix, StringComparison.Ordinal)));
-
-    private static object? Read(object? owner, string field) => owner?.GetType().GetField(field, OfInstance)?.GetValue(owner);
 
     private static object? FirstReferenceIn(object? value) => value?.GetType() is not { IsValueType: true } type ? value
         : type.IsPrimitive ? null

@@ -24,7 +24,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     /// <summary>Whether a new task was announced, and not yet received.</summary>
     public bool ExpectsTask => _creator.Process is not null;
 
-    private long Turn => world.Scheduler.Steps + world.Scheduler.EventsFired;
+    private long Turn => world.Scheduler.Turn;
 
     /// <summary>Begins to track the tasks of the current thread.</summary>
     public void Start()
@@ -38,6 +38,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     {
         Collect();
         hook.Leave(_outer);
+        EndedWaits.Disconnect(All());
     }
 
     /// <summary>Notes that a task is about to be entered into the runtime's table, or removed from it.</summary>
@@ -66,7 +67,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         {
             SimulatedTask owner = CreatorTask();
             Add(task, owner);
-            if (task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning))
+            if (task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning) && world.Interceptor is null)
             {
                 world.Fail(ViolationClass.Nondeterminism, Escapes.Name, EscapeAdvice.DescribeLongRunning(owner));
             }
@@ -99,8 +100,9 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     }
 
     /// <summary>Returns the simulated task that has created a task of a live process, or null.</summary>
-    public SimulatedTask? OwnerOf(Task task) =>
-        LiveProcesses().Select(process => process.AsyncMethods.OwnerOf(task)).FirstOrDefault(static owner => owner is not null);
+    public SimulatedTask? OwnerOf(Task task) => world.Scheduler.Current?.Incarnation is { IsAlive: true } running
+        && running.AsyncMethods.OwnerOf(task) is { } near ? near
+        : LiveProcesses().Select(process => process.AsyncMethods.OwnerOf(task)).FirstOrDefault(static owner => owner is not null);
 
     public bool IsOfEndedProcess(Task task)
     {

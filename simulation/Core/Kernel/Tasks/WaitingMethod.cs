@@ -1,19 +1,20 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 
 namespace SimGraph.Simulation.Kernel.Tasks;
 
-/// <summary>An async method that is suspended at an await, or the work of a <c>Task.Run</c> that has not begun.</summary>
+/// <summary>An async method that is suspended at an await, or the work of <c>Task.Run</c> or <c>ContinueWith</c> that has not begun.</summary>
 /// <param name="Task">The task of the method.</param>
 /// <param name="Owner">The simulated task that has started it.</param>
 /// <param name="Method">The method, or the <c>MoveNext</c> of its state machine.</param>
-/// <param name="AwaitNumber">The state of the state machine; null for work that has not begun.</param>
-internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase Method, int? AwaitNumber)
+/// <param name="FindLine">Finds the line at which it waits; null without symbols.</param>
+internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase Method, Func<SourceLines.Line?> FindLine)
 {
+    /// <summary>The call that has created work which has not begun; null for an async method.</summary>
+    private string? Creator { get; init; }
+
     /// <summary>The type and the name of the method, as in its source.</summary>
     public string Name => $"{CallSites.NameOf(Method).Replace('-', '.')}{NestedFunction}";
-
-    /// <summary>The file and the line; null without symbols.</summary>
-    public string? Place => (AwaitNumber is { } number ? SourceLines.OfAwait(Method, number) : SourceLines.Of(Method, 0))?.ToString();
 
     // The compiler names a local function like <Outer>g__Inner|1_0, a lambda like <Outer>b__0, and their state machines after that.
     private string NestedFunction => $"{Method.DeclaringType!.Name}{Method.Name}" switch
@@ -23,34 +24,51 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
     };
 
     /// <summary>Returns null if the task does not wait, or if its code is that of .NET or of the simulator.</summary>
-    public static WaitingMethod? Of(Task task, SimulatedTask owner)
+    public static WaitingMethod? Of(Task task, SimulatedTask owner) => task switch
     {
-        if (task.IsCompleted)
+        { IsCompleted: true } => null,
+        _ when TaskInternals.StateMachineOf(task) is { } machine => OfStateMachine(task, owner, machine),
+        _ when RuntimeAsyncFrame.IsTask(task.GetType()) => OfRuntimeTask(task, owner),
+        { Status: TaskStatus.WaitingToRun or TaskStatus.WaitingForActivation }
+            when TaskInternals.DelegateOf(task)?.Method is { } body && CallSites.IsOwn(body.DeclaringType) =>
+            new WaitingMethod(task, owner, body, () => SourceLines.Of(body, 0))
+            {
+                Creator = task.Status == TaskStatus.WaitingToRun ? "Task.Run" : "ContinueWith",
+            },
+        _ => null,
+    };
+
+    public static MethodInfo MoveNextOf(object stateMachine)
+    {
+        InterfaceMapping map = stateMachine.GetType().GetInterfaceMap(typeof(IAsyncStateMachine));
+        return map.TargetMethods[Array.FindIndex(map.InterfaceMethods, static one => one.Name == nameof(IAsyncStateMachine.MoveNext))];
+    }
+
+    public override string ToString()
+    {
+        string place = FindLine() is { } line ? $" at {line}" : string.Empty;
+        return Creator is null
+            ? $"async method {Name}, which waits{place} (started by {Owner.Path})"
+            : $"{Creator} of {Name}{place}, which has not begun (started by {Owner.Path})";
+    }
+
+    // Only the state machines of C# show whether they wait, and where. One of another language counts as waiting, at its first line.
+    private static WaitingMethod? OfStateMachine(Task task, SimulatedTask owner, object machine)
+    {
+        if (!CallSites.IsOwn(machine.GetType()) || TaskInternals.IsRunning(machine))
         {
             return null;
         }
 
-        if (TaskInternals.StateMachineOf(task) is { } machine)
-        {
-            return IsOfUser(machine.GetType()) && TaskInternals.AwaitNumberOf(machine) is { } number
-                ? new WaitingMethod(task, owner, MoveNextOf(machine), number) : null;
-        }
-
-        return task.Status == TaskStatus.WaitingToRun && TaskInternals.DelegateOf(task)?.Method is { } body && IsOfUser(body.DeclaringType)
-            ? new WaitingMethod(task, owner, body, AwaitNumber: null) : null;
+        MethodInfo method = MoveNextOf(machine);
+        int? number = TaskInternals.AwaitNumberOf(machine);
+        return new WaitingMethod(task, owner, method, () => number is { } at ? SourceLines.OfAwait(method, at) : SourceLines.Of(method, 0));
     }
 
-    public static MethodInfo MoveNextOf(object stateMachine) =>
-        stateMachine.GetType().GetMethod("MoveNext", BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)!;
-
-    public override string ToString()
-    {
-        string place = Place is { } line ? $" at {line}" : string.Empty;
-        return AwaitNumber is null
-            ? $"Task.Run of {Name}{place}, which has not begun (started by {Owner.Path})"
-            : $"async method {Name}, which waits{place} (started by {Owner.Path})";
-    }
-
-    private static bool IsOfUser(Type? type) =>
-        CallSites.IsOwn(type) && !type!.FullName!.StartsWith("Microsoft.", StringComparison.Ordinal);
+    private static WaitingMethod? OfRuntimeTask(Task task, SimulatedTask owner) =>
+        RuntimeAsyncFrame.In(task).Find(static frame => CallSites.IsOwn(frame.Method.DeclaringType)) is { } own
+            ? new WaitingMethod(
+                task, owner, own.Method,
+                () => RuntimeAsyncFrame.Locate(own.Address) is { } frame ? SourceLines.Of(own.Method, frame.GetILOffset()) : null)
+            : null;
 }

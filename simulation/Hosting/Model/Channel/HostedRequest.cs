@@ -1,4 +1,3 @@
-using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Kernel;
 
@@ -43,7 +42,7 @@ internal sealed record HostedRequest(ulong Seed, HostedPlan Plan)
     public string SimulatorFolder { get; init; } = Path.GetDirectoryName(typeof(HostedRequest).Assembly.Location)!;
 
     /// <summary>The .NET installation of the parent process. The child knows only its private runtime.</summary>
-    public string DotnetFolder { get; init; } = Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory());
+    public string DotnetFolder { get; init; } = DotNetCode.Root;
 
     public bool IsDebugged => BreakAtStep != long.MaxValue;
 }

@@ -19,7 +19,8 @@ internal sealed class WorkerProcess : IAsyncDisposable
     {
         string[] assembly = options.Assembly is { } path ? ["--assembly", path] : [];
         var command = new ChildCommand(
-            ChildCommand.Dotnet, ["exec", ChildTool.EntryAssembly, ChildTool.Worker, .. assembly],
+            ChildCommand.Dotnet,
+            ["exec", .. InterceptedRestart.HostOptionsOf(options.Assembly), ChildTool.EntryAssembly, ChildTool.Worker, .. assembly],
             Environment.CurrentDirectory, Timeout.InfiniteTimeSpan)
         {
             Environment = options.Limits.Concat(RuntimeSettings.OfCampaign(options.Time)).ToDictionary(),

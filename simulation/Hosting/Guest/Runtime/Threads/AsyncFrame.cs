@@ -1,6 +1,5 @@
-// The compiler turns an async method into a state machine, or leaves it to the runtime. In the second case, one task holds a list of
-// continuations, one for each suspended method. Their types have no metadata, so they are read through their layout. A method of the
-// user's own code is alone in its task either way, and is the MoveNext of a nested type: see AsyncStubs.
+// The compiler turns an async method into a state machine, or leaves it to the runtime: see RuntimeAsyncFrame. A method of the user's own
+// code is alone in its task either way, and is the MoveNext of a nested type: see AsyncStubs.
 
 using System.Diagnostics;
 using System.Reflection;
@@ -8,6 +7,8 @@ using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Tasks;
+using Continuation = SimGraph.Simulation.Kernel.Tasks.RuntimeAsyncFrame.Continuation;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 
@@ -18,10 +19,6 @@ namespace SimGraph.Hosting.Guest.Runtime.Threads;
 internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint Address = 0)
 {
     public const string StateField = "<>1__state";
-    private const string Helpers = "System.Runtime.CompilerServices.AsyncHelpers";
-    private const BindingFlags Private = BindingFlags.Static | BindingFlags.NonPublic;
-
-    private static readonly MethodInfo? MethodAt = typeof(StackFrame).GetMethod("GetMethodFromNativeIP", Private);
 
     /// <summary>In the name of a type, the compiler writes <c>.ctor</c> as <c>-ctor</c>.</summary>
     public string Name => CallSites.NameOf(Method).Replace('-', '.');
@@ -31,7 +28,7 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
     /// <summary>An iterator that its consumer has abandoned is suspended with a negative state.</summary>
     public bool IsAwaiting => Address != 0 || Members.Read(State, StateField) is >= 0;
 
-    public static bool IsRuntimeTask(Type? type) => type?.Name == "RuntimeAsyncTask`1";
+    public static bool IsRuntimeTask(Type? type) => RuntimeAsyncFrame.IsTask(type);
 
     /// <summary>Whether an exception that leaves this frame of a stack is stored in the task of an async method.</summary>
     public static bool FailsTask(MethodBase method) =>
@@ -46,11 +43,11 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
             return machine.GetType().GetMethod("MoveNext", Members.OfInstance) is { } moveNext ? [new(moveNext, machine)] : [];
         }
 
-        return From(FirstOf(holder));
+        return Of(RuntimeAsyncFrame.In(holder));
     }
 
     /// <summary>Returns the methods that await the running runtime-async method in its own task, innermost first.</summary>
-    public static List<AsyncFrame> CallersOfResumed() => From(Unsafe.As<Continuation>(RuntimeAsyncThread.Callers));
+    public static List<AsyncFrame> CallersOfResumed() => Of(RuntimeAsyncFrame.From(RuntimeAsyncThread.Callers));
 
     /// <summary>
     /// Returns the type that contains the code of an async method. Call it while its task is constructed. If several methods share
@@ -74,12 +71,7 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
     /// <summary>Returns what the innermost method in a holder waits for; null if that is unknown.</summary>
     public static object? AwaitedIn(object? holder)
     {
-        // In a state machine, only the awaiter of the current await is set.
-        object? machine = MachineOf(holder);
-        object? awaited = FirstOf(holder) is { Address: 0 } first ? Members.Read(first, "Task") ?? Members.Read(first, "Source")
-            : machine?.GetType().GetFields(Members.OfInstance)
-                .Where(static field => field.Name.StartsWith("<>u__", StringComparison.Ordinal))
-                .Select(field => FirstReferenceIn(field.GetValue(machine))).FirstOrDefault(static found => found is not null);
+        object? awaited = MachineOf(holder) is { } machine ? TaskInternals.AwaitedBy(machine) : RuntimeAsyncFrame.AwaitedIn(holder);
 
         // Task.WaitAsync and ValueTask.AsTask.
         while (awaited is Task && (Members.Read(awaited, "_task") ?? Members.Read(awaited, "_source")) is { } wrapped)
@@ -96,39 +88,14 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
         .FirstOrDefault(value => Members.Is(value, type));
 
     /// <summary>Finds the source line of <see cref="Address"/>, as the runtime does for the stack trace of an exception.</summary>
-    public StackFrame? Locate()
-    {
-        var carrier = new InvalidOperationException();
-        typeof(object).Assembly.GetType(Helpers)!.GetMethod("AddContinuationToExInternal", Private, [typeof(void*), typeof(Exception)])!
-            .Invoke(null, [Address, carrier]);
-        return new StackTrace(carrier, fNeedFileInfo: true).GetFrame(0);
-    }
+    public StackFrame? Locate() => RuntimeAsyncFrame.Locate(Address);
 
-    private static List<AsyncFrame> Suspending() => From(Unsafe.As<Continuation>(RuntimeAsyncThread.Suspending));
+    private static List<AsyncFrame> Suspending() => Of(RuntimeAsyncFrame.From(RuntimeAsyncThread.Suspending));
 
-    private static List<AsyncFrame> From(Continuation? innermost)
-    {
-        List<AsyncFrame> frames = [];
-        for (Continuation? next = innermost; next is not null; next = next.Next)
-        {
-            if (next.Address != 0 && MethodAt!.Invoke(null, [next.Address]) is MethodBase { DeclaringType.FullName: not Helpers } method)
-            {
-                frames.Add(new AsyncFrame(method, next, next.Address));
-            }
-        }
+    private static List<AsyncFrame> Of(List<RuntimeAsyncFrame> frames) =>
+        frames.ConvertAll(static frame => new AsyncFrame(frame.Method, frame.State, frame.Address));
 
-        return frames;
-    }
-
-    private static object? MachineOf(object? holder) => holder as IAsyncStateMachine ?? Members.Read(holder, "StateMachine");
-
-    private static Continuation? FirstOf(object? holder) =>
-        IsRuntimeTask(holder?.GetType()) ? Unsafe.As<Continuation>(Members.Read(holder, "m_stateObject")) : null;
-
-    private static object? FirstReferenceIn(object? value) => value?.GetType() is not { IsValueType: true } type ? value
-        : type.IsPrimitive ? null
-        : type.GetFields(Members.OfInstance).Select(field => FirstReferenceIn(field.GetValue(value)))
-            .FirstOrDefault(static found => found is not null);
+    private static object? MachineOf(object? holder) => holder as IAsyncStateMachine ?? TaskInternals.StateMachineOf(holder);
 
     // The collector's map precedes the method table: the number of runs of references, then the offset of each, and its length minus the
     // size of the object.
@@ -149,13 +116,5 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
 
         references.RemoveAll(one => one == continuation.Next);
         return references;
-    }
-
-    /// <summary>The first fields of the runtime's class. Its <c>ResumeInfo</c> points to a function and to the address.</summary>
-    private sealed class Continuation(nint* resumeInfo)
-    {
-        public Continuation? Next;
-
-        public nint Address => resumeInfo is null ? 0 : resumeInfo[1];
     }
 }

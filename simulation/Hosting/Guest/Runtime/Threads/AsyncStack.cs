@@ -3,6 +3,7 @@
 
 using System.Collections;
 using System.Reflection;
+using static SimGraph.Simulation.Kernel.RuntimeMembers;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 
@@ -11,8 +12,7 @@ internal static class AsyncStack
 {
     private const int FramesMax = 12;
     private const int LinksMax = 48;
-    private const BindingFlags Private = BindingFlags.Instance | BindingFlags.NonPublic;
-    private static readonly FieldInfo Continuation = typeof(Task).GetField("m_continuationObject", Private)!;
+    private static readonly FieldInfo Continuation = Field(typeof(Task), "m_continuationObject");
 
     /// <summary>Returns the method names, innermost first.</summary>
     public static IEnumerable<string> Of(Task task) =>
@@ -32,7 +32,7 @@ internal static class AsyncStack
                 IList several => several.Cast<object?>().FirstOrDefault(static one => one is not null),
 
                 // The continuation is wrapped for a synchronization context, a scheduler or a method that the runtime suspends.
-                _ => FieldOf(next, "m_action") ?? FieldOf(next, "m_task") ?? FieldOf(next, "RuntimeAsyncTask"),
+                _ => Read(next, "m_action") ?? Read(next, "m_task") ?? Read(next, "RuntimeAsyncTask"),
             };
         }
     }
@@ -41,6 +41,4 @@ internal static class AsyncStack
         Continuation.GetValue(task) is var next && (next is List<object?> several ? several.Exists(IsWhenAny) : IsWhenAny(next));
 
     private static bool IsWhenAny(object? next) => next?.GetType().Name is "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1";
-
-    private static object? FieldOf(object owner, string name) => owner.GetType().GetField(name, Private)?.GetValue(owner);
 }

@@ -5,46 +5,44 @@ using System.Runtime.InteropServices;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Patching;
+using static SimGraph.Simulation.Kernel.RuntimeMembers;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 
 /// <summary>Gives the simulator access to the runtime's thread pool, timers and signals.</summary>
 internal static class CoreLibrary
 {
-    private const BindingFlags Any = BindingFlags.Static | BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
-    private static readonly Assembly Library = typeof(object).Assembly;
-
     private static readonly Action<object, Thread> Dispatch =
-        MethodOf("System.Threading.ThreadPoolWorkQueue", "DispatchWorkItem").CreateDelegate<Action<object, Thread>>();
+        Method(Type("System.Threading.ThreadPoolWorkQueue"), "DispatchWorkItem").CreateDelegate<Action<object, Thread>>();
 
     private static readonly Action<Thread> ResetContext =
-        typeof(ExecutionContext).GetMethod("ResetThreadPoolThread", Any)!.CreateDelegate<Action<Thread>>();
+        Method(typeof(ExecutionContext), "ResetThreadPoolThread").CreateDelegate<Action<Thread>>();
 
     private static readonly Action<Thread> ResetThread =
-        typeof(Thread).GetMethod("ResetThreadPoolThread", Any)!.CreateDelegate<Action<Thread>>();
+        Method(typeof(Thread), "ResetThreadPoolThread").CreateDelegate<Action<Thread>>();
 
     private static readonly PropertyInfo IsPoolThread = typeof(Thread).GetProperty("IsThreadPoolThread")!;
-    private static readonly FieldInfo ThreadBody = TypeOf("System.Threading.Thread+StartHelper").GetField("_start", Any)!;
-    private static readonly FieldInfo LockEvent = typeof(Lock).GetField(RuntimeProfile.Current.LockEvent, Any)!;
-    private static readonly Type TimerQueue = TypeOf("System.Threading.TimerQueue");
-    private static readonly Array TimerQueues = (Array)TimerQueue.GetProperty("Instances", Any)!.GetValue(null)!;
+    private static readonly FieldInfo ThreadBody = Field(Type("System.Threading.Thread+StartHelper"), "_start");
+    private static readonly FieldInfo LockEvent = Field(typeof(Lock), RuntimeProfile.Current.LockEvent);
+    private static readonly Type TimerQueue = Type("System.Threading.TimerQueue");
+    private static readonly Array TimerQueues = (Array)Property(TimerQueue, "Instances").GetValue(null)!;
 
     private static readonly ConstructorInfo NewTimerQueue =
         TimerQueue.GetConstructors(Any).Single(static constructor => !constructor.IsStatic);
 
-    private static readonly FieldInfo TimerThreshold = TimerQueue.GetField("_currentAbsoluteThreshold", Any)!;
+    private static readonly FieldInfo TimerThreshold = Field(TimerQueue, "_currentAbsoluteThreshold");
 
-    private static readonly FieldInfo TimerState = TypeOf("System.Threading.TimerQueueTimer").GetField("_state", Any)!;
+    private static readonly FieldInfo TimerState = Field(Type("System.Threading.TimerQueueTimer"), "_state");
 
-    private static readonly FieldInfo TimerDuration = TimerState.DeclaringType!.GetField("_dueTime", Any)!;
+    private static readonly FieldInfo TimerDuration = Field(TimerState.DeclaringType!, "_dueTime");
 
-    private static readonly FieldInfo TimerStart = TimerState.DeclaringType!.GetField(ThreadingStubs.TimerStartField, Any)!;
+    private static readonly FieldInfo TimerStart = Field(TimerState.DeclaringType!, ThreadingStubs.TimerStartField);
 
     /// <summary>Limits the number of concurrent processes: each needs its own processor for its timers, and 0 is the simulator's.</summary>
     public static int ProcessorsMax => TimerQueues.Length;
 
     private static System.Collections.IDictionary SignalRegistrations =>
-        (System.Collections.IDictionary)typeof(PosixSignalRegistration).GetField("s_registrations", Any)!.GetValue(null)!;
+        (System.Collections.IDictionary)Field(typeof(PosixSignalRegistration), "s_registrations").GetValue(null)!;
 
     public static void RunWorkItem(object work, Thread thread) => Dispatch(work, thread);
 
@@ -87,8 +85,8 @@ internal static class CoreLibrary
     /// <summary>Forgets the pool's wait threads, which have ended with their run.</summary>
     public static void ClearWaitThreads()
     {
-        Type pool = TypeOf("System.Threading.PortableThreadPool");
-        pool.GetField("_waitThreadsHead", Any)!.SetValue(pool.GetField("ThreadPoolInstance", Any)!.GetValue(null), null);
+        Type pool = Type("System.Threading.PortableThreadPool");
+        Field(pool, "_waitThreadsHead").SetValue(Field(pool, "ThreadPoolInstance").GetValue(null), null);
     }
 
     /// <summary>Discards the timers of a processor whose process has ended.</summary>
@@ -113,17 +111,17 @@ internal static class CoreLibrary
     public static IEnumerable<TimeSpan> DurationsOfTimers(int processor) =>
         PendingTimers(processor).Select(static timer => TimeSpan.FromMilliseconds((uint)TimerDuration.GetValue(timer)!));
 
-    private static Delegate CallbackOf(object timer) => (Delegate)timer.GetType().GetField("_timerCallback", Any)!.GetValue(timer)!;
+    private static Delegate CallbackOf(object timer) => (Delegate)Field(timer.GetType(), "_timerCallback").GetValue(timer)!;
 
     private static IEnumerable<object> PendingTimers(int processor)
     {
         foreach (string list in (string[])["_shortTimers", "_longTimers"])
         {
-            object? timer = TimerQueue.GetField(list, Any)!.GetValue(TimerQueues.GetValue(processor));
+            object? timer = Field(TimerQueue, list).GetValue(TimerQueues.GetValue(processor));
             while (timer is not null)
             {
                 yield return timer;
-                timer = timer.GetType().GetField("_next", Any)!.GetValue(timer);
+                timer = Field(timer.GetType(), "_next").GetValue(timer);
             }
         }
     }
@@ -138,7 +136,7 @@ internal static class CoreLibrary
     {
         return from tokens in SignalRegistrations.Values.Cast<System.Collections.IEnumerable>()
                from token in tokens.Cast<object>()
-               where (PosixSignal)token.GetType().GetProperty("Signal", Any)!.GetValue(token)! == signal
+               where (PosixSignal)Property(token.GetType(), "Signal").GetValue(token)! == signal
                select HandlerOf(token);
     }
 
@@ -158,9 +156,5 @@ internal static class CoreLibrary
     }
 
     private static Action<PosixSignalContext> HandlerOf(object token) =>
-        (Action<PosixSignalContext>)token.GetType().GetProperty("Handler", Any)!.GetValue(token)!;
-
-    private static Type TypeOf(string name) => Library.GetType(name, throwOnError: true)!;
-
-    private static MethodInfo MethodOf(string type, string name) => TypeOf(type).GetMethod(name, Any)!;
+        (Action<PosixSignalContext>)Property(token.GetType(), "Handler").GetValue(token)!;
 }

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;
 
@@ -36,6 +37,6 @@ internal static unsafe class RuntimeAsyncThread
     private static int? OffsetOf(string field) =>
         Dispatcher?.DeclaringType!.GetField(field, Members.OfInstance)?.GetCustomAttribute<FieldOffsetAttribute>()?.Value;
 
-    private static FieldInfo? StaticField(string type, string name) => typeof(object).Assembly
-        .GetType($"System.Runtime.CompilerServices.{type}")?.GetField(name, BindingFlags.Static | BindingFlags.NonPublic);
+    private static FieldInfo? StaticField(string type, string name) =>
+        RuntimeMembers.FindField(RuntimeMembers.FindType($"System.Runtime.CompilerServices.{type}"), name);
 }

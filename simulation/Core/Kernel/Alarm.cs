@@ -1,6 +1,4 @@
-using SimGraph.Simulation.Kernel;
-
-namespace SimGraph.Simulation.Stops;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Runs an action at a virtual time, unless it is disposed first. Unlike a timer, it belongs to no process.</summary>
 internal sealed class Alarm : ScheduledEvent, IDisposable

@@ -1,0 +1,56 @@
+// Every HttpClient and ClientWebSocket ends in a SocketsHttpHandler. That may be static, and then all machines, all runs and the ordinary
+// tests share it. So the handler itself is never used or changed: each process gets a copy with a connection pool of its own.
+
+using System.Reflection;
+using SimGraph.Runtime.Network;
+
+#pragma warning disable RS0030 // These handlers use the simulated network.
+
+namespace SimGraph.Simulation.Kernel.Interception;
+
+/// <summary>Sends the requests of <c>HttpClient</c> over the simulated network.</summary>
+internal sealed class InterceptedHttp
+{
+    private static readonly FieldInfo Settings = RuntimeMembers.Field(typeof(SocketsHttpHandler), "_settings");
+    private static readonly MethodInfo CloneSettings = RuntimeMembers.Method(Settings.FieldType, "CloneAndNormalize");
+
+    private readonly Dictionary<(Incarnation Process, object Handler), HttpMessageInvoker> _senders = [];
+    private readonly HashSet<object> _copies = [];
+
+    public static ValueTask<Stream> ConnectAsync(Incarnation process, SocketsHttpConnectionContext context, CancellationToken token) =>
+        PooledConnection.OpenAsync(process, new NetworkAddress(context.DnsEndPoint.Host, context.DnsEndPoint.Port), token);
+
+    /// <summary>Returns the task of the response; null if the handler is a copy, which sends the request itself.</summary>
+    public object? Send(Incarnation process, object handler, object request, CancellationToken token)
+    {
+        if (_copies.Contains(handler))
+        {
+            return null;
+        }
+
+        if (!_senders.TryGetValue((process, handler), out HttpMessageInvoker? sender))
+        {
+            _senders[(process, handler)] = sender = new HttpMessageInvoker(CopyOf(handler, process));
+        }
+
+        return sender.SendAsync((HttpRequestMessage)request, token);
+    }
+
+    public object? Close(Incarnation process, object handler)
+    {
+        _senders.GetValueOrDefault((process, handler))?.Dispose();
+        return null;
+    }
+
+    private SocketsHttpHandler CopyOf(object handler, Incarnation process)
+    {
+        var copy = new SocketsHttpHandler();
+        Settings.SetValue(copy, CloneSettings.Invoke(Settings.GetValue(handler), null));
+        copy.ConnectCallback ??= (context, token) => ConnectAsync(process, context, token);
+
+        // The proxy of the real machine does not exist in the world.
+        copy.UseProxy &= copy.Proxy is not null;
+        _copies.Add(copy);
+        return copy;
+    }
+}

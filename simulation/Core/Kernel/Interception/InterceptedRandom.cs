@@ -1,0 +1,57 @@
+// A static constructor, or other lazy initialization, draws its numbers only in the first run of a process. So a number depends on the
+// seed, the step, its kind, and its position among those of that step and kind. An additional draw then changes few others.
+
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using SimGraph.Simulation.Choices;
+
+namespace SimGraph.Simulation.Kernel.Interception;
+
+/// <summary>The numbers of <c>Guid.NewGuid</c>, of <c>RandomNumberGenerator</c>, and of each <c>Random</c> without a seed.</summary>
+internal sealed class InterceptedRandom(World world)
+{
+    private readonly Dictionary<InterceptedCall, (long Turn, ulong Count)> _draws = [];
+
+    public ulong Next(InterceptedCall kind)
+    {
+        long turn = world.Scheduler.Turn;
+        ulong count = _draws.TryGetValue(kind, out (long Turn, ulong Count) last) && last.Turn == turn ? last.Count + 1 : 0;
+        _draws[kind] = (turn, count);
+        ulong ofStep = StableHash.Mix(StableHash.Combine(StableHash.Mix(world.Options.Seed), (ulong)turn));
+        return StableHash.Mix(StableHash.Combine(ofStep + (ulong)kind, count));
+    }
+
+    public Guid NextGuid()
+    {
+        Span<byte> bytes = stackalloc byte[16];
+        Fill(bytes, InterceptedCall.NewGuid);
+
+        // The version and the variant of a random UUID.
+        bytes[6] = (byte)((bytes[6] & 0x0F) | 0x40);
+        bytes[8] = (byte)((bytes[8] & 0x3F) | 0x80);
+        return new Guid(bytes, bigEndian: true);
+    }
+
+    /// <summary>Fills a span of bytes. It cannot be boxed, so the patched method passes the address of its parameter.</summary>
+    public object FillSpanAt(nint address)
+    {
+        Fill(Unsafe.AddByteOffset(ref Unsafe.NullRef<Span<byte>>(), address), InterceptedCall.FillNumbers);
+        return true;
+    }
+
+    public object Fill(nint address, int length)
+    {
+        Fill(MemoryMarshal.CreateSpan(ref Unsafe.AddByteOffset(ref Unsafe.NullRef<byte>(), address), length), InterceptedCall.FillSecret);
+        return true;
+    }
+
+    private void Fill(Span<byte> bytes, InterceptedCall kind)
+    {
+        ulong number = 0;
+        for (int i = 0; i < bytes.Length; i++)
+        {
+            number = i % sizeof(ulong) == 0 ? Next(kind) : number >> 8;
+            bytes[i] = (byte)number;
+        }
+    }
+}

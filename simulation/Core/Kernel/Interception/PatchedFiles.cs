@@ -1,0 +1,14 @@
+namespace SimGraph.Simulation.Kernel.Interception;
+
+/// <summary>The names on which the patcher, the runs and the commands agree. The patcher compiles this file too.</summary>
+internal static class PatchedFiles
+{
+    public const string HookType = "System.SimulationHook";
+    public const string HookField = "Call";
+
+    /// <summary>The folder in a project's output. It has one subfolder for each runtime identifier, such as <c>linux-x64</c>.</summary>
+    public const string Folder = "simgraph-runtime";
+
+    /// <summary>The file in such a subfolder that lists its files for the option <c>--additional-deps</c> of <c>dotnet exec</c>.</summary>
+    public const string Dependencies = "runtime.deps.json";
+}

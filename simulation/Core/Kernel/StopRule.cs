@@ -1,0 +1,59 @@
+// "No task outlives Stop" has one meaning for the program of a machine and for the component of a StopTest:
+//
+// 1. What is still alive when the queued continuations have run continues its job. That is always a violation.
+// 2. Work that the stop had to await, and that ends within those continuations, is a violation too, but a lesser one. It would hide the
+//    first kind, so the run and its campaign go on, and report it only if they find nothing else. AllowsCancelledLoops accepts it.
+// 3. Other cancelled work may end within those continuations, such as the loser of a Task.WhenAny. A timer that runs no code of the user,
+//    and a connection in the pool of HttpClient, may stay.
+//
+// A strict machine promises more: nothing at all is left at the very moment at which its stop returns.
+
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel.Tasks;
+
+namespace SimGraph.Simulation.Kernel;
+
+/// <summary>Decides what may remain of a process, or of a component in it, after its stop.</summary>
+internal sealed class StopRule(Incarnation process)
+{
+    /// <summary>The shortest virtual time. It passes only when no continuation is queued.</summary>
+    public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
+
+    private const string CancelledWork = "cancelled work";
+
+    private Task[]? _background;
+
+    /// <summary>Whether a violation only concerns cancelled work that a stop has not awaited.</summary>
+    public static bool IsOfCancelledWork(Violation violation) => violation is { Class: ViolationClass.Leak, Detail: CancelledWork };
+
+    public static bool MayStay(LedgerEntry entry) => entry.Timer is { IsAbandoned: true } || entry.CreatedBy == Incarnation.HttpPool;
+
+    /// <summary>
+    /// Notes the methods that nothing awaits when the first stop begins, such as background loops. Those of the platform do not count,
+    /// because they may report their end through another task.
+    /// </summary>
+    public void BeginStop() => _background ??=
+    [
+        .. from method in process.AsyncMethods.Waiting()
+           where method.Method.Module != typeof(TaskScope).Module && !TaskInternals.IsAwaited(method.Task)
+           select method.Task,
+    ];
+
+    /// <summary>Whether the stop has to wait for the end of a method.</summary>
+    public bool MustAwait(WaitingMethod method) => _background!.Contains(method.Task);
+
+    /// <summary>Whether the stop has to wait for the end of a resource. The timer of a timeout needs a step to unwind.</summary>
+    public static bool MustAwait(LedgerEntry entry) => entry.Kind != LedgerKind.Timer;
+
+    /// <summary>Reports work that the stop had to await, and that has ended just after it.</summary>
+    public void ReportCancelledWork(string name, string message)
+    {
+        if (!process.Machine.AllowsCancelledLoops)
+        {
+            const string Advice = "This work was cancelled, and only ends. Await it in the stop, or accept it with the option "
+                + $"{nameof(MachineOptions.AllowsCancelledLoops)}.";
+            process.World.FailAtEnd(
+                new Violation(ViolationClass.Leak, name, $"{message}\n{Advice}") { Machine = process.Machine.Name, Detail = CancelledWork });
+        }
+    }
+}

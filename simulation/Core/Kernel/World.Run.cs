@@ -1,0 +1,147 @@
+using System.Diagnostics;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Tasks;
+
+namespace SimGraph.Simulation.Kernel;
+
+public sealed partial class World
+{
+    /// <summary>Runs the scenario to its end, a violation or a limit. The scenario runs as a task of the <see cref="Harness"/>.</summary>
+    public RunResult Run(Func<World, IPlatform, Task> scenario)
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        Invariant.Check(!_ended && !Harness.IsOn, "a world runs once");
+        Invariant.Check(Scheduler.IsOwnerThread, "a world runs on the thread that created it");
+        SchedulerEnd end = SchedulerEnd.Halted;
+        if (FindGap() is { } gap)
+        {
+            Fail(ViolationClass.Harness, TrackingGap.ViolationName, $"the run would prove nothing: {gap}");
+        }
+        else
+        {
+            Violation = StepWatchdog.Watch(this, () => end = RunOnThisThread(scenario)) ?? Violation;
+        }
+
+        Conclude(end);
+        bool stopped = end == SchedulerEnd.Aborted || (end == SchedulerEnd.StepLimit && Options.StopAtStep <= Options.StepsMax);
+        return Result(stopped && Violation is null);
+    }
+
+    // Returns what keeps this process from showing the run's tasks and timers.
+    private string? FindGap() => Options switch
+    {
+        { HostsPrograms: true } => null,
+        { TracksTasks: true } when TrackingGap.Reason is { } reason => reason,
+        _ when Interceptor is not null => PatchedRuntime.Problem,
+        _ => DotNetCode.IsSimulated ? null : EscapeListener.Problem,
+    };
+
+    private SchedulerEnd RunOnThisThread(Func<World, IPlatform, Task> scenario)
+    {
+        SynchronizationContext? outer = SynchronizationContext.Current;
+        using PatchedRuntime.Scope enclosing = PatchedRuntime.Use(null);
+        bool isListening = !Options.HostsPrograms && Interceptor is null;
+        World? outerWorld = EscapeListener.Enter(isListening ? this : null);
+        Pool = Tasks is not null && isListening && EscapeListener.IsListening && LocalPoolQueue.Install() is { } queue
+            ? new(this, Tasks, queue) : null;
+        Tasks?.Start();
+        SchedulerEnd end = default;
+        try
+        {
+            ExecutionContext.Run(
+                ExecutionContext.Capture()!,
+                _ =>
+                {
+                    _mark.Value = this;
+                    using PatchedRuntime.Scope intercepted = PatchedRuntime.Use(Interceptor is null ? null : Interceptor.Answer);
+                    Harness.ExpectsFailure = ReportScenarioFailure;
+                    Harness.Boot((platform, _) => scenario(this, platform));
+                    end = RunScheduler();
+                },
+                null);
+        }
+        finally
+        {
+            Tasks?.Stop();
+            Pool?.Dispose();
+            EscapeListener.Leave(outerWorld);
+            SynchronizationContext.SetSynchronizationContext(outer);
+        }
+
+        return end;
+    }
+
+    private SchedulerEnd RunScheduler()
+    {
+        long stepsMax = Math.Min(Options.StepsMax, Options.StopAtStep);
+        if (Options.BreakAtStep < stepsMax)
+        {
+            SchedulerEnd end = Scheduler.Run(Options.BreakAtStep, Options.VirtualTimeMax.Ticks);
+            if (end != SchedulerEnd.StepLimit)
+            {
+                return end;
+            }
+
+            // The requested step runs next: step into item.Callback.
+            Debugger.Break();
+        }
+
+        return Scheduler.Run(stepsMax, Options.VirtualTimeMax.Ticks);
+    }
+
+    private void Conclude(SchedulerEnd end)
+    {
+        if (_escapes.Conclude(Violation, isIdle: end == SchedulerEnd.Idle && Interceptor is null) is { } escape)
+        {
+            Violation = new Violation(ViolationClass.Nondeterminism, Escapes.Name, escape, Scheduler.Steps, Now);
+        }
+
+        // A lost exception is often the reason why a run hangs, so it is reported first.
+        bool isComplete = end != SchedulerEnd.Aborted && Scheduler.Steps < Options.StopAtStep;
+        if (Violation is null && isComplete)
+        {
+            Tasks?.Conclude();
+        }
+
+        switch (end)
+        {
+            case SchedulerEnd.Idle:
+                ReportNoEnd("liveness.deadlock", subject: null, "nothing is ready and no timer is set, but the scenario has not ended");
+                break;
+            case SchedulerEnd.TimeLimit:
+                ReportNoEnd("liveness.time-limit", "the run", $"exceeded {Options.VirtualTimeMax} of virtual time");
+                break;
+            case SchedulerEnd.StepLimit when Options.StopAtStep > Options.StepsMax:
+                ReportNoEnd("liveness.step-limit", "the run", $"exceeded {Options.StepsMax} steps");
+                break;
+        }
+
+        if (_lesser is var (lesser, cause) && isComplete)
+        {
+            Scheduler.CurrentCause = cause;
+            Fail(lesser);
+        }
+
+        _ended = true;
+    }
+
+    private string DescribeAlive() => string.Join(
+        " | ",
+        _machines.Where(machine => machine.IsOn).Select(machine => $"{machine.Name}: {GracefulExit.DescribeAlive(machine.Process!)}"));
+
+    private RunResult Result(bool stopped) => new()
+    {
+        Seed = Options.Seed,
+        Hash = Scheduler.Hash,
+        Steps = Scheduler.Steps,
+        EventsFired = Scheduler.EventsFired,
+        VirtualTime = Now,
+        Violation = Violation,
+        Stopped = stopped,
+        Faults = new SortedDictionary<string, long>(_faults, StringComparer.Ordinal),
+        Probes = Probes.Snapshot(),
+        Counters = new SortedDictionary<string, long>(_counters, StringComparer.Ordinal),
+        Checkpoints = Trace.Checkpoints,
+    };
+}

@@ -1,0 +1,71 @@
+// The patched runtime gives a run the timers, the thread pool and HttpClient. A host has further parts that need the real machine: the
+// sockets and the heartbeat thread of Kestrel, the thread of the console logger, signals, and the key files of data protection.
+
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.DataProtection.KeyManagement;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Http;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Interception;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.Simulation.Testing;
+
+/// <summary>Puts a Generic Host or an ASP.NET Core application on a simulated machine.</summary>
+public static class HostSimulation
+{
+    /// <summary>
+    /// Makes Kestrel listen on the simulated network, by default on port 80, and sends the log to the story of the run. Call it once for
+    /// each host, inside the program of its machine.
+    /// </summary>
+    /// <param name="builder">The builder, such as that of <c>WebApplication.CreateBuilder</c>.</param>
+    /// <param name="platform">The platform that the program has received.</param>
+    /// <exception cref="ArgumentException">The platform is not simulated.</exception>
+    /// <exception cref="InvalidOperationException">The process does not run on the copy of .NET that the package patches.</exception>
+    public static void AddSimulation(this IHostApplicationBuilder builder, IPlatform platform)
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        builder.Services.AddSimulation(platform);
+    }
+
+    /// <summary>Does the same for a builder that configures its services in a callback, such as <c>Host.CreateDefaultBuilder</c>.</summary>
+    /// <param name="services">The services of the host.</param>
+    /// <param name="platform">The platform that the program has received.</param>
+    /// <exception cref="ArgumentException">The platform is not simulated.</exception>
+    /// <exception cref="InvalidOperationException">The process does not run on the copy of .NET that the package patches.</exception>
+    public static IServiceCollection AddSimulation(this IServiceCollection services, IPlatform platform)
+    {
+        ArgumentNullException.ThrowIfNull(services);
+        Incarnation process = ProcessOf(platform);
+        services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime>(provider => new SimulatedLifetime(process, provider));
+        services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()
+            .AddSingleton<IConnectionListenerFactory>(new KestrelTransport(platform.Network));
+        services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider =>
+            new LoggerFactory([new StoryLoggerProvider(platform.Logging)], provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>())));
+        services.PostConfigure<KeyManagementOptions>(static keys => keys.XmlRepository ??= new KeysInMemory());
+
+        // A gRPC client opens sockets itself, unless its handler has a callback for that.
+        return services.PostConfigureAll<HttpClientFactoryOptions>(options => options.HttpMessageHandlerBuilderActions.Add(built =>
+        {
+            if (built.PrimaryHandler is SocketsHttpHandler { ConnectCallback: null } handler)
+            {
+                handler.ConnectCallback = (context, token) => InterceptedHttp.ConnectAsync(process, context, token);
+            }
+        }));
+    }
+
+    private static Incarnation ProcessOf(IPlatform platform)
+    {
+        ArgumentNullException.ThrowIfNull(platform);
+        Incarnation process = (platform as SimulatedPlatform)?.Process
+            ?? throw new ArgumentException("pass the platform that SimulationTest or StopTest gives to the program", nameof(platform));
+        return process.World.Interceptor is not null ? process : throw new InvalidOperationException(
+            $"this process does not run on the copy of .NET that {PatchedRuntime.Package} patches. Reference the package in the test "
+            + "project, build it on this operating system, and look for the warning SIMGRAPH001");
+    }
+}

@@ -1,0 +1,48 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+
+namespace SimGraph.InterceptionPatcher;
+
+/// <summary>Lists the patched files in a deps.json, as if they were a package.</summary>
+internal static class DependencyFile
+{
+    private const string Library = "SimGraph.PatchedRuntime/1.0.0";
+
+    /// <summary>Writes a file that lists nothing else.</summary>
+    public static void Create(string path, JsonObject assets)
+    {
+        string target = $".NETCoreApp,Version=v{Environment.Version.ToString(2)}";
+        JsonObject empty = new()
+        {
+            ["runtimeTarget"] = new JsonObject { ["name"] = target },
+            ["targets"] = new JsonObject { [target] = new JsonObject() },
+            ["libraries"] = new JsonObject(),
+        };
+        File.WriteAllText(path, empty.ToJsonString());
+        Update(path, assets);
+    }
+
+    /// <param name="path">The file. It is not written if it is up to date, so that builds stay incremental.</param>
+    /// <param name="assets">The patched files; null removes them.</param>
+    public static void Update(string path, JsonObject? assets)
+    {
+        JsonNode root = JsonNode.Parse(File.ReadAllText(path))!;
+        JsonObject target = root["targets"]![(string)root["runtimeTarget"]!["name"]!]!.AsObject();
+        JsonObject libraries = root["libraries"]!.AsObject();
+        if (JsonNode.DeepEquals(target[Library]?["runtimeTargets"], assets))
+        {
+            return;
+        }
+
+        target.Remove(Library);
+        libraries.Remove(Library);
+        if (assets is not null)
+        {
+            target[Library] = new JsonObject { ["runtimeTargets"] = assets };
+            libraries[Library] = new JsonObject { ["type"] = "package", ["serviceable"] = false, ["sha512"] = "", ["path"] = "." };
+        }
+
+        File.WriteAllText($"{path}.new", root.ToJsonString(new JsonSerializerOptions { WriteIndented = true }));
+        File.Move($"{path}.new", path, overwrite: true);
+    }
+}

@@ -1,0 +1,8 @@
+namespace SimGraph.Tests.Interception;
+
+internal enum ShopBug
+{
+    None,
+    RepeatsOrder,
+    ForgetsMail,
+}

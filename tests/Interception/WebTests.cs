@@ -1,0 +1,136 @@
+using System.Net;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.DataProtection;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+public sealed class WebTests
+{
+    private static readonly HttpClient Shared = new();
+
+    [Fact]
+    public void A_repeated_POST_is_found_and_the_story_shows_it()
+    {
+        var failure = Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(
+            (world, harness) => PlayAsync(world, harness, ShopBug.RepeatsOrder),
+            options: new() { Seeds = 50, ShrinkTime = TimeSpan.Zero, RepeatsInNewProcess = false }));
+
+        Assert.Contains("Assert.Distinct", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("POST /orders/", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_task_that_a_request_forgets_is_found_with_its_line()
+    {
+        var failure = Assert.Throws<SimulationFailedException>(() => StopTest.Run(
+            platform => Shop.Build(BuilderOn(platform), [], ShopBug.ForgetsMail),
+            new() { Client = static (_, token) => GuideTests.OrderAsync("key", token) }));
+
+        Assert.Equal("stop.outlived", failure.Violation?.Name);
+        Assert.Contains("Shop.SendMailAsync, which waits at Shop.cs:", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_seed_gives_the_same_run_in_any_order_and_with_a_trace()
+    {
+        static ulong HashOf(int seed, bool isTraced) =>
+            new World(new WorldOptions { Seed = (ulong)seed, TraceListener = isTraced ? static _ => { } : null })
+                .Run(static (world, harness) => PlayAsync(world, harness, ShopBug.None)).Hash;
+
+        ulong[] hashes = [.. Enumerable.Range(1, 5).Select(static seed => HashOf(seed, isTraced: false))];
+
+        Assert.Equal(hashes, Enumerable.Range(1, 5).Reverse().Select(static seed => HashOf(seed, isTraced: true)).ToArray().Reverse());
+        Assert.Distinct(hashes);
+    }
+
+    [Theory]
+    [InlineData(HttpProtocols.Http1, "1.1")]
+    [InlineData(HttpProtocols.Http2, "2.0")]
+    public void A_static_client_serves_one_run_after_another(HttpProtocols protocols, string version)
+    {
+        async Task AskAsync(IPlatform platform)
+        {
+            WebApplicationBuilder builder = BuilderOn(platform);
+            builder.WebHost.ConfigureKestrel(kestrel => kestrel.ListenLocalhost(5000, port => port.Protocols = protocols));
+            await using WebApplication app = builder.Build();
+            app.MapGet("/", static () => new string('x', 200_000));
+            await app.StartAsync();
+            using var request = new HttpRequestMessage(HttpMethod.Get, "http://server:5000/")
+            {
+                Version = Version.Parse(version),
+                VersionPolicy = HttpVersionPolicy.RequestVersionExact,
+            };
+            using HttpResponseMessage response = await Shared.SendAsync(request);
+            Assert.Equal(200_000, (await response.Content.ReadAsStringAsync()).Length);
+            await app.StopAsync();
+        }
+
+        Assert.Equal(Runs.Passing(AskAsync).Hash, Runs.Passing(AskAsync).Hash);
+    }
+
+    [Fact]
+    public void A_host_with_the_usual_services_leaves_nothing_and_touches_nothing_real() => Runs.Passing(static async platform =>
+    {
+        WebApplicationBuilder builder = BuilderOn(platform);
+        builder.Logging.AddConsole();
+        builder.Services.AddHttpClient().AddMemoryCache().AddAuthorization().AddAuthentication().AddCookie();
+        builder.Services.AddControllers();
+        builder.Services.AddHealthChecks();
+        builder.Services.AddRateLimiter(static _ => { });
+        await using WebApplication app = builder.Build();
+        app.UseRateLimiter();
+        app.MapHealthChecks("/health");
+        await app.StartAsync();
+        IDataProtector protector = app.Services.GetDataProtector("test");
+        Assert.Equal("secret", protector.Unprotect(protector.Protect("secret")));
+        for (int minute = 0; minute < 4; minute++)
+        {
+            HttpClient http = app.Services.GetRequiredService<IHttpClientFactory>().CreateClient();
+            Assert.Equal(HttpStatusCode.OK, (await http.GetAsync("http://server/health")).StatusCode);
+            await Task.Delay(TimeSpan.FromMinutes(1));
+        }
+
+        await app.StopAsync();
+    });
+
+    [Fact]
+    public void A_default_host_passes_its_stop_property() => StopTest.Run(
+        static platform => Host.CreateDefaultBuilder().ConfigureServices(services => services.AddSimulation(platform)).Build(),
+        new() { Plans = 20 });
+
+    [Fact]
+    public void A_host_that_is_not_on_the_machine_is_told_what_it_lacks()
+    {
+        Violation violation = Runs.Failing(static _ => WebApplication.CreateBuilder().Build().StartAsync());
+
+        Assert.Equal("nondeterminism.escape", violation.Name);
+        Assert.Contains("AddSimulation", violation.Message, StringComparison.Ordinal);
+    }
+
+    private static WebApplicationBuilder BuilderOn(IPlatform platform)
+    {
+        WebApplicationBuilder builder = WebApplication.CreateBuilder();
+        builder.AddSimulation(platform);
+        return builder;
+    }
+
+    private static async Task PlayAsync(World world, IPlatform harness, ShopBug bug)
+    {
+        List<string> orders = [];
+        Machine server = world.AddMachine("server", new MachineOptions());
+        server.Boot((platform, stop) => Shop.Build(BuilderOn(platform), orders, bug).RunAsync(stop));
+        world.AddMachine("client", new MachineOptions()).Boot(static (_, stop) => GuideTests.KeepOrderingAsync(stop));
+        await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), server);
+        Assert.Distinct(orders);
+    }
+}
