@@ -13,8 +13,10 @@ namespace SimGraph.Http.Audit;
 /// <param name="owner">The owner of the request's token; null if there is no token.</param>
 internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit, string? owner) : IHttpExchange
 {
-    /// <summary>The maximum size of the recorded body. This much fits in an audit line regardless of content.</summary>
+    // The recorded sizes of the body, the target and each name. Together they fit into a line, even if JSON takes six bytes for each byte.
     private const int BodyBytesMax = 4096;
+    private const int TargetBytesMax = 4096;
+    private const int NameBytesMax = 768;
 
     private bool _isAdmitted;
     private long _bodyBytes;
@@ -119,7 +121,7 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
 
         if (owner is not null)
         {
-            details.Add("client", exchange.Client);
+            details.Add("client", Shorten(exchange.Client, NameBytesMax));
         }
 
         if (!_body.IsEmpty)
@@ -131,13 +133,24 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
             }
         }
 
+        if (Encoding.UTF8.GetByteCount(exchange.Target) is > TargetBytesMax and int targetBytes)
+        {
+            details.Add("resource-bytes", targetBytes.ToString(CultureInfo.InvariantCulture));
+        }
+
         await audit.AppendAsync(new AuditEvent
         {
-            Actor = owner ?? exchange.Client,
-            Action = $"http.{exchange.Method.ToLowerInvariant()}",
-            Resource = exchange.Target,
+            Actor = Shorten(owner ?? exchange.Client, NameBytesMax),
+            Action = $"http.{Shorten(exchange.Method, NameBytesMax).ToLowerInvariant()}",
+            Resource = Shorten(exchange.Target, TargetBytesMax),
             Outcome = status switch { 401 or 403 => AuditOutcome.Denied, < 400 => AuditOutcome.Success, _ => AuditOutcome.Failure },
             Details = details,
         });
+    }
+
+    private static string Shorten(string text, int bytesMax)
+    {
+        byte[] bytes = Encoding.UTF8.GetBytes(text);
+        return Encoding.UTF8.GetString(bytes, 0, Math.Min(bytes.Length, bytesMax));
     }
 }

@@ -98,6 +98,23 @@ public sealed class AccessTests
         },
         tokens: Tokens);
 
+    [Fact]
+    public void The_audit_log_has_a_line_for_the_longest_request() => HttpLab.Run(
+        1,
+        async lab =>
+        {
+            string escapedInJson = new('\u0001', 64 * 1024);
+            MemoryExchange created = await SendAsync(lab, "POST", $"/nodes?{new string('&', 64 * 1024)}", "Bearer write-token");
+            MemoryExchange refused = await SendAsync(lab, escapedInJson, $"/{escapedInJson}", "Bearer write-token");
+            MemoryExchange log = await SendAsync(lab, "GET", "/audit", "Bearer operate-token");
+            Assert.Equal((201, 404), (created.Status, refused.Status));
+            Assert.Collection(
+                log.Lines,
+                static line => Assert.Contains("\"resource-bytes\":\"65543\",\"status\":\"201\"", line, StringComparison.Ordinal),
+                static line => Assert.Contains("\"resource-bytes\":\"65537\",\"status\":\"404\"", line, StringComparison.Ordinal));
+        },
+        tokens: Tokens);
+
     [Theory]
     [InlineData("GET", "Host", "page.example:8080", "foreign-host")]
     [InlineData("POST", "Sec-Fetch-Site", "cross-site", "foreign-page")]
