@@ -17,6 +17,10 @@ internal sealed class SocketConnection : IConnection
     // Windows buffers a send of any size at once, so a large write would never wait for a slow peer.
     private static readonly int SendBytesMax = OperatingSystem.IsWindows() ? 64 * 1024 : int.MaxValue;
 
+    // A socket refers to the buffer of its last send until the next one, so idle connections would keep large buffers alive. An empty
+    // send replaces that reference.
+    private const int KeptBytesMax = 32 * 1024;
+
     private readonly Socket _socket;
     private int _closed;
     private int _writesCompleted;
@@ -71,12 +75,14 @@ internal sealed class SocketConnection : IConnection
         try
         {
             cancellationToken.ThrowIfCancellationRequested();
-            while (!buffer.IsEmpty)
+            bool needsEmptySend = buffer.Length > KeptBytesMax;
+            while (!buffer.IsEmpty || needsEmptySend)
             {
+                needsEmptySend &= !buffer.IsEmpty;
                 Interlocked.Increment(ref _sendMarks);
                 try
                 {
-                    ReadOnlyMemory<byte> part = buffer[..Math.Min(buffer.Length, SendBytesMax)];
+                    ReadOnlyMemory<byte> part = buffer.IsEmpty ? default : buffer[..Math.Min(buffer.Length, SendBytesMax)];
                     buffer = buffer[await _socket.SendAsync(part, SocketFlags.None, cancellationToken)..];
                 }
                 catch (SocketException failure)
