@@ -1,5 +1,6 @@
-// Divides the heap among everything that grows with the load. With 512 MiB, the shares add up to about 390 MiB; the rest is for the state
-// machine and its caches. No share affects the result of a command, so members may have different heaps.
+// Divides the heap among everything that grows with the load. With 512 MiB, the shares for requests and data add up to about 390 MiB; the
+// rest is for the state machine, its caches and the connections. No share affects the result of a command, so members may have different
+// heaps.
 
 using SimGraph.Http;
 using SimGraph.Query;
@@ -20,6 +21,14 @@ internal sealed class MemoryShares(long heapBytes)
 
     /// <summary>Each HTTP connection may buffer a request's headers, and a part of its body and of its response.</summary>
     public long HttpConnectionsMax => Math.Max(1024, heapBytes / (256 * 1024));
+
+    public long HttpHeadBytesMax => Share(16);
+
+    /// <summary>Each stream of such a connection may hold the longest headers, in UTF-16.</summary>
+    public long Http2ConnectionsMax => Math.Max(8, heapBytes / (32 * MiB));
+
+    /// <summary>For the messages of all peers on one of the ports of --publish.</summary>
+    public long PublishPortBytesMax => Share(16);
 
     public ChangeFeedOptions Changes => new() { QueueBytesMax = Share(32) };
 

@@ -8,7 +8,7 @@ namespace SimGraph.Server;
 /// </summary>
 internal sealed class ZeroMqSockets(CurveKeys? keys) : IAsyncDisposable
 {
-    private readonly NetMqSockets _sockets = new() { Keys = keys };
+    private readonly NetMqSockets _sockets = new() { Keys = keys, PeerBytesMax = MemoryShares.OfProcess().PublishPortBytesMax };
 
     public IMessageSockets Sockets => _sockets;
 

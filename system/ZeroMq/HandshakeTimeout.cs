@@ -2,9 +2,6 @@
 // inferred from the number of bytes that the kernel has received: a complete handshake needs at least a greeting and the shortest READY
 // command. That count is read only on Linux; elsewhere, only PeerLimit bounds such peers.
 
-using System.Net.Sockets;
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using AsyncIO;
 using NetMQ;
 
@@ -16,13 +13,8 @@ internal sealed class HandshakeTimeout
     private const int GreetingBytes = 64;
     private const int ReadyBytesMin = 27;
 
-    // From Linux's netinet/in.h and linux/tcp.h.
-    private const int TcpLevel = 6;
-    private const int TcpInfo = 11;
-    private const int BytesReceivedOffset = 128;
-
-    private List<Socket> _accepted = [];
-    private List<Socket> _due = [];
+    private List<AcceptedSocket> _accepted = [];
+    private List<AcceptedSocket> _due = [];
 
     /// <param name="timeout">The timeout. A peer gets at least this long, and at most twice as long.</param>
     public HandshakeTimeout(TimeSpan timeout)
@@ -39,7 +31,7 @@ internal sealed class HandshakeTimeout
     {
         if (OperatingSystem.IsLinux())
         {
-            _accepted.Add(SocketOf(connection));
+            _accepted.Add(new AcceptedSocket(connection));
             if (!Timer.Enable)
             {
                 Timer.EnableAndReset();
@@ -49,33 +41,15 @@ internal sealed class HandshakeTimeout
 
     private void CloseDue()
     {
-        foreach (Socket socket in _due)
+        foreach (AcceptedSocket socket in _due)
         {
-            try
+            if (socket.CountReceived() < GreetingBytes + ReadyBytesMin)
             {
-                if (CountReceived(socket) < GreetingBytes + ReadyBytesMin)
-                {
-                    // NetMQ reads the end of the connection, and disposes the socket itself.
-                    socket.Shutdown(SocketShutdown.Both);
-                }
-            }
-            catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
-            {
-                // The connection is already closed.
+                socket.Disconnect();
             }
         }
 
         (_due, _accepted) = (_accepted, []);
         Timer.Enable = _due.Count > 0;
     }
-
-    private static long CountReceived(Socket socket)
-    {
-        Span<byte> info = stackalloc byte[BytesReceivedOffset + sizeof(long)];
-        int length = socket.GetRawSocketOption(TcpLevel, TcpInfo, info);
-        return length < info.Length ? long.MaxValue : MemoryMarshal.Read<long>(info[BytesReceivedOffset..]);
-    }
-
-    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "m_socket")]
-    private static extern ref Socket SocketOf([UnsafeAccessorType("AsyncIO.DotNet.NativeSocket, AsyncIO")] object connection);
 }

@@ -81,8 +81,10 @@ internal sealed partial class NetMqSocket
                 message.Append(sending.Message[i].ToArray());
             }
 
+            _backlog?.Check();
             if (_socket.TrySendMultipartMessage(message))
             {
+                _backlog?.Queued(sending.Message.Length);
                 sending.Complete(SendOutcome.Queued);
                 return true;
             }

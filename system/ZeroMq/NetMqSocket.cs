@@ -87,7 +87,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
     public async ValueTask ConnectAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        if (_relay is not null)
+        if (_relay is { HasKeys: true })
         {
             await _relay.ConnectAsync(address, cancellationToken);
             return;
@@ -204,7 +204,7 @@ internal sealed partial class NetMqSocket : IMessageSocket
     /// <summary>Binds to the first host that is local, and returns the port.</summary>
     private int Bind(NetworkAddress address, IReadOnlyList<NetworkAddress> hosts)
     {
-        _peers ??= new PeerLimit(_loop, _socket, _peersMax, _handshakeTimeout);
+        _peers ??= new PeerLimit(_loop, _socket, _peersMax, _handshakeTimeout, _backlog);
         for (int i = 0; ; i++)
         {
             try
@@ -318,7 +318,9 @@ internal sealed partial class NetMqSocket : IMessageSocket
         // A message with more frames is not from a peer of this system.
         if (received!.FrameCount is >= 1 and <= Message.FramesMax)
         {
-            HandOver(new Message([.. received.Select(frame => (ReadOnlyMemory<byte>)frame.ToByteArray())]));
+            var message = new Message([.. received.Select(frame => (ReadOnlyMemory<byte>)frame.ToByteArray())]);
+            _frames?.Received(message);
+            HandOver(message);
         }
 
         return true;

@@ -57,10 +57,21 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
     /// </summary>
     public CurveKeys? Keys { get; init; }
 
+    /// <summary>
+    /// The memory for the messages of all peers that one socket has accepted; null for no limit but the high-water marks. It applies to
+    /// what a socket sends (<see cref="SendBacklog"/>), and to what a PULL socket receives (<see cref="FrameGate"/>).
+    /// </summary>
+    internal long? PeerBytesMax { get; init; }
+
     public IMessageSocket Open(MessageSocketKind kind, MessageSocketOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
+        if (PeerBytesMax is not null && kind == MessageSocketKind.Pull)
+        {
+            options = options with { ReceiveHighWaterMark = Math.Min(options.ReceiveHighWaterMark, FrameGate.HighWaterMark) };
+        }
+
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_closing is not null, this);
@@ -71,11 +82,7 @@ public sealed class NetMqSockets : IMessageSockets, IAsyncDisposable
             }
 
             var socket = new NetMqSocket(_loop, _names, _peersMax, _handshakeTimeout, kind, options, Forget);
-            if (Keys is not null)
-            {
-                socket.Protect(Keys);
-            }
-
+            socket.Protect(Keys, PeerBytesMax, options.FrameBytesMax);
             _open.Add(socket);
             return socket;
         }

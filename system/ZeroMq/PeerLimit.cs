@@ -22,17 +22,19 @@ internal sealed class PeerLimit : IDisposable
     private readonly NetMqLoop _loop;
     private readonly NetMQTimer _reopening = new(ReopenInterval) { Enable = false };
     private readonly HandshakeTimeout _handshakes;
+    private readonly SendBacklog? _backlog;
     private int _peers;
 
-    public PeerLimit(NetMqLoop loop, NetMQSocket socket, int peersMax, TimeSpan handshakeTimeout)
+    public PeerLimit(NetMqLoop loop, NetMQSocket socket, int peersMax, TimeSpan handshakeTimeout, SendBacklog? backlog)
     {
         _loop = loop;
         _socket = socket;
         _peersMax = peersMax;
+        _backlog = OperatingSystem.IsWindows() ? null : backlog;
         _monitor = new NetMQMonitor(socket, $"inproc://peers-{Guid.NewGuid():N}", SocketEvents.Accepted | SocketEvents.Disconnected);
         _handshakes = new HandshakeTimeout(handshakeTimeout);
         _monitor.Accepted += (_, accepted) => Accepted(accepted.Socket);
-        _monitor.Disconnected += (_, _) => _peers--;
+        _monitor.Disconnected += (_, ended) => Disconnected(ended.Socket);
         _reopening.Elapsed += (_, _) => Reopen();
         loop.Add(_monitor, _reopening, _handshakes.Timer);
     }
@@ -47,6 +49,12 @@ internal sealed class PeerLimit : IDisposable
 
     private void Accepted(AsyncSocket? connection)
     {
+        if (connection is not null && _backlog is not null)
+        {
+            var accepted = new AcceptedSocket(connection);
+            _backlog.Add(connection, accepted.IsFull, accepted.Disconnect);
+        }
+
         if (++_peers <= _peersMax)
         {
             if (connection is not null)
@@ -58,6 +66,7 @@ internal sealed class PeerLimit : IDisposable
         }
 
         _peers = 0;
+        _backlog?.Clear();
         foreach (string endpoint in _bound)
         {
             _socket.Unbind(endpoint);
@@ -66,6 +75,15 @@ internal sealed class PeerLimit : IDisposable
 
         _bound.Clear();
         _reopening.EnableAndReset();
+    }
+
+    private void Disconnected(AsyncSocket? connection)
+    {
+        _peers--;
+        if (connection is not null)
+        {
+            _backlog?.Remove(connection);
+        }
     }
 
     private void Reopen()

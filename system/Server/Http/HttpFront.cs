@@ -4,8 +4,11 @@
 // With TLS, HTTP clients present a certificate like all other clients. Authorization is also left to the service.
 
 using System.Net;
+using System.Net.Security;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
@@ -24,6 +27,9 @@ namespace SimGraph.Server.Http;
 /// <summary>An open HTTP port.</summary>
 internal sealed class HttpFront : IAsyncDisposable
 {
+    // What a connection reads ahead of Kestrel's parser.
+    private const int ReadAheadBytes = 16 * 1024;
+
     // What a connection may buffer before the service reserves memory for it. The default of 1 MiB multiplies by the connections.
     private const int ReceiveBufferBytes = 64 * 1024;
 
@@ -48,27 +54,31 @@ internal sealed class HttpFront : IAsyncDisposable
         NetworkAddress address, TlsNetwork? tls, HttpService service, bool needsTokens, ILoggerFactory logging)
     {
         IPAddress local = await ResolveAsync(address.Host);
+        MemoryShares shares = MemoryShares.OfProcess();
+        var memory = new ConnectionMemory(shares.HttpHeadBytesMax, shares.Http2ConnectionsMax);
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.Services.AddSingleton(logging);
         builder.Services.AddSingleton<IHostLifetime, SilentLifetime>();
         builder.Services.Configure<HostOptions>(static options => options.ShutdownTimeout = CloseTimeout);
-        builder.Services.Configure<SocketTransportOptions>(static options => options.MaxReadBufferSize = ReceiveBufferBytes);
+        builder.Services.Configure<SocketTransportOptions>(static options => options.MaxReadBufferSize = ReadAheadBytes);
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration().ConfigureKestrel(options =>
         {
             options.AddServerHeader = false;
             options.AllowHostHeaderOverride = true;
             options.Limits.MaxRequestBodySize = null;
-            options.Limits.MaxConcurrentConnections = MemoryShares.OfProcess().HttpConnectionsMax;
+            options.Limits.MaxConcurrentConnections = shares.HttpConnectionsMax;
             options.Limits.MaxRequestBufferSize = ReceiveBufferBytes;
 
             // The URL of a next page holds an indexed value of up to 4 KiB, with up to eight characters for each byte.
             options.Limits.MaxRequestLineSize = ReceiveBufferBytes;
+            options.Limits.Http2.MaxStreamsPerConnection = ConnectionMemory.StreamsMax;
             options.Limits.Http2.InitialStreamWindowSize = ReceiveBufferBytes;
             options.Limits.Http2.InitialConnectionWindowSize = 2 * ReceiveBufferBytes;
-            options.Listen(local, address.Port, listen => Configure(listen, tls));
+            options.Listen(local, address.Port, listen => Configure(listen, tls, memory));
         });
         WebApplication application = builder.Build();
-        application.Run(context => service.ServeAsync(new KestrelExchange(context)));
+        RequestDelegate serve = context => service.ServeAsync(new KestrelExchange(context));
+        application.Run(context => ConnectionMemory.ServeAsync(context, serve));
         await application.StartAsync();
         ILogger logger = logging.CreateLogger("SimGraph.Server");
         string scheme = tls is null ? "http" : "https";
@@ -102,18 +112,28 @@ internal sealed class HttpFront : IAsyncDisposable
         }
     }
 
-    private static void Configure(ListenOptions listen, TlsNetwork? tls)
+    /// <summary>Sets up the steps of a connection.</summary>
+    internal static void Configure(ListenOptions listen, TlsNetwork? tls, ConnectionMemory memory)
     {
         if (tls is not null)
         {
-            listen.UseHttps(
-                new TlsHandshakeCallbackOptions { OnConnection = async connection =>
-                    await tls.ServerOptionsAsync(connection.CancellationToken) });
+            listen.Use(memory.OfferHttp2Async);
+            listen.UseHttps(new TlsHandshakeCallbackOptions
+            {
+                OnConnection = async handshake =>
+                {
+                    SslServerAuthenticationOptions options = await tls.ServerOptionsAsync(handshake.CancellationToken);
+                    options.ApplicationProtocols = ConnectionMemory.ProtocolsOf(handshake.Connection);
+                    return options;
+                },
+            });
         }
         else
         {
             listen.Protocols = HttpProtocols.Http1;
         }
+
+        listen.Use(memory.ChargeHeadsAsync);
     }
 
     private sealed class SilentLifetime : IHostLifetime

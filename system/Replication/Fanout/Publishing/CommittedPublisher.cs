@@ -23,6 +23,7 @@ public sealed class CommittedPublisher
 #pragma warning restore CA1001
 {
     private const int RepliesMax = 256;
+    private const int ReplyBytesMax = 8 * 1024 * 1024;
 
     private readonly IPlatform _platform;
     private readonly PublisherOptions _options;
@@ -30,7 +31,7 @@ public sealed class CommittedPublisher
     private readonly PublishFeed _feed;
     private readonly HealthMonitor _monitor;
     private readonly FanoutCounters _counters = new();
-    private readonly Mailbox<Message> _replies = new(RepliesMax);
+    private readonly Mailbox<Message> _replies = new(RepliesMax, ReplyBytesMax, static reply => reply.Length);
     private readonly TaskScope _scope;
     private readonly AsyncLock _lifecycle = new();
     private readonly CancellationTokenSource _stopRequested = new();

@@ -19,6 +19,11 @@ internal sealed class ControlRequestHandler(
     IPlatform platform, IMessageSocket router, ReplicaNode node, PublishFeed feed, HealthMonitor monitor, CatchUpRequestHandler catchUps,
     Mailbox<Message> replies, FanoutCounters counters)
 {
+    // NetMQ keeps the last message of each connection in memory until it sends the next, so a filler follows a larger one.
+    private const int KeptBytesMax = 32 * 1024;
+
+    // No request has the number 0, so every replica ignores it.
+    private static readonly byte[] Filler = new RefusalMessage(0, RefusalReason.NoTransfer).Encode();
     private static readonly byte[] ReplicaPrefix = "r/"u8.ToArray();
 
     public async Task ReceiveAsync(CancellationToken cancellationToken)
@@ -49,6 +54,10 @@ internal sealed class ControlRequestHandler(
                     // The requester will retry.
                     platform.Probes.Reachable("fanout.reply-dropped");
                     counters.ReplyDropped();
+                }
+                else if (reply.Length > KeptBytesMax)
+                {
+                    await router.SendAsync(new Message(reply[0], Filler), cancellationToken);
                 }
             }
         }

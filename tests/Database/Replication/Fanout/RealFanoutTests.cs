@@ -8,9 +8,11 @@ using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Replication.Fanout.Publishing;
+using SimGraph.Replication.Fanout.Wire;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production;
 using SimGraph.Storage.Graph;
@@ -95,6 +97,38 @@ public sealed class RealFanoutTests
         }
 
         Directory.Delete(folder, recursive: true);
+    }
+
+    [Fact]
+    public async Task A_filler_follows_a_large_answer_so_that_the_connection_does_not_keep_it()
+    {
+        CancellationToken cancellation = TestContext.Current.CancellationToken;
+        await using var cluster = new LoopbackCluster(1);
+        await using var sockets = new NetMqSockets();
+        NetworkAddress[] addresses = [.. LoopbackCluster.FreePorts(3).Select(port => new NetworkAddress("127.0.0.1", port))];
+        IPlatform platform = new ProductionPlatform(
+            "node-1", new SocketNetwork(), cluster.Platform(1).Disk, NullLoggerFactory.Instance, sockets);
+        var publisher = new CommittedPublisher(platform, new PublisherOptions
+        {
+            PublishAddress = addresses[0],
+            ControlAddress = addresses[1],
+            ForwardAddress = addresses[2],
+            Cluster = new ClientOptions { Addresses = [.. cluster.Members.Values] },
+        });
+        await publisher.StartAsync(await cluster.StartAsync(1, publisher.Tap(), platform), cancellation);
+        PropertyMap large = PropertyMap.Of(("text", PropertyValue.From(new string('x', 40_000))));
+        await cluster.Client().WriteAsync(new GraphCommand(new CreateNode(LabelSet.Of("n"), large)), cancellation);
+
+        IMessageSocket dealer = sockets.Open(MessageSocketKind.Dealer, new MessageSocketOptions { Identity = "r/test"u8.ToArray() });
+        await dealer.ConnectAsync(addresses[1], cancellation);
+        await dealer.SendAsync(new Message(new CatchUpRequest(Request: 1, FromIndex: 1, BytesMax: 0).Encode()), cancellation);
+        Assert.True((await dealer.ReceiveAsync(cancellation)).Length > 40_000);
+
+        // Without a filler, the next message is the refusal of this request.
+        await dealer.SendAsync(new Message(new NextChunkRequest(2, 1).Encode()), cancellation);
+        Message next = await dealer.ReceiveAsync(cancellation);
+        Assert.Equal(new RefusalMessage(0, RefusalReason.NoTransfer), RefusalMessage.Decode(next[0].Span));
+        await publisher.StopAsync();
     }
 
     /// <summary>The digest at each index that was reached.</summary>

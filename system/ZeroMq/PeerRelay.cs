@@ -7,6 +7,8 @@
 // from an allowed client, public keys need not be secret, and one client can be revoked alone. A NetMQ socket has a single key, so the
 // relay encrypts HELLO and WELCOME again. It never has the session keys. The simulator does not model keys: they are tested on real
 // sockets.
+//
+// A socket without keys uses the relay for the connections that it accepts if their frames must pass a FrameGate.
 
 using System.Security.Cryptography;
 using NetMQ;
@@ -16,19 +18,22 @@ using SimGraph.Runtime.Time;
 
 namespace SimGraph.ZeroMq;
 
-/// <summary>Connects one NetMQ socket with trusted peers only. Thread-safe; its tasks and ports end with the scope.</summary>
-/// <param name="keys">The trusted peers.</param>
+/// <summary>Connects one NetMQ socket with its peers. Thread-safe; its tasks and ports end with the scope.</summary>
+/// <param name="keys">The trusted peers; null for unencrypted connections with any peer.</param>
 /// <param name="network">The real connections.</param>
 /// <param name="scope">Owns the tasks.</param>
 /// <param name="peersMax">Accepted connections above this number are closed at once.</param>
 /// <param name="handshakeTimeout">The handshake timeout.</param>
 /// <param name="onSocket">Runs an action on the socket's owner thread, at a time when no message is partly read.</param>
-internal sealed class CurveRelay(
-    CurveKeys keys, INetwork network, TaskScope scope, int peersMax, TimeSpan handshakeTimeout, Func<Action<NetMQSocket>, Task> onSocket)
+internal sealed class PeerRelay(
+    CurveKeys? keys, INetwork network, TaskScope scope, int peersMax, TimeSpan handshakeTimeout, Func<Action<NetMQSocket>, Task> onSocket)
 {
-    // The name, nonce, authentication tag and flags that CURVE adds to each frame.
-    private const int FrameOverhead = 33;
-    private const int BufferBytes = 64 * 1024;
+    /// <summary>The name, nonce, authentication tag and flags that CURVE adds to each frame.</summary>
+    public const int FrameOverhead = 33;
+
+    // Each connection keeps one for each direction. NetMQ itself reads and writes this much at a time.
+    private const int BufferBytes = 8 * 1024;
+
     private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(1);
     private static readonly NetworkAddress AnyLoopbackPort = new("127.0.0.1", 0);
 
@@ -37,6 +42,12 @@ internal sealed class CurveRelay(
 
     // Owner thread only.
     private bool? _isServer;
+
+    public bool HasKeys => keys is not null;
+
+    public SendBacklog? Backlog { get; init; }
+
+    public FrameGate? Frames { get; init; }
 
     /// <summary>Accepts the allowed clients at the address, and returns it with the port in use.</summary>
     public async Task<NetworkAddress> BindAsync(NetworkAddress address, CancellationToken cancellationToken)
@@ -47,11 +58,11 @@ internal sealed class CurveRelay(
         return listener.LocalAddress;
     }
 
-    /// <summary>Keeps the socket connected to the server at the address.</summary>
+    /// <summary>Keeps the socket connected to the server at the address. Only with keys.</summary>
     public async Task ConnectAsync(NetworkAddress address, CancellationToken cancellationToken)
     {
         await onSocket(socket => TakeRole(socket, isServer: false));
-        PrivatePort port = await OpenPrivatePortAsync(cancellationToken);
+        PrivatePort port = await OpenPrivatePortAsync(client: null, cancellationToken);
         await RunAsync("connect", port, async token =>
         {
             // NetMQ reconnects whenever its connection ends, so it also paces the attempts.
@@ -65,6 +76,11 @@ internal sealed class CurveRelay(
 
     private void TakeRole(NetMQSocket socket, bool isServer)
     {
+        if (keys is null)
+        {
+            return;
+        }
+
         if (_isServer is null)
         {
             if (isServer)
@@ -127,11 +143,12 @@ internal sealed class CurveRelay(
         using var limit = Deadline.After(TimeProvider.System, handshakeTimeout, cancellationToken);
         try
         {
-            CurveHandshake handshake = await CurveHandshake.BeginAsync(client, keys.AsServer, limit.Token);
-            await using PrivatePort port = await OpenPrivatePortAsync(limit.Token);
+            CurveHandshake? handshake = keys is null ? null : await CurveHandshake.BeginAsync(client, keys.AsServer, limit.Token);
+            var peer = new Peer(client);
+            await using PrivatePort port = await OpenPrivatePortAsync(peer, limit.Token);
             await using IConnection socket = await port.Listener.AcceptAsync(limit.Token);
-            await handshake.CompleteAsync(socket, _innerKey, limit.Token);
-            await CopyBothWaysAsync(client, socket, cancellationToken);
+            await (handshake?.CompleteAsync(socket, _innerKey, limit.Token) ?? GreetWithoutKeysAsync(client, socket, limit.Token));
+            await CopyBothWaysAsync(peer, socket, Frames, cancellationToken);
         }
         catch (Exception exception) when (exception is NetworkException or OperationCanceledException)
         {
@@ -143,15 +160,24 @@ internal sealed class CurveRelay(
         }
     }
 
+    private async Task GreetWithoutKeysAsync(IConnection client, IConnection socket, CancellationToken cancellationToken)
+    {
+        await Zmtp.GreetAsync(client, hasKeys: false, asServer: true, cancellationToken);
+        await Zmtp.GreetAsync(socket, hasKeys: false, asServer: false, cancellationToken);
+
+        // The client's READY command completes its handshake.
+        await Frames!.PassAsync(client, socket, cancellationToken);
+    }
+
     private async Task ServeSocketAsync(IConnection socket, NetworkAddress address, CancellationToken cancellationToken)
     {
         using var limit = Deadline.After(TimeProvider.System, handshakeTimeout, cancellationToken);
         try
         {
             await using IConnection server = await network.ConnectAsync(address, limit.Token);
-            await CurveHandshake.GreetAsync(server, asServer: false, limit.Token);
-            await CurveHandshake.GreetAsync(socket, asServer: true, limit.Token);
-            await CopyBothWaysAsync(server, socket, cancellationToken);
+            await Zmtp.GreetAsync(server, hasKeys: true, asServer: false, limit.Token);
+            await Zmtp.GreetAsync(socket, hasKeys: true, asServer: true, limit.Token);
+            await CopyBothWaysAsync(new Peer(server), socket, frames: null, cancellationToken);
         }
         catch (Exception exception) when (exception is NetworkException or OperationCanceledException)
         {
@@ -163,14 +189,25 @@ internal sealed class CurveRelay(
         }
     }
 
-    private async Task<PrivatePort> OpenPrivatePortAsync(CancellationToken cancellationToken)
+    private async Task<PrivatePort> OpenPrivatePortAsync(Peer? client, CancellationToken cancellationToken)
     {
         IListener listener = await network.ListenAsync(AnyLoopbackPort, cancellationToken);
         string endpoint = EndpointNames.EndpointOf(listener.LocalAddress);
         try
         {
-            await onSocket(socket => socket.Connect(endpoint));
-            return new PrivatePort(listener, () => onSocket(socket => socket.Disconnect(endpoint)));
+            await onSocket(socket =>
+            {
+                socket.Connect(endpoint);
+                if (client is not null)
+                {
+                    Backlog?.Add(listener, () => client.IsFull, client.Connection.Abort);
+                }
+            });
+            return new PrivatePort(listener, () => onSocket(socket =>
+            {
+                Backlog?.Remove(listener);
+                socket.Disconnect(endpoint);
+            }));
         }
         catch
         {
@@ -195,25 +232,62 @@ internal sealed class CurveRelay(
         }
     }
 
-    private static async Task CopyBothWaysAsync(IConnection first, IConnection second, CancellationToken cancellationToken)
+    private static async Task CopyBothWaysAsync(Peer peer, IConnection socket, FrameGate? frames, CancellationToken cancellationToken)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        await Task.WhenAll(CopyAsync(first, second, ended), CopyAsync(second, first, ended));
+        await Task.WhenAll(
+            frames is null ? CopyAsync(peer.Connection, socket.WriteAsync, ended) : PassAsync(peer.Connection, socket, frames, ended),
+            CopyAsync(socket, peer.WriteAsync, ended));
     }
 
-    private static async Task CopyAsync(IConnection from, IConnection to, CancellationTokenSource ended)
+    private static async Task CopyAsync(
+        IConnection from, Func<ReadOnlyMemory<byte>, CancellationToken, ValueTask> write, CancellationTokenSource ended)
     {
         byte[] buffer = new byte[BufferBytes];
         try
         {
             while (await from.ReadAsync(buffer, ended.Token) is > 0 and var read)
             {
-                await to.WriteAsync(buffer.AsMemory(0, read), ended.Token);
+                await write(buffer.AsMemory(0, read), ended.Token);
             }
         }
         finally
         {
             await ended.CancelAsync();
+        }
+    }
+
+    private static async Task PassAsync(IConnection from, IConnection socket, FrameGate frames, CancellationTokenSource ended)
+    {
+        try
+        {
+            while (true)
+            {
+                await frames.PassAsync(from, socket, ended.Token);
+            }
+        }
+        finally
+        {
+            await ended.CancelAsync();
+        }
+    }
+
+    /// <summary>A real connection.</summary>
+    private sealed class Peer(IConnection connection)
+    {
+        private volatile bool _isFull;
+
+        public IConnection Connection => connection;
+
+        /// <summary>Whether a write is waiting for room.</summary>
+        public bool IsFull => _isFull;
+
+        public async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+        {
+            ValueTask writing = connection.WriteAsync(bytes, cancellationToken);
+            _isFull = !writing.IsCompleted;
+            await writing;
+            _isFull = false;
         }
     }
 
