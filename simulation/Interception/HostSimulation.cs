@@ -1,8 +1,11 @@
 // The patched runtime gives a run the timers, the thread pool and HttpClient. A host has further parts that need the real machine: the
 // sockets and the heartbeat thread of Kestrel, the thread of the console logger, signals, and the key files of data protection.
 
+using System.Reflection;
+using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -27,10 +30,11 @@ public static class HostSimulation
     /// <param name="platform">The platform that the program has received.</param>
     /// <exception cref="ArgumentException">The platform is not simulated.</exception>
     /// <exception cref="InvalidOperationException">The process does not run on the copy of .NET that the package patches.</exception>
+    [MethodImpl(MethodImplOptions.NoInlining)]
     public static void AddSimulation(this IHostApplicationBuilder builder, IPlatform platform)
     {
         ArgumentNullException.ThrowIfNull(builder);
-        builder.Services.AddSimulation(platform);
+        Add(builder.Services, platform, Assembly.GetCallingAssembly());
     }
 
     /// <summary>Does the same for a builder that configures its services in a callback, such as <c>Host.CreateDefaultBuilder</c>.</summary>
@@ -38,10 +42,16 @@ public static class HostSimulation
     /// <param name="platform">The platform that the program has received.</param>
     /// <exception cref="ArgumentException">The platform is not simulated.</exception>
     /// <exception cref="InvalidOperationException">The process does not run on the copy of .NET that the package patches.</exception>
-    public static IServiceCollection AddSimulation(this IServiceCollection services, IPlatform platform)
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    public static IServiceCollection AddSimulation(this IServiceCollection services, IPlatform platform) =>
+        Add(services, platform, Assembly.GetCallingAssembly());
+
+    private static IServiceCollection Add(IServiceCollection services, IPlatform platform, Assembly tests)
     {
         ArgumentNullException.ThrowIfNull(services);
         Incarnation process = ProcessOf(platform);
+        ApplicationName.Correct(services, tests);
+        services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(new RequestTasks(process)));
         services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime>(provider => new SimulatedLifetime(process, provider));
         services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()
             .AddSingleton<IConnectionListenerFactory>(new KestrelTransport(platform.Network));

@@ -43,6 +43,8 @@ internal sealed record HookedMethod(InterceptedCall Call, string Type, string Na
         new(NextNumber, "System.Random/XoshiroImpl", "NextUInt64", []),
         new(FillNumbers, "System.Random/XoshiroImpl", "NextBytes", [1], "Span`1"),
         new(GetVariable, "System.Environment", "GetEnvironmentVariable", [0], "String"),
+        new(GetFolder, "System.Environment", "get_CurrentDirectory", []),
+        new(GetFolder, "System.AppContext", "get_BaseDirectory", []),
         new(StartThread, $"{Threading}.Thread", "StartCore", []),
         new(Sleep, $"{Threading}.Thread", "Sleep", [0], "Int32"),
         new(CreateHandle, "System.Runtime.InteropServices.SafeHandle", ".ctor", [0]),

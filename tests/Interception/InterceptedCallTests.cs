@@ -10,7 +10,7 @@ namespace SimGraph.Tests.Interception;
 public sealed class InterceptedCallTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
-    private static readonly Random StaticRandom = new();
+    private static readonly Random StaticRandom = new(); // Unseeded: the run must seed it.
 
     private static readonly Dictionary<string, Func<Task>> WaitsOfAnHour = new()
     {
@@ -98,8 +98,8 @@ public sealed class InterceptedCallTests
                 {
                     byte[] bytes = new byte[20];
                     StaticRandom.NextBytes(bytes);
-                    numbers = [$"{Random.Shared.Next()}", $"{new Random().NextDouble()}", $"{Guid.NewGuid()}", Convert.ToHexString(bytes)];
-                    numbers.Add(RandomNumberGenerator.GetHexString(20));
+                    numbers = [$"{Random.Shared.Next()}", $"{new Random().NextDouble()}"]; // Unseeded: the run must seed them.
+                    numbers.AddRange($"{Guid.NewGuid()}", Convert.ToHexString(bytes), RandomNumberGenerator.GetHexString(20));
                     return Task.CompletedTask;
                 },
                 seed);

@@ -37,8 +37,34 @@ public sealed class WebTests
             new() { Client = static (_, token) => GuideTests.OrderAsync("key", token) }));
 
         Assert.Equal("stop.outlived", failure.Violation?.Name);
-        Assert.Contains("Shop.SendMailAsync, which waits at Shop.cs:", failure.Message, StringComparison.Ordinal);
+        Assert.Matches(@"Shop.SendMailAsync, which waits at Shop.cs:\d+ \(started by POST /orders/key\)", failure.Message);
     }
+
+    [Fact]
+    public void A_host_that_gives_up_waiting_for_a_request_fails()
+    {
+        static WebApplication Create(IPlatform platform)
+        {
+            WebApplication app = BuilderOn(platform).Build();
+            app.MapGet("/events", static (CancellationToken aborted) => Task.Delay(Timeout.Infinite, aborted));
+            return app;
+        }
+
+        var failure = Assert.Throws<SimulationFailedException>(() => StopTest.Run(
+            Create, new() { Client = static (_, token) => Shared.GetAsync("http://server/events", token), Plans = 20 }));
+
+        Assert.Equal("stop.needs-timeout", failure.Violation?.Name);
+    }
+
+    [Fact]
+    public void A_call_that_only_the_stop_ends_is_work_that_the_stop_has_met() => StopTest.Run(
+        static _ => new CancellationTokenSource(),
+        new()
+        {
+            Call = static (end, _) => Task.Delay(Timeout.Infinite, end.Token),
+            Stop = static (end, _) => end.CancelAsync(),
+            Plans = 50,
+        });
 
     [Fact]
     public void A_seed_gives_the_same_run_in_any_order_and_with_a_trace()
@@ -90,6 +116,7 @@ public sealed class WebTests
         await using WebApplication app = builder.Build();
         app.UseRateLimiter();
         app.MapHealthChecks("/health");
+        app.MapControllers();
         await app.StartAsync();
         IDataProtector protector = app.Services.GetDataProtector("test");
         Assert.Equal("secret", protector.Unprotect(protector.Protect("secret")));
@@ -97,6 +124,7 @@ public sealed class WebTests
         {
             HttpClient http = app.Services.GetRequiredService<IHttpClientFactory>().CreateClient();
             Assert.Equal(HttpStatusCode.OK, (await http.GetAsync("http://server/health")).StatusCode);
+            Assert.Equal("hello", await http.GetStringAsync("http://server/greetings"));
             await Task.Delay(TimeSpan.FromMinutes(1));
         }
 

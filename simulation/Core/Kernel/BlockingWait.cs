@@ -42,10 +42,11 @@ internal static class BlockingWait
             }
         }
 
+        bool isRepeated = world.Violation is not null;
         string message = world.ReportBlockingWait(call, clock.Elapsed);
 
-        // If the caller's timeout has passed, report a timeout. Otherwise only an exception can unblock the thread.
-        return limit >= 0 && clock.ElapsedMilliseconds >= limit ? result : throw new InvalidOperationException(message);
+        // If the caller's timeout has passed, report a timeout. Otherwise, and in a loop of waits, only an exception unblocks the thread.
+        return !isRepeated && limit >= 0 && clock.ElapsedMilliseconds >= limit ? result : throw new InvalidOperationException(message);
     }
 
     private static bool IsLock(OutsideCall call) =>

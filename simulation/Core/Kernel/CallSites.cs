@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -9,9 +10,11 @@ internal static class CallSites
 {
     private const int FramesMax = 12;
 
-    /// <summary>Returns one line per frame, innermost first, from the caller's caller to the scheduler's step.</summary>
+    /// <summary>Returns one line per frame, innermost first, from the caller's caller to the async method that has resumed.</summary>
     public static string Capture() => string.Join('\n', new StackTrace(2, fNeedFileInfo: true).GetFrames()
         .TakeWhile(static frame => frame.GetMethod() is not { Name: nameof(Scheduler.Run) } run || run.DeclaringType != typeof(Scheduler))
+        .TakeWhile(static frame => frame.GetMethod()?.DeclaringType?.Name != "AsyncStateMachineBox`1")
+        .Where(static frame => frame.GetFileLineNumber() > 0 || frame.GetMethod()?.IsDefined(typeof(AsyncStateMachineAttribute)) is not true)
         .Where(static frame => frame.GetMethod()?.DeclaringType is { Namespace: not "SimGraph.Runtime.Pooling" } type && IsOwn(type))
         .Take(FramesMax)
         .Select(static frame => string.Create(

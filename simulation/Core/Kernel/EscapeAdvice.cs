@@ -7,7 +7,8 @@ internal static class EscapeAdvice
 {
     public const string RunsUnchanged = "such code runs unchanged under `simgraph test`";
 
-    private const string NeedsPackage = $"With the package {PatchedRuntime.Package}, the timers and the thread pool of .NET are simulated";
+    private const string NeedsPackage =
+        $"The package {PatchedRuntime.Package} simulates the timers and the thread pool of .NET, on the system that builds the tests";
 
     private const string NeedsThreads = "code that needs real threads runs unchanged under `simgraph test`";
 

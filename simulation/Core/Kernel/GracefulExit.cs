@@ -45,7 +45,8 @@ internal static class GracefulExit
     {
         // A method gets its task when it first waits, so a callee is older than its caller.
         IReadOnlyList<WaitingMethod> methods = process.AsyncMethods.Waiting();
-        return string.Join("; ", Shortened(EntriesOf(process)).Concat(Shortened(methods)));
+        string?[] alive = [.. Shortened(EntriesOf(process)), .. Shortened(methods)];
+        return string.Join(Array.Exists(alive, static text => text!.Contains('\n', StringComparison.Ordinal)) ? "\n" : "; ", alive);
     }
 
     private static void Conclude(Incarnation process, string? unawaited, Action exit)

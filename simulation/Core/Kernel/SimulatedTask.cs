@@ -21,7 +21,7 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     }
 
     /// <summary>The scope path that the task was started with.</summary>
-    public string Path { get; }
+    public string Path { get; internal set; }
 
     /// <summary>The process that the task runs in.</summary>
     public Incarnation Incarnation { get; }

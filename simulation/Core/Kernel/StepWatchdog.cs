@@ -15,6 +15,10 @@ internal sealed class StepWatchdog : IDisposable
     public const string ViolationName = "liveness.endless-step";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    // A loop may catch the exception with which a run refuses a blocking wait. The run has its verdict then, and only has to end.
+    private static readonly TimeSpan TimeAfterFailure = TimeSpan.FromSeconds(5);
+
     private static readonly Lazy<List<StepWatchdog>> Watched = new(StartThread);
 
     private readonly World _world;
@@ -96,12 +100,17 @@ internal sealed class StepWatchdog : IDisposable
 
     private void Check()
     {
-        long turn = _world.Scheduler.Turn;
-        if (_step?.Turn != turn || Debugger.IsAttached)
+        (long turn, Violation? earlier) = (_world.Scheduler.Turn, _world.Violation);
+        if (_abort.IsCancellationRequested)
         {
-            _step = (turn, new WorkLimit(_world.Options.StepTimeMax));
+            return;
         }
-        else if (!_abort.IsCancellationRequested && _step.Value.Limit.IsReached())
+
+        if (_step?.Turn != turn || earlier != _violation || Debugger.IsAttached)
+        {
+            (_step, _violation) = ((turn, new WorkLimit(earlier is null ? _world.Options.StepTimeMax : TimeAfterFailure)), earlier);
+        }
+        else if (_step.Value.Limit.IsReached())
         {
             AppDomain.CurrentDomain.FirstChanceException += OnException;
 

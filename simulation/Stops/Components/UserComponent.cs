@@ -63,8 +63,22 @@ internal sealed class UserComponent<T>(UserSubject<T> subject, StopLab lab, IPla
 
     public override Task ReachStateAsync() => lab.Plan.MayInterruptStart ? _created.Task : _started.Task;
 
-    public override Task OperateAsync(int user) =>
-        _hasStartFailed ? Task.CompletedTask : subject.TryCallAsync(lab, () => subject.Options.Call!(_instance, StopLab.Uncancelled));
+    public override async Task OperateAsync(int user)
+    {
+        if (!_hasStartFailed)
+        {
+            bool isFirstCall = !lab.HasCallEnded;
+            TimeSpan began = lab.Now;
+            await subject.TryCallAsync(lab, () => subject.Options.Call!(_instance, StopLab.Uncancelled));
+
+            // A call that always fails after a short time is sometimes pending at a stop too, which proves nothing.
+            bool hasWaitedForStop = isFirstCall && _isStopping && !lab.IsDisturbed && lab.Now - began >= subject.Options.RunTime;
+            if (hasWaitedForStop)
+            {
+                UserCounters.CountInterruption(lab.World);
+            }
+        }
+    }
 
     // A host stops a component as soon as it fails.
     public override async Task WaitForStopAsync(IPlatform platform, TimeSpan time)

@@ -30,6 +30,11 @@ internal static class UserCounters
         world.Count(Premises.Prefix + NoCallSucceeded, calls);
     }
 
+    /// <summary>Counts a call that has waited until the stop ended it, such as a long poll. The stop has met work then, too.</summary>
+    public static void CountInterruption(World world) => world.Count(Premises.Prefix + NoCallSucceeded);
+
+    public static bool HasStopMetWork(CampaignReport report) => report.Counters.GetValueOrDefault(Premises.Prefix + NoCallSucceeded) > 0;
+
     /// <summary>Keeps the exception of the first call of a plan, to explain a campaign in which no call succeeds.</summary>
     public static void CountFirstFailure(World world, Exception exception) =>
         world.Count($"{FirstCallThrew}{exception.GetType().Name}: {exception.Message.Split('\r', '\n')[0]}");

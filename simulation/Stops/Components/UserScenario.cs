@@ -77,7 +77,7 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Deleg
 
     public string? DescribeShortcoming(CampaignReport report)
     {
-        if (report.Runs == 0 || !subject.HasCalls || report.Counters.GetValueOrDefault(UserCounters.Succeeded) > 0)
+        if (report.Runs == 0 || !subject.HasCalls || UserCounters.HasStopMetWork(report))
         {
             return null;
         }

@@ -45,7 +45,8 @@ internal sealed class UserSubject<T> : StopSubject
 
     public override TimeSpan Bound => Options.StopLimit + Grace;
 
-    public override TimeSpan BoundWithoutFault => Bound;
+    /// <summary>A host gives up waiting at the same default limit, so a stop that reaches it has hung.</summary>
+    public override TimeSpan BoundWithoutFault => Options.StopLimit - StopRule.Instant;
 
     public override TimeSpan TimeMax => TimeSpan.MaxValue;
 

@@ -16,12 +16,8 @@ public sealed class RepeatCommandTests
     public void The_command_uses_the_syntax_of_the_runner(string entry, string arguments, bool isXunit, string expected) =>
         Assert.Equal(expected, RepeatCommand.Of(new("A_test", "N.C"), entry, "/usr/bin/dotnet", arguments.Split(' '), isXunit));
 
-    [Theory]
-    [InlineData(nameof(The_filter_has_the_class_and_selects_the_rows_of_NUnit))]
-    public void The_filter_has_the_class_and_selects_the_rows_of_NUnit(string method)
-    {
-        string name = $"{typeof(RepeatCommandTests).FullName}.{method}";
-
-        Assert.Equal($@"FullyQualifiedName={name}|FullyQualifiedName~{name}\(", TestName.OfCaller("other").Filter);
-    }
+    [Fact]
+    public void The_filter_has_the_full_name_of_the_test_on_the_stack() => Assert.Equal(
+        $"FullyQualifiedName={typeof(RepeatCommandTests).FullName}.{nameof(The_filter_has_the_full_name_of_the_test_on_the_stack)}",
+        TestName.OfCaller("other").Filter);
 }

@@ -44,6 +44,9 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
         InterceptedCall.DeleteTimer => _timers.Delete(first!),
         InterceptedCall.HoldTimer or InterceptedCall.HoldWeakly => Hold((InterceptedCall)call, first),
         InterceptedCall.GetVariable => InterceptedTimers.VariableOf((string?)first),
+
+        // A host reads its settings from the current folder, which differs between test runners and the commands.
+        InterceptedCall.GetFolder => PatchedRuntime.OutputFolder,
         InterceptedCall.FailTask => NoteFailure(first as Exception),
         InterceptedCall.StartThread or InterceptedCall.Sleep or InterceptedCall.CreateHandle or InterceptedCall.OpenFile
             or InterceptedCall.ChangeFile => RealResources.Check(world, (InterceptedCall)call, first, second),

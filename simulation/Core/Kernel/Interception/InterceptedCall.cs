@@ -21,6 +21,7 @@ internal enum InterceptedCall
     FillNumbers,
     FillSecret,
     GetVariable,
+    GetFolder,
     SendRequest,
     DisposeHandler,
     StartThread,

@@ -19,6 +19,9 @@ internal static class PatchedRuntime
 
     public static bool IsLoaded => HookField is not null;
 
+    /// <summary>The output folder of the project that has the copy, with a separator at its end.</summary>
+    public static string OutputFolder { get; } = IsLoaded ? Path.GetFullPath(Path.Join(typeof(object).Assembly.Location, "../../../")) : "";
+
     /// <summary>Why no run may use the patched copy; null if it fits the installed .NET.</summary>
     public static string? Problem { get; } = IsLoaded ? Prepare() : null;
 

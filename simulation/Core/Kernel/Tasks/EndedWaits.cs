@@ -18,7 +18,10 @@ internal static class EndedWaits
             object? awaited = TaskInternals.StateMachineOf(method) is { } machine ? TaskInternals.AwaitedBy(machine) : null;
             if (awaited is Task task)
             {
-                RemoveContinuation(task, method);
+                foreach (object continuation in TaskInternals.ContinuationsOf(task).Where(one => TaskInternals.TaskResumedBy(one) == method))
+                {
+                    RemoveContinuation(task, continuation);
+                }
             }
             else if (awaited is not null && !TryDisconnect(awaited, method))
             {

@@ -74,6 +74,21 @@ internal static class TaskInternals
         return continuation as Task;
     }
 
+    /// <summary>Returns what the completion of a task will run. Other threads may be adding to it.</summary>
+    public static object[] ContinuationsOf(Task task)
+    {
+        object? continuations = ContinuationField.GetValue(task);
+        if (continuations is not List<object?> several)
+        {
+            return continuations is null ? [] : [continuations];
+        }
+
+        lock (several)
+        {
+            return [.. several.OfType<object>()];
+        }
+    }
+
     /// <summary>Returns the task of the only method or combinator that waits for a task; null if there is none.</summary>
     public static Task? WaiterOf(Task task) => TaskResumedBy(ContinuationField.GetValue(task));
 

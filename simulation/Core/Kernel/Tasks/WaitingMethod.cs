@@ -30,7 +30,7 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
         _ when TaskInternals.StateMachineOf(task) is { } machine => OfStateMachine(task, owner, machine),
         _ when RuntimeAsyncFrame.IsTask(task.GetType()) => OfRuntimeTask(task, owner),
         { Status: TaskStatus.WaitingToRun or TaskStatus.WaitingForActivation }
-            when TaskInternals.DelegateOf(task)?.Method is { } body && CallSites.IsOwn(body.DeclaringType) =>
+            when TaskInternals.DelegateOf(task)?.Method is { } body && CallSites.IsOwn(body.DeclaringType) && !IsMereObserver(task, owner) =>
             new WaitingMethod(task, owner, body, () => SourceLines.Of(body, 0))
             {
                 Creator = task.Status == TaskStatus.WaitingToRun ? "Task.Run" : "ContinueWith",
@@ -64,6 +64,14 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
         int? number = TaskInternals.AwaitNumberOf(machine);
         return new WaitingMethod(task, owner, method, () => number is { } at ? SourceLines.OfAwait(method, at) : SourceLines.Of(method, 0));
     }
+
+    // A continuation adds nothing to a method that is reported itself. One with OnlyOnFaulted only keeps an exception from being lost.
+    private static bool IsMereObserver(Task continuation, SimulatedTask owner) =>
+        RuntimeMembers.Read(continuation, "m_antecedent") is Task { IsCompleted: false } antecedent
+        && (Of(antecedent, owner) is not null || Array.Exists(
+            TaskInternals.ContinuationsOf(antecedent),
+            link => RuntimeMembers.Read(link, "m_task") == continuation && RuntimeMembers.Read(link, "m_options") is TaskContinuationOptions options
+                && options.HasFlag(TaskContinuationOptions.NotOnRanToCompletion)));
 
     private static WaitingMethod? OfRuntimeTask(Task task, SimulatedTask owner) =>
         RuntimeAsyncFrame.In(task).Find(static frame => CallSites.IsOwn(frame.Method.DeclaringType)) is { } own

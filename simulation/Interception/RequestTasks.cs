@@ -1,0 +1,17 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Interception;
+
+/// <summary>Gives each request a simulated task of its own, so that a report names the request that has started a forgotten task.</summary>
+internal sealed class RequestTasks(Incarnation process) : IStartupFilter
+{
+    public Action<IApplicationBuilder> Configure(Action<IApplicationBuilder> next) => application => next(application.Use(serve => context =>
+    {
+        SimulatedTask task = process.CreateTask("request", CancellationToken.None);
+        task.Path = $"{context.Request.Method} {context.Request.Path}";
+        using SimulatedTask.Interruption asRequest = task.Enter();
+        return serve(context);
+    }));
+}
