@@ -39,6 +39,7 @@ internal static class CallSites
             type = outer;
         }
 
+        type = type.IsConstructedGenericType ? type.GetGenericTypeDefinition() : type;
         return $"{type.FullName}.{UpToClosingBracket(name.TrimStart('<'))}";
     }
 

@@ -33,7 +33,7 @@ internal sealed class ActiveTaskHook : IEqualityComparer<int>
 
     /// <summary>Begins to report the tasks of this thread.</summary>
     /// <returns>The tracker of an enclosing run, to pass to <see cref="Leave"/>.</returns>
-    public TaskTracker? Enter(TaskTracker tracker)
+    public TaskTracker? Enter(TaskTracker? tracker)
     {
         lock (_gate)
         {
@@ -42,6 +42,7 @@ internal sealed class ActiveTaskHook : IEqualityComparer<int>
                 _ofDebugger = (TaskInternals.ListsActiveTasks(), TaskInternals.ActiveTasks());
                 TaskInternals.ActiveTasks() = _table;
                 TaskInternals.ListsActiveTasks() = true;
+                TaskInternals.ReloadSwitch();
             }
         }
 
@@ -61,6 +62,7 @@ internal sealed class ActiveTaskHook : IEqualityComparer<int>
             if (--_worlds == 0)
             {
                 (TaskInternals.ListsActiveTasks(), TaskInternals.ActiveTasks()) = _ofDebugger;
+                TaskInternals.ReloadSwitch();
             }
         }
     }

@@ -17,6 +17,9 @@ internal static class TaskInternals
 
     private static readonly ConcurrentDictionary<(Type Type, string Prefix), FieldInfo[]> Fields = new();
     private static readonly ConcurrentDictionary<Type, bool> HasConfiguredAwait = new();
+    private static readonly FieldInfo? InstrumentationFlags =
+        FindField(FindType("System.Runtime.CompilerServices.AsyncInstrumentation"), "s_activeFlags");
+
     private static readonly FieldInfo DelegateField = Field(typeof(Task), "m_action");
     private static readonly FieldInfo ContinuationField = Field(typeof(Task), "m_continuationObject");
     private static readonly FieldInfo PropertiesField = Field(typeof(Task), "m_contingentProperties");
@@ -110,6 +113,15 @@ internal static class TaskInternals
     /// <summary>The switch that makes every task of the process enter itself into <see cref="ActiveTasks"/>.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_asyncDebuggingEnabled")]
     public static extern ref bool ListsActiveTasks(Task? declaringType = null);
+
+    /// <summary>Applies a change of that switch. Since .NET 11, async methods read a copy of it.</summary>
+    public static void ReloadSwitch()
+    {
+        if (InstrumentationFlags is { } flags)
+        {
+            flags.SetValue(null, Enum.Parse(flags.FieldType, "Synchronize"));
+        }
+    }
 
     /// <summary>The tasks that have not ended, by their IDs. The runtime locks the table for each change.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_currentActiveTasks")]

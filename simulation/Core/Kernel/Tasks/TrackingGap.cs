@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 
 namespace SimGraph.Simulation.Kernel.Tasks;
 
@@ -22,7 +23,7 @@ internal static class TrackingGap
 
         try
         {
-            return ActiveTaskHook.Instance is not null && ReadsSamples() ? null
+            return ActiveTaskHook.Instance is { } hook && ReadsSamples(hook) ? null
                 : $".NET {Environment.Version} does not reveal its waiting methods and failed tasks in the way that SimGraph knows";
         }
         catch (TypeInitializationException failure) when (failure.GetBaseException() is MissingMemberException gap)
@@ -31,20 +32,30 @@ internal static class TrackingGap
         }
     }
 
-    // A field that a later runtime has renamed would read as "no state machine", or as "no exception".
-    private static bool ReadsSamples()
+    // On a runtime that works differently, a task would silently not be listed, or read as having no state machine or no exception.
+    private static bool ReadsSamples(ActiveTaskHook hook)
     {
-        var source = new TaskCompletionSource();
-        var awaited = new ValueTask(source.Task);
-        Task waiting = WaitAsync(awaited);
-        bool readsWait = TaskInternals.StateMachineOf(waiting) is { } machine && TaskInternals.AwaitedBy(machine) == source.Task
-            && TaskInternals.IsAwaited(source.Task);
+        TaskTracker? outer = hook.Enter(tracker: null);
+        Task waiting = WaitAsync(new EndlessWait());
+        bool readsWait = hook.TakeLatest() == waiting && TaskInternals.StateMachineOf(waiting) is not null;
+        hook.Leave(outer);
         var failure = new TargetException();
         var failed = Task.FromException(failure);
         return readsWait && TaskInternals.UnobservedExceptionOf(failed) == failure && failed.Exception is not null;
     }
 
-#pragma warning disable RS0030 // The sample must not capture the context of a test framework, which would wait for it.
-    private static async Task WaitAsync(ValueTask awaited) => await awaited.ConfigureAwait(false);
-#pragma warning restore RS0030
+    private static async Task WaitAsync(EndlessWait wait) => await wait;
+
+    private sealed class EndlessWait : INotifyCompletion
+    {
+        private Action? _continuation;
+
+        public bool IsCompleted => _continuation is not null;
+
+        public EndlessWait GetAwaiter() => this;
+
+        public void OnCompleted(Action continuation) => _continuation = continuation;
+
+        public void GetResult() => _continuation = null;
+    }
 }
