@@ -55,8 +55,8 @@ public static class HostSimulation
         services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime>(provider => new SimulatedLifetime(process, provider));
         services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()
             .AddSingleton<IConnectionListenerFactory>(new KestrelTransport(platform.Network));
-        services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider =>
-            new LoggerFactory([new StoryLoggerProvider(platform.Logging)], provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>())));
+        services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider => new LoggerFactory(
+            [new StoryLoggerProvider(platform.Logging)], provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>())));
         services.PostConfigure<KeyManagementOptions>(static keys => keys.XmlRepository ??= new KeysInMemory());
 
         // A gRPC client opens sockets itself, unless its handler has a callback for that.

@@ -12,7 +12,8 @@ internal sealed class KestrelTransport(INetwork network) : IConnectionListenerFa
     public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         // Kestrel binds localhost once for each version of IP, and accepts that the second is missing.
-        if (endpoint is not IPEndPoint address || (address.Address.Equals(IPAddress.IPv6Loopback) && _portsOfLocalhost.Remove(address.Port)))
+        bool IsSecondOfLocalhost(IPEndPoint one) => one.Address.Equals(IPAddress.IPv6Loopback) && _portsOfLocalhost.Remove(one.Port);
+        if (endpoint is not IPEndPoint address || IsSecondOfLocalhost(address))
         {
             throw new NotSupportedException($"a simulated machine has one address, and cannot listen on {endpoint}");
         }

@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.DataProtection.Repositories;
 
 namespace SimGraph.Simulation.Interception;
 
-/// <summary>Keeps the keys of data protection for one process, as a container without a volume does. The default is a real folder.</summary>
+/// <summary>Keeps the keys of data protection for one process, as a container without a volume does.</summary>
 internal sealed class KeysInMemory : IXmlRepository
 {
     private readonly List<XElement> _keys = [];

@@ -8,16 +8,17 @@ namespace SimGraph.Simulation.Interception;
 /// </summary>
 internal sealed class StoryLoggerProvider(ILoggerFactory trace) : ILoggerProvider
 {
+    // A story shows the requests themselves, which these parts of .NET would repeat in several lines each.
+    private static readonly string[] TalkativeParts = ["Microsoft.AspNetCore.", "Microsoft.Hosting.", "System.Net.Http."];
+
     public ILogger CreateLogger(string categoryName) => new Logger(trace.CreateLogger(categoryName), LeastLevelOf(categoryName));
 
     public void Dispose()
     {
     }
 
-    // A story shows the requests themselves, which these parts of .NET would repeat in several lines each.
     private static LogLevel LeastLevelOf(string category) =>
-        Array.Exists(["Microsoft.AspNetCore.", "Microsoft.Hosting.", "System.Net.Http."], part => category.StartsWith(part, StringComparison.Ordinal))
-            ? LogLevel.Warning : LogLevel.Trace;
+        Array.Exists(TalkativeParts, part => category.StartsWith(part, StringComparison.Ordinal)) ? LogLevel.Warning : LogLevel.Trace;
 
     private sealed class Logger(ILogger trace, LogLevel least) : ILogger
     {

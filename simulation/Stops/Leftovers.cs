@@ -52,7 +52,8 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
     public async Task RequireNoneAfterUnwindingAsync(string when)
     {
         bool couldWait = component is { CanStopWait: true, IsStopIncomplete: false };
-        string? unawaited = couldWait && Left(_process.StopRule.MustAwait, StopRule.MustAwait) is [_, ..] left ? MessageOf(when, left) : null;
+        object[] left = couldWait ? Left(_process.StopRule.MustAwait, StopRule.MustAwait) : [];
+        string? unawaited = left is [] ? null : MessageOf(when, left);
         await lab.SettleAsync();
         Report(when, Left(static _ => true, static _ => true));
         if (unawaited is not null)

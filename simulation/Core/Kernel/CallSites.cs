@@ -14,7 +14,7 @@ internal static class CallSites
     public static string Capture() => string.Join('\n', new StackTrace(2, fNeedFileInfo: true).GetFrames()
         .TakeWhile(static frame => frame.GetMethod() is not { Name: nameof(Scheduler.Run) } run || run.DeclaringType != typeof(Scheduler))
         .TakeWhile(static frame => frame.GetMethod()?.DeclaringType?.Name != "AsyncStateMachineBox`1")
-        .Where(static frame => frame.GetFileLineNumber() > 0 || frame.GetMethod()?.IsDefined(typeof(AsyncStateMachineAttribute)) is not true)
+        .Where(static frame => !IsStubOfAsyncMethod(frame))
         .Where(static frame => frame.GetMethod()?.DeclaringType is { Namespace: not "SimGraph.Runtime.Pooling" } type && IsOwn(type))
         .Take(FramesMax)
         .Select(static frame => string.Create(
@@ -42,6 +42,9 @@ internal static class CallSites
         type = type.IsConstructedGenericType ? type.GetGenericTypeDefinition() : type;
         return $"{type.FullName}.{UpToClosingBracket(name.TrimStart('<'))}";
     }
+
+    private static bool IsStubOfAsyncMethod(StackFrame frame) =>
+        frame.GetFileLineNumber() == 0 && frame.GetMethod()?.IsDefined(typeof(AsyncStateMachineAttribute)) is true;
 
     // The name of an explicit implementation may have brackets of its own, as in <IHandler<Order>-HandleAsync>d__1.
     private static string UpToClosingBracket(string name)

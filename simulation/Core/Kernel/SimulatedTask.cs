@@ -50,7 +50,7 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>True once the body has ended. A continuation that arrives later is orphaned work.</summary>
     internal bool HasEnded { get; set; }
 
-    /// <summary>True if work that the task has started belongs to the process, as that of <c>Task.Run</c> does. It is not orphaned.</summary>
+    /// <summary>True if work that the task has started belongs to the process, as after <c>Task.Run</c>. It is not orphaned.</summary>
     internal bool MayBeOutlived { get; set; }
 
     StateMachinePool IStateMachinePoolOwner.StateMachines => Incarnation.World.Scheduler.StateMachines;

@@ -52,8 +52,8 @@ internal sealed class StopRule(Incarnation process)
         {
             const string Advice = "This work was cancelled, and only ends. Await it in the stop, or accept it with the option "
                 + $"{nameof(MachineOptions.AllowsCancelledLoops)}.";
-            process.World.FailAtEnd(
-                new Violation(ViolationClass.Leak, name, $"{message}\n{Advice}") { Machine = process.Machine.Name, Detail = CancelledWork });
+            var violation = new Violation(ViolationClass.Leak, name, $"{message}\n{Advice}");
+            process.World.FailAtEnd(violation with { Machine = process.Machine.Name, Detail = CancelledWork });
         }
     }
 }

@@ -30,7 +30,8 @@ internal sealed record TestName(string Method, string? Class = null)
         // NUnit appends the arguments to a name, and its adapter cannot parse a filter with the opening bracket alone.
         var name = new TestName(test.Name, ClassOf(test)?.FullName);
         bool isNUnit = test.CustomAttributes.Any(static one => one.AttributeType.Namespace == "NUnit.Framework");
-        IEnumerable<string> longer = TestMethod.In(test.Module.Assembly).Select(static other => $"{other.Class.FullName}.{other.Method.Name}")
+        IEnumerable<string> longer = TestMethod.In(test.Module.Assembly)
+            .Select(static other => $"{other.Class.FullName}.{other.Method.Name}")
             .Where(other => other != name.XunitPattern && other.Contains(name.XunitPattern, StringComparison.Ordinal)).Distinct();
         return isNUnit && test.GetParameters().Length > 0 ? name with { LongerNames = longer } : name;
     }

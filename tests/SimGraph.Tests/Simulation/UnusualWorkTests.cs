@@ -27,7 +27,8 @@ namespace SimGraph.Tests.Simulation
 
         [Fact]
         public void A_continuation_that_only_observes_a_failure_is_no_leak() => Assert.Null(Worlds.Run(1, static (world, _) => world
-            .AddMachine("server", new MachineOptions()).Boot(static (_, stop) => Task.FromResult(new TaskCompletionSource().Task.ContinueWith(
+            .AddMachine("server", new MachineOptions())
+            .Boot(static (_, stop) => Task.FromResult(new TaskCompletionSource().Task.ContinueWith(
                 static failed => failed.Exception, stop, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default).IsCompleted))
             .Exited).Violation);
 

@@ -27,7 +27,8 @@ public sealed class OtherProcessTests
             "test", (_, harness) => harness.Clock.DelayAsync(TimeSpan.FromSeconds(TestProcess.IsChild ? 1 : 2), default), OneSeed.Network);
         if (!ScenarioCollector.TryCollect(scenario))
         {
-            Assert.Matches("^1 seed passed. Not checked: .*depends on state", new TimedTest(scenario, OneSeed, new("test")).Run(time: null));
+            Assert.Matches(
+                "^1 seed passed. Not checked: .*depends on state", new TimedTest(scenario, OneSeed, new("test")).Run(time: null));
         }
     }
 
@@ -49,7 +50,8 @@ public sealed class OtherProcessTests
     public void A_test_can_refuse_to_be_invoked_again()
     {
         var test = new TimedTest(
-            new FunctionScenario("test", UserTests.VisitHashedPeersAsync, new()), OneSeed with { RepeatsInNewProcess = false }, new("test"));
+            new FunctionScenario("test", UserTests.VisitHashedPeersAsync, new()), OneSeed with { RepeatsInNewProcess = false },
+            new("test"));
 
         Assert.Matches("^1 seed passed. Not checked: .*RepeatsInNewProcess", test.Run(time: null));
     }
@@ -61,7 +63,8 @@ public sealed class OtherProcessTests
         var scenario = new FunctionScenario("test", async (world, _) => world.Count($"{id}"), OneSeed.Network);
         if (!ScenarioCollector.TryCollect(scenario))
         {
-            Assert.Matches("^1 seed passed. Not checked: .*has other values", new TimedTest(scenario, OneSeed, new("test")).Run(time: null));
+            Assert.Matches(
+                "^1 seed passed. Not checked: .*has other values", new TimedTest(scenario, OneSeed, new("test")).Run(time: null));
         }
     }
 }

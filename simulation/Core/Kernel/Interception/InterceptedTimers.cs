@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel.Interception;
 
-/// <summary>Backs each timer of .NET with a simulated timer. Its callback is a step, as it is a work item of the real thread pool.</summary>
+/// <summary>Backs each timer of .NET with a simulated timer. Its callback is a step, as it would be a work item of the pool.</summary>
 internal sealed class InterceptedTimers
 {
     private const string FileWatcher = "Microsoft.Extensions.FileProviders.Physical.PhysicalFilesWatcher";
@@ -57,7 +57,7 @@ internal sealed class InterceptedTimers
     }
 
     // The core library's own timers cancel a token or signal a PeriodicTimer; a method that waits for that is found as such. Other parts
-    // of .NET capture the caller's ExecutionContext if they call back, as System.Timers.Timer does, but not to clean their pools and caches.
+    // of .NET capture the caller's ExecutionContext if they call back, as System.Timers.Timer does, but not to clean their own pools.
     private static bool IsHousekeeping(object timer, Type? owner) => owner is not null && DotNetCode.Includes(owner.Assembly)
         && (owner.Assembly == RealTimer.Assembly || ContextField.GetValue(timer) is null);
 

@@ -15,7 +15,8 @@ internal static class PatchedRuntime
 {
     public const string Package = "SimGraph.Interception";
 
-    private static readonly FieldInfo? HookField = RuntimeMembers.FindField(RuntimeMembers.FindType(PatchedFiles.HookType), PatchedFiles.HookField);
+    private static readonly FieldInfo? HookField =
+        RuntimeMembers.FindField(RuntimeMembers.FindType(PatchedFiles.HookType), PatchedFiles.HookField);
 
     public static bool IsLoaded => HookField is not null;
 

@@ -23,10 +23,11 @@ internal sealed class AsyncMethods(Incarnation process)
 
     public SimulatedTask? OwnerOf(Task task) => Current().FindLast(entry => entry.Task == task).Owner;
 
-    /// <summary>Whether a method of a running task awaits this one, or keeps it for later, also through the methods that await it.</summary>
+    /// <summary>Whether a method of a running task awaits or keeps this task, or one that waits for it.</summary>
     public bool IsKept(Task task)
     {
-        IEnumerable<Task> keepers = Current().Where(static one => !one.Owner.HasEnded && !one.Task.IsCompleted).Select(static one => one.Task);
+        IEnumerable<Task> keepers = Current().Where(static one => !one.Owner.HasEnded && !one.Task.IsCompleted)
+            .Select(static one => one.Task);
         HashSet<Task> kept = [.. HeldTasks.In(keepers)];
         HashSet<Task> seen = [];
         Task? next = task;

@@ -18,9 +18,9 @@ internal static class EndedWaits
             object? awaited = TaskInternals.StateMachineOf(method) is { } machine ? TaskInternals.AwaitedBy(machine) : null;
             if (awaited is Task task)
             {
-                foreach (object continuation in TaskInternals.ContinuationsOf(task).Where(one => TaskInternals.TaskResumedBy(one) == method))
+                foreach (object link in TaskInternals.ContinuationsOf(task).Where(one => TaskInternals.TaskResumedBy(one) == method))
                 {
-                    RemoveContinuation(task, continuation);
+                    RemoveContinuation(task, link);
                 }
             }
             else if (awaited is not null && !TryDisconnect(awaited, method))

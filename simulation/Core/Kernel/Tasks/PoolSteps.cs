@@ -40,7 +40,7 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
         owner.Post(Run, item);
     }
 
-    /// <summary>Lets the code that waits for a queued task run it itself, as a thread of the pool does. Returns false if it is too late.</summary>
+    /// <summary>Lets code that waits for a queued task run it itself, as a pool thread does. Returns false if it has begun.</summary>
     public bool TryTakeBack(Task task) => task.Status == TaskStatus.WaitingToRun && tasks.OwnerOf(task) is not null && _takenBack.Add(task);
 
     private void Run(object? item)

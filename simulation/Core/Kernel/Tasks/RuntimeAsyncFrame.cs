@@ -45,7 +45,8 @@ internal sealed record RuntimeAsyncFrame(MethodBase Method, object State, nint A
     {
         var carrier = new InvalidOperationException();
         Type[] parameters = [typeof(void*), typeof(Exception)];
-        RuntimeMembers.Type(Helpers).GetMethod("AddContinuationToExInternal", RuntimeMembers.Any, parameters)?.Invoke(null, [address, carrier]);
+        RuntimeMembers.Type(Helpers).GetMethod("AddContinuationToExInternal", RuntimeMembers.Any, parameters)
+            ?.Invoke(null, [address, carrier]);
         return new StackTrace(carrier, fNeedFileInfo: true).GetFrame(0);
     }
 

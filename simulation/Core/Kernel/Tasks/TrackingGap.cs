@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace SimGraph.Simulation.Kernel.Tasks;
 
-/// <summary>Finds out whether this process hides tasks or timers from the simulator. A run there proves nothing, and must not pass.</summary>
+/// <summary>Finds out whether this process hides its tasks from the simulator. A run there proves nothing, and must not pass.</summary>
 internal static class TrackingGap
 {
     public const string ViolationName = "harness.inconclusive";

@@ -3,7 +3,7 @@ using System.Runtime.CompilerServices;
 
 namespace SimGraph.Simulation.Kernel.Tasks;
 
-/// <summary>An async method that is suspended at an await, or the work of <c>Task.Run</c> or <c>ContinueWith</c> that has not begun.</summary>
+/// <summary>An async method that is suspended, or the work of <c>Task.Run</c> or <c>ContinueWith</c> that has not begun.</summary>
 /// <param name="Task">The task of the method.</param>
 /// <param name="Owner">The simulated task that has started it.</param>
 /// <param name="Method">The method, or the <c>MoveNext</c> of its state machine.</param>
@@ -30,7 +30,8 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
         _ when TaskInternals.StateMachineOf(task) is { } machine => OfStateMachine(task, owner, machine),
         _ when RuntimeAsyncFrame.IsTask(task.GetType()) => OfRuntimeTask(task, owner),
         { Status: TaskStatus.WaitingToRun or TaskStatus.WaitingForActivation }
-            when TaskInternals.DelegateOf(task)?.Method is { } body && CallSites.IsOwn(body.DeclaringType) && !IsMereObserver(task, owner) =>
+            when TaskInternals.DelegateOf(task)?.Method is { } body && CallSites.IsOwn(body.DeclaringType)
+                && !IsMereObserver(task, owner) =>
             new WaitingMethod(task, owner, body, () => SourceLines.Of(body, 0))
             {
                 Creator = task.Status == TaskStatus.WaitingToRun ? "Task.Run" : "ContinueWith",
@@ -70,7 +71,8 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
         RuntimeMembers.Read(continuation, "m_antecedent") is Task { IsCompleted: false } antecedent
         && (Of(antecedent, owner) is not null || Array.Exists(
             TaskInternals.ContinuationsOf(antecedent),
-            link => RuntimeMembers.Read(link, "m_task") == continuation && RuntimeMembers.Read(link, "m_options") is TaskContinuationOptions options
+            link => RuntimeMembers.Read(link, "m_task") == continuation
+                && RuntimeMembers.Read(link, "m_options") is TaskContinuationOptions options
                 && options.HasFlag(TaskContinuationOptions.NotOnRanToCompletion)));
 
     private static WaitingMethod? OfRuntimeTask(Task task, SimulatedTask owner) =>
