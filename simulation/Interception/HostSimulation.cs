@@ -6,6 +6,8 @@ using System.Runtime.CompilerServices;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.DataProtection.KeyManagement;
 using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Hosting.Server;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
@@ -52,11 +54,14 @@ public static class HostSimulation
         Incarnation process = ProcessOf(platform);
         ApplicationName.Correct(services, tests);
         services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(new RequestTasks(process)));
-        services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime>(provider => new SimulatedLifetime(process, provider));
+        services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime, SimulatedLifetime>();
+        services.AddSingleton(provider =>
+            new KestrelAdapter(process, provider.GetService<IServer>(), provider.GetRequiredService<IConfiguration>()));
         services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()
             .AddSingleton<IConnectionListenerFactory>(new KestrelTransport(platform.Network));
         services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider => new LoggerFactory(
-            [new StoryLoggerProvider(platform.Logging)], provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>())));
+            [new StoryLoggerProvider(platform.Logging), .. LoggersOfUser(services, provider)],
+            provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>())));
         services.PostConfigure<KeyManagementOptions>(static keys => keys.XmlRepository ??= new KeysInMemory());
 
         // A gRPC client opens sockets itself, unless its handler has a callback for that.
@@ -68,6 +73,14 @@ public static class HostSimulation
             }
         }));
     }
+
+    // Those of .NET write to the real machine, and that of the console starts a thread as soon as it is created.
+    private static IEnumerable<ILoggerProvider> LoggersOfUser(IServiceCollection services, IServiceProvider provider) =>
+        from service in services
+        where service is { IsKeyedService: false } && service.ServiceType == typeof(ILoggerProvider)
+        where service.ImplementationType is not { } type || !DotNetCode.Includes(type.Assembly)
+        select (ILoggerProvider)(service.ImplementationInstance ?? service.ImplementationFactory?.Invoke(provider)
+            ?? ActivatorUtilities.CreateInstance(provider, service.ImplementationType!));
 
     private static Incarnation ProcessOf(IPlatform platform)
     {

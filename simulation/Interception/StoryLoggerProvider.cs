@@ -32,7 +32,8 @@ internal sealed class StoryLoggerProvider(ILoggerFactory trace) : ILoggerProvide
         {
             if (IsEnabled(logLevel))
             {
-                trace.Log(logLevel, eventId, state, exception, formatter);
+                // Formatting may throw or have effects, so every run does it.
+                trace.Log(logLevel, eventId, formatter(state, exception), exception, static (text, _) => text);
             }
         }
     }

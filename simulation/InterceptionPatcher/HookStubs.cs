@@ -53,6 +53,19 @@ internal sealed class HookStubs
         }
     }
 
+    /// <summary>
+    /// Gives strings and <c>HashCode</c> the same hashes in every process. Otherwise a seed would not repeat its run if a package loops
+    /// over a hashed collection. Tables outlive runs, so this applies to the whole process.
+    /// </summary>
+    /// <exception cref="MissingMethodException">The core library lacks a method.</exception>
+    public void FixHashSeeds()
+    {
+        const int Seed = 0x5EED;
+        void Return(MethodDefinition method, Instruction value) => CodeInsertion.InsertFirst(method, _ => [value, Create(OpCodes.Ret)]);
+        Return(Core.Find("System.Marvin", "GenerateSeed"), Create(OpCodes.Ldc_I8, (long)Seed));
+        Return(Core.Find("System.HashCode", "GenerateGlobalSeed"), Create(OpCodes.Ldc_I4, Seed));
+    }
+
     // A pointer is passed as a number. A span cannot be boxed, so the address of its parameter is passed.
     private static Instruction[] Load(MethodDefinition method, int position)
     {

@@ -29,6 +29,11 @@ internal sealed record HookedMethod(InterceptedCall Call, string Type, string Na
         new(Resume, $"{Tasks}.AwaitTaskContinuation", "RunOrScheduleAction", [0, 1], "Action", "Boolean"),
         new(Resume, $"{Tasks}.AwaitTaskContinuation", "RunOrScheduleAction", [0, 1], "IAsyncStateMachineBox", "Boolean"),
         new(ResumeInContext, $"{Tasks}.SynchronizationContextAwaitTaskContinuation", "Run", [0, 2]),
+
+        // These only give the watchdog a way into a loop whose awaits never wait.
+        new(EndAwait, "System.Runtime.CompilerServices.TaskAwaiter", "ValidateEnd", []),
+        new(EndAwait, $"{Tasks}.ValueTask", "ThrowIfCompletedUnsuccessfully", []),
+        new(EndAwait, $"{Tasks}.ValueTask`1", "get_Result", []),
         new(FailTask, $"{Tasks}.Task", "FromException", [0]),
         new(ChangeTimer, $"{Threading}.TimerQueueTimer", "Change", [0, 1, 2], "UInt32", "UInt32"),
         new(DeleteTimer, $"{Threading}.TimerQueue", "DeleteTimer", [1]),
@@ -55,7 +60,12 @@ internal sealed record HookedMethod(InterceptedCall Call, string Type, string Na
         new(ChangeFile, FileSystem, "ReplaceFile", [1]),
         new(ChangeFile, FileSystem, "MoveDirectory", [0]),
         new(ChangeFile, FileSystem, "RemoveDirectory", [0]),
+        new(ChangeFile, FileSystem, "CreateSymbolicLink", [0]),
+        new(ChangeFile, "System.IO.Path", "GetTempFileName", []),
+        new(ChangeFile, "System.IO.Directory", "CreateTempSubdirectory", []),
+        new(CreateFolder, FileSystem, "CreateDirectory", [0]),
         new(SendRequest, "System.Net.Http.SocketsHttpHandler", "SendAsync", [0, 1, 2]) { File = HttpFile },
+        new(SendBlocking, "System.Net.Http.SocketsHttpHandler", "Send", []) { File = HttpFile },
         new(DisposeHandler, "System.Net.Http.SocketsHttpHandler", "Dispose", [0]) { File = HttpFile },
         new(FillSecret, "System.Security.Cryptography.RandomNumberGeneratorImplementation", "GetBytes", [0, 1], "Byte*", "Int32")
         {

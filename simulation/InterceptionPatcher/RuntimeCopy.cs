@@ -75,6 +75,7 @@ internal sealed class RuntimeCopy(string output)
         using var installed = new FrameworkFolder(Installed);
         using var copy = new FrameworkFolder(_folder);
         var stubs = new HookStubs(installed.Read(HookedMethod.CoreFile));
+        stubs.FixHashSeeds();
         foreach (IGrouping<string, HookedMethod> methods in HookedMethod.All.GroupBy(static method => method.File))
         {
             ModuleDefinition module = methods.Key == HookedMethod.CoreFile ? stubs.Core : installed.Read(methods.Key);

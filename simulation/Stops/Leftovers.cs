@@ -41,7 +41,7 @@ internal sealed class Leftovers(StopLab lab, StopComponent component)
     public void RequireNoMethods(string when)
     {
         WaitingMethod[] waiting = [.. Methods().Where(method => !IsOfPendingCall(method))];
-        Report(when, [.. waiting.Where(_process.StopRule.MustAwait)]);
+        Report(when, [.. waiting.Where(_process.StopRule.WasInBackground)]);
         if (waiting.Length > 0)
         {
             _ = new Alarm(lab.World, StopRule.Instant, () => Report(when, [.. waiting.Where(static method => !method.Task.IsCompleted)]));

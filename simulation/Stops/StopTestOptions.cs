@@ -64,7 +64,7 @@ public sealed record StopTestOptions<T>
 
     /// <summary>
     /// Whether the stop may return while a loop that it has cancelled still has to end, if that takes no virtual time. Default false: a
-    /// stop must await its tasks. Work that continues its job is a violation either way.
+    /// stop must await its tasks. Work that takes time, or that waits for good, is a violation either way.
     /// </summary>
     public bool AllowsCancelledLoops { get; init; }
 

@@ -88,6 +88,23 @@ public sealed class InterceptedCallTests
     });
 
     [Fact]
+    public void A_step_that_never_ends_fails_with_its_line()
+    {
+        static async Task SpinAsync(World world, Runtime.IPlatform harness)
+        {
+            while (true)
+            {
+                await Task.CompletedTask;
+            }
+        }
+
+        Violation? violation = new World(new WorldOptions { StepTimeMax = TimeSpan.FromSeconds(2) }).Run(SpinAsync).Violation;
+
+        Assert.Equal("liveness.endless-step", violation?.Name);
+        Assert.Matches(@"that waits: InterceptedCallTests\.cs:\d+", violation!.Message);
+    }
+
+    [Fact]
     public void The_seed_decides_all_random_numbers()
     {
         static List<string> NumbersOf(ulong seed)
@@ -164,6 +181,9 @@ public sealed class InterceptedCallTests
     {
         Assert.Equal("leak.outlived-stop", Runs.Failing(static _ => Task.FromResult(new Timer(static _ => { }, null, 5, 5))).Name);
         Assert.Equal("leak.outlived-stop", Runs.Failing(static _ => Task.FromResult(new System.Timers.Timer(5) { Enabled = true })).Name);
+        Assert.Equal(
+            "leak.outlived-stop",
+            Runs.Failing(static _ => Task.FromResult(new CancellationTokenSource(Hour).Token.Register(() => { }))).Name);
         Runs.Passing(static _ => Task.FromResult(new CancellationTokenSource(Hour)));
     }
 
@@ -171,6 +191,22 @@ public sealed class InterceptedCallTests
     public void A_failed_task_that_nothing_awaits_is_found() => Assert.Equal(
         "unhandled.FormatException",
         Runs.Failing(static _ => Task.FromResult(Task.FromException(new FormatException()).IsFaulted)).Name);
+
+    [Fact]
+    public async Task An_ordinary_method_that_a_run_wakes_stays_outside_it()
+    {
+        var signal = new TaskCompletionSource();
+        async Task<bool> IsOnThePoolAsync()
+        {
+            await signal.Task.ConfigureAwait(false);
+            return Thread.CurrentThread.IsThreadPoolThread && DateTimeOffset.UtcNow > World.Epoch.AddDays(1);
+        }
+
+        Task<bool> ordinary = IsOnThePoolAsync();
+        Runs.Passing(_ => Task.FromResult(signal.TrySetResult()));
+
+        Assert.True(await ordinary);
+    }
 
     [Fact]
     public async Task Other_tests_keep_the_real_clock_and_the_real_thread_pool()

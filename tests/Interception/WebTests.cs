@@ -67,6 +67,34 @@ public sealed class WebTests
         });
 
     [Fact]
+    public void A_request_that_nothing_awaits_is_a_leak()
+    {
+        RunResult result = new World(new WorldOptions()).Run(static async (world, harness) =>
+        {
+            world.AddMachine("server", new MachineOptions())
+                .Boot(static (platform, stop) => Shop.Build(BuilderOn(platform), []).RunAsync(stop));
+            await world.AddMachine("client", new MachineOptions()).Boot(static async (platform, stop) =>
+            {
+                await Task.Delay(10);
+                _ = Shared.PostAsync("http://server/orders/key", null);
+                await Task.Delay(10);
+            }).Exited;
+        });
+
+        Assert.Contains("for POST http://server/orders/key", result.Violation?.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_host_can_be_disposed_without_a_stop_and_keeps_the_port_of_its_settings() => Runs.Passing(static async platform =>
+    {
+        WebApplicationBuilder builder = BuilderOn(platform);
+        builder.Configuration["http_ports"] = "8123";
+        await using WebApplication app = Shop.Build(builder, []);
+        await app.StartAsync();
+        Assert.Equal(HttpStatusCode.OK, (await Shared.PostAsync("http://server:8123/orders/key", null)).StatusCode);
+    });
+
+    [Fact]
     public void A_seed_gives_the_same_run_in_any_order_and_with_a_trace()
     {
         static ulong HashOf(int seed, bool isTraced) =>

@@ -104,7 +104,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
             .ThenBy(static group => group.First.Name, StringComparer.Ordinal),
     ];
 
-    // Cancelled work that a stop has not awaited may occur in every run. It must not hide a worse failure of a later one.
+    // Cancelled work that a stop has not awaited may occur in every run. It must not hide a worse failure of a later one. But a
+    // campaign without any limit ends only at a violation.
     private bool IsLesser(Violation violation) =>
         StopRule.IsOfCancelledWork(violation) && options is not { Seeds: null, Time: null, CpuTime: null };
 

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>
-/// The verdict on a step that even the <see cref="StepWatchdog"/> cannot end, such as one in native code. Its thread is abandoned.
+/// The verdict on an aborted run that stays in a step, unless the <see cref="StepWatchdog"/> has a better one. Its thread is abandoned.
 /// </summary>
 internal static class EndlessStep
 {

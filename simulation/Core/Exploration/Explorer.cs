@@ -269,15 +269,16 @@ public sealed class Explorer
             foreach ((CampaignRun run, CampaignPart part) in _running.ToArray())
             {
                 bool isLate = run.Limit!.IsReached();
-                if (!run.Abort!.IsCancellationRequested && (_closed || isLate))
+                Violation? stuck = StepWatchdog.FindStuckRun(run.Thread!);
+                if (stuck is null && !run.Abort!.IsCancellationRequested && (_closed || isLate))
                 {
                     (run.Limit, run.IsTooLong) = (new WorkLimit(EndlessStep.Grace), !_closed);
                     run.Abort.Cancel();
                 }
-                else if (isLate)
+                else if (isLate || stuck is not null)
                 {
                     threads.Abandon(run.Thread!);
-                    Complete(run, part, new RunDigest(run.Case) { Violation = EndlessStep.Violation });
+                    Complete(run, part, new RunDigest(run.Case) { Violation = stuck ?? EndlessStep.Violation });
                 }
             }
 

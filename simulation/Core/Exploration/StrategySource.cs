@@ -62,7 +62,7 @@ internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong 
         }
 
         // An abandoned thread may still use its strategy.
-        if (!strategy.IsExhausted && run.Violation != EndlessStep.Violation)
+        if (!strategy.IsExhausted && run.Violation?.Name != StepWatchdog.ViolationName)
         {
             _turns.Enqueue(index);
         }
@@ -109,7 +109,7 @@ internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong 
     private ScheduleCoverage CoverageAfter(RunDigest run, DepthFirstSearch search)
     {
         _failedSchedules += run.Violation is null ? 0 : 1;
-        if (run.Violation is { Class: ViolationClass.Nondeterminism or ViolationClass.Harness } || run.Violation == EndlessStep.Violation)
+        if (run.Violation is { Class: ViolationClass.Nondeterminism or ViolationClass.Harness } or { Name: StepWatchdog.ViolationName })
         {
             _spoiledBy ??= run.Violation!.Name;
         }

@@ -15,7 +15,7 @@ internal static class GracefulExit
     /// <param name="exit">Ends the process: at once, or when its cancelled work has had its last steps.</param>
     public static void Check(Incarnation process, Action exit)
     {
-        if (process.Machine.IsStrict || !HasLeftovers(process))
+        if (process.Machine.IsStrict || (process.QueuedWork == 0 && !HasLeftovers(process)))
         {
             Conclude(process, unawaited: null, exit);
             return;

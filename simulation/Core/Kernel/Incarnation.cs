@@ -61,6 +61,9 @@ public sealed partial class Incarnation
     /// <summary>The owner of the connections that <c>HttpClient</c> opens on a patched runtime.</summary>
     internal SimulatedTask HttpPoolTask => field ??= CreateTask(HttpPool, CancellationToken.None);
 
+    /// <summary>The work items that the process has queued to the thread pool, and that have not begun.</summary>
+    internal int QueuedWork { get; set; }
+
     internal StopRule StopRule => field ??= new StopRule(this);
 
     internal CancellationTokenSource StopRequest { get; } = new();

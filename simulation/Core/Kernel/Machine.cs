@@ -87,7 +87,10 @@ public sealed class Machine
 
     internal bool AllowsCancelledLoops { get; }
 
-    /// <summary>Whether nothing may be left at the very moment at which its program returns. See <see cref="StopRule"/>.</summary>
+    /// <summary>
+    /// Whether nothing may be left at the very moment at which its program returns. The program may promise that. Without tracking, the
+    /// <see cref="StopRule"/> could not see cancelled work. And the end of the scenario is the end of the run, which has no further step.
+    /// </summary>
     internal bool IsStrict => CallsAreAwaited || World.Tasks is null || this == World.Harness;
 
     internal IStopObserver? StopObserver { get; set; }

@@ -65,7 +65,7 @@ public sealed record MachineOptions
 
     /// <summary>
     /// Whether the program may return while work that it has cancelled still has to end, if that takes no virtual time. Default false: a
-    /// stop must await its tasks. Work that continues its job is a violation either way.
+    /// stop must await its tasks. Work that takes time, or that waits for good, is a violation either way.
     /// </summary>
     public bool AllowsCancelledLoops { get; init; }
 

@@ -26,12 +26,13 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
 
     internal int OwnerIndex { get; set; }
 
-    /// <summary>Whether .NET has set the timer for itself, so that it calls no code of the user.</summary>
-    internal bool IsHousekeeping { get; init; }
+    /// <summary>Whether .NET has set the timer for itself, so that it calls no code of the user; null for other timers.</summary>
+    internal Func<bool>? IsHousekeeping { get; init; }
 
     /// <summary>Whether nothing of the user waits for the timer, as for the timeout that has lost a <c>Task.WhenAny</c>.</summary>
-    internal bool IsAbandoned => IsHousekeeping || (_period <= TimeSpan.Zero && (_state as Task ?? (_state as DelayWait)?.Task) is { } delay
-        && (!TaskInternals.IsAwaited(delay) || TaskInternals.HasLostItsContinuations(delay)));
+    internal bool IsAbandoned => IsHousekeeping?.Invoke()
+        ?? (_period <= TimeSpan.Zero && (_state as Task ?? (_state as DelayWait)?.Task) is { } delay
+            && (!TaskInternals.IsAwaited(delay) || TaskInternals.HasLostItsContinuations(delay)));
 
     public bool Change(TimeSpan dueTime, TimeSpan period)
     {

@@ -1,47 +1,79 @@
-// A run checks its limits between steps, so it cannot notice a step that loops without an await. One background thread of the process
-// therefore watches all runs. It aborts the thread of such a run, which also is the only way to read that thread's stack.
+// A run checks its limits between steps, so it cannot notice a step that loops without waiting. One background thread of the process
+// therefore watches all runs.
+//
+// No thread can read the stack of another, and to abort a thread crashes the runtime at random. So the watchdog only marks the step. On a
+// patched runtime, its next await or other intercepted call throws, which gives its line and usually ends it. If the step goes on, a
+// campaign takes the verdict from here and abandons the thread. That verdict names the methods that are known to be running.
 
 using System.Diagnostics;
-using System.Runtime;
-using System.Runtime.ExceptionServices;
+using SimGraph.Simulation.Kernel.Interception;
 
 #pragma warning disable RS0030 // The watchdog is outside the simulation.
 
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Ends a run whose step does not end, and finds the line that it executes.</summary>
+/// <summary>Fails a run whose step does not end.</summary>
 internal sealed class StepWatchdog : IDisposable
 {
     public const string ViolationName = "liveness.endless-step";
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    // A loop may catch the exception with which a run refuses a blocking wait. The run has its verdict then, and only has to end.
+    // How long a step may go on after its run has failed. A loop may catch the exception with which a run refuses a call.
     private static readonly TimeSpan TimeAfterFailure = TimeSpan.FromSeconds(5);
 
     private static readonly Lazy<List<StepWatchdog>> Watched = new(StartThread);
 
     private readonly World _world;
-    private readonly int _thread = Environment.CurrentManagedThreadId;
-    private readonly CancellationTokenSource _abort = new();
-    private (long Turn, WorkLimit Limit)? _step;
-    private Violation? _violation;
+    private readonly Thread _thread = Thread.CurrentThread;
+    private (long Turn, bool HasFailed, WorkLimit Limit)? _step;
+    private volatile Violation? _overdue;
+    private bool _isStuck;
 
     private StepWatchdog(World world) => _world = world;
 
-    /// <summary>Executes a run on this thread. Returns null unless one of its steps had to be aborted.</summary>
-    public static Violation? Watch(World world, Action run)
+    /// <summary>The verdict on a step that has exceeded its time; null if none has.</summary>
+    public Violation? Overdue => _overdue;
+
+    /// <summary>Watches the run of this thread until the result is disposed.</summary>
+    /// <returns>Null if a step may take any time, or if an enclosing run or <c>simgraph test</c> watches the thread.</returns>
+    public static StepWatchdog? Watch(World world)
     {
-        // A debugger may hold a step for any time. An enclosing run, or `simgraph test`, has its own watchdog.
-        bool isWatchedAlready = SynchronizationContext.Current is SimulatedTask or EventContext || DotNetCode.IsSimulated;
-        if (isWatchedAlready || world.Options.HostsPrograms || Debugger.IsAttached)
+        if (SynchronizationContext.Current is SimulatedTask or EventContext || DotNetCode.IsSimulated || world.Options.HostsPrograms)
         {
-            run();
             return null;
         }
 
-        using var watchdog = new StepWatchdog(world);
-        return watchdog.Run(run);
+        var watchdog = new StepWatchdog(world);
+        lock (Watched.Value)
+        {
+            Watched.Value.Add(watchdog);
+        }
+
+        return watchdog;
+    }
+
+    /// <summary>Returns the verdict on the run of a thread whose step cannot be ended; null for other threads.</summary>
+    public static Violation? FindStuckRun(Thread thread)
+    {
+        lock (Watched.Value)
+        {
+            return Watched.Value.Find(one => one._thread == thread && one._isStuck)?.Verdict();
+        }
+    }
+
+    /// <summary>Fails the run with the line of the caller, if its step has exceeded its time. Call it on the run's thread.</summary>
+    /// <exception cref="InvalidOperationException">The step has exceeded its time.</exception>
+    public void Interrupt()
+    {
+        if (_overdue is not null && _world.Violation is null)
+        {
+            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+            var call = OutsideCall.Find();
+            Violation violation = ViolationAt(call.Place);
+            _world.Fail(violation with { Message = $"{violation.Message} Stack:\n{call.Stack}" });
+            throw new InvalidOperationException(_world.Violation!.Message);
+        }
     }
 
     public void Dispose()
@@ -50,13 +82,6 @@ internal sealed class StepWatchdog : IDisposable
         {
             Watched.Value.Remove(this);
         }
-
-        if (_abort.IsCancellationRequested)
-        {
-            AppDomain.CurrentDomain.FirstChanceException -= OnException;
-        }
-
-        _abort.Dispose();
     }
 
     private static List<StepWatchdog> StartThread()
@@ -78,61 +103,33 @@ internal sealed class StepWatchdog : IDisposable
         return watched;
     }
 
-    private Violation? Run(Action run)
-    {
-        lock (Watched.Value)
-        {
-            Watched.Value.Add(this);
-        }
-
-        try
-        {
-#pragma warning disable SYSLIB0046 // Nothing else ends a loop in the user's code, and the run is lost anyway.
-            ControlledExecution.Run(run, _abort.Token);
-#pragma warning restore SYSLIB0046
-            return null;
-        }
-        catch (OperationCanceledException) when (_abort.IsCancellationRequested)
-        {
-            return _violation ?? ViolationAt(place: null, stack: string.Empty);
-        }
-    }
-
     private void Check()
     {
-        (long turn, Violation? earlier) = (_world.Scheduler.Turn, _world.Violation);
-        if (_abort.IsCancellationRequested)
+        (long turn, bool hasFailed) = (_world.Scheduler.Turn, _overdue is not null || _world.Violation is not null);
+        if (_step is not { } step || (step.Turn, step.HasFailed) != (turn, hasFailed) || Debugger.IsAttached)
         {
-            return;
+            _step = (turn, hasFailed, new WorkLimit(hasFailed ? TimeAfterFailure : _world.Options.StepTimeMax));
         }
-
-        if (_step?.Turn != turn || earlier != _violation || Debugger.IsAttached)
+        else if (!hasFailed && step.Limit.IsReached())
         {
-            (_step, _violation) = ((turn, new WorkLimit(earlier is null ? _world.Options.StepTimeMax : TimeAfterFailure)), earlier);
+            _overdue = ViolationAt(_world.Scheduler.Current?.Incarnation.AsyncMethods.DescribeRunning());
+            _world.Scheduler.Halt();
         }
-        else if (_step.Value.Limit.IsReached())
+        else if (hasFailed && !_isStuck && step.Limit.IsReached())
         {
-            AppDomain.CurrentDomain.FirstChanceException += OnException;
-
-            // The abort waits for as long as the thread is in native code.
-            _ = _abort.CancelAsync();
-        }
-    }
-
-    private void OnException(object? sender, FirstChanceExceptionEventArgs thrown)
-    {
-        if (thrown.Exception is ThreadAbortException && Environment.CurrentManagedThreadId == _thread && _violation is null)
-        {
-            var call = OutsideCall.Find();
-            _violation = ViolationAt(call.Place, $" Stack:\n{call.Stack}");
+            // A run outside a campaign cannot return, so this line is all that its user gets.
+            _isStuck = true;
+            Console.Error.WriteLine($"SimGraph cannot end the run of seed {_world.Options.Seed}: {Verdict().Message}");
         }
     }
 
-    private Violation ViolationAt(string? place, string stack) => new(
+    private Violation Verdict() => _world.Violation ?? _overdue!;
+
+    private Violation ViolationAt(string? place) => new(
         ViolationClass.Liveness,
         ViolationName,
-        $"a step of {_world.DescribeRunner()} has computed for {_world.Options.StepTimeMax.TotalSeconds:0.##} s without waiting"
-            + $"{(place is null ? string.Empty : $": {place}")}. An await of a completed task does not let other work run.{stack}",
+        $"a step of {_world.DescribeRunner()} has run for {_world.Options.StepTimeMax.TotalSeconds:0.##} s without an await that waits"
+            + $"{(place is null ? string.Empty : $": {place}")}. An await of a completed task does not let other work run.",
         _world.Scheduler.Steps,
         _world.Now);
 }

@@ -28,19 +28,13 @@ internal sealed class StopRule(Incarnation process)
 
     public static bool MayStay(LedgerEntry entry) => entry.Timer is { IsAbandoned: true } || entry.CreatedBy == Incarnation.HttpPool;
 
-    /// <summary>
-    /// Notes the methods that nothing awaits when the first stop begins, such as background loops. Those of the platform do not count,
-    /// because they may report their end through another task.
-    /// </summary>
-    public void BeginStop() => _background ??=
-    [
-        .. from method in process.AsyncMethods.Waiting()
-           where method.Method.Module != typeof(TaskScope).Module && !TaskInternals.IsAwaited(method.Task)
-           select method.Task,
-    ];
+    /// <summary>Notes the methods that nothing awaits when the first stop begins, such as background loops.</summary>
+    public void BeginStop() => _background ??= [.. process.AsyncMethods.Waiting().Where(IsUnawaited).Select(static method => method.Task)];
 
-    /// <summary>Whether the stop has to wait for the end of a method.</summary>
-    public bool MustAwait(WaitingMethod method) => _background!.Contains(method.Task);
+    public bool WasInBackground(WaitingMethod method) => _background!.Contains(method.Task);
+
+    /// <summary>Whether the stop has to wait for the end of a method: it was in the background, or the stop has put it there.</summary>
+    public bool MustAwait(WaitingMethod method) => WasInBackground(method) || IsUnawaited(method);
 
     /// <summary>Whether the stop has to wait for the end of a resource. The timer of a timeout needs a step to unwind.</summary>
     public static bool MustAwait(LedgerEntry entry) => entry.Kind != LedgerKind.Timer;
@@ -50,10 +44,14 @@ internal sealed class StopRule(Incarnation process)
     {
         if (!process.Machine.AllowsCancelledLoops)
         {
-            const string Advice = "This work was cancelled, and only ends. Await it in the stop, or accept it with the option "
+            const string Advice = "This work only ends, and needs no time for that. Await it in the stop, or accept it with the option "
                 + $"{nameof(MachineOptions.AllowsCancelledLoops)}.";
             var violation = new Violation(ViolationClass.Leak, name, $"{message}\n{Advice}");
             process.World.FailAtEnd(violation with { Machine = process.Machine.Name, Detail = CancelledWork });
         }
     }
+
+    // The methods of the platform may report their end through another task.
+    private static bool IsUnawaited(WaitingMethod method) =>
+        method.Method.Module != typeof(TaskScope).Module && !TaskInternals.IsAwaited(method.Task);
 }

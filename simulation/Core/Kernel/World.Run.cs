@@ -7,6 +7,8 @@ namespace SimGraph.Simulation.Kernel;
 
 public sealed partial class World
 {
+    internal StepWatchdog? Watchdog { get; private set; }
+
     /// <summary>Runs the scenario to its end, a violation or a limit. The scenario runs as a task of the <see cref="Harness"/>.</summary>
     public RunResult Run(Func<World, IPlatform, Task> scenario)
     {
@@ -20,7 +22,13 @@ public sealed partial class World
         }
         else
         {
-            Violation = StepWatchdog.Watch(this, () => end = RunOnThisThread(scenario)) ?? Violation;
+            using (Watchdog = StepWatchdog.Watch(this))
+            {
+                end = RunOnThisThread(scenario);
+            }
+
+            // The watchdog halts a run even if its long step then ends.
+            Violation ??= Watchdog?.Overdue;
         }
 
         Conclude(end);
@@ -54,9 +62,9 @@ public sealed partial class World
                 _ =>
                 {
                     _mark.Value = this;
-                    using PatchedRuntime.Scope intercepted = PatchedRuntime.Use(Interceptor is null ? null : Interceptor.Answer);
                     Harness.ExpectsFailure = ReportScenarioFailure;
                     Harness.Boot((platform, _) => scenario(this, platform));
+                    using IDisposable? intercepted = Interceptor?.Begin();
                     end = RunScheduler();
                 },
                 null);

@@ -1,5 +1,5 @@
 // One run: machines, network, disks, choices, trace and verdict. A run is a pure function of its scenario and its choices. It owns one
-// thread for the duration of Run. It has no static state, so any number of worlds can run concurrently on their own threads.
+// thread for the duration of Run. Runs share no state, so any number of worlds can run concurrently on their own threads.
 // On a patched runtime, .NET's own thread pool, timers and clocks are part of the run (CallInterceptor). Otherwise most work for the pool
 // becomes a step (PoolWork), and the rest of it, and real timers, are detected at once (EscapeListener). Other work that leaves the thread
 // is detected when it runs: the scheduler catches continuations from other threads, and a new thread that inherits the run's
@@ -97,6 +97,9 @@ public sealed partial class World
 
     /// <summary>Answers the calls of a patched runtime; null on a plain one.</summary>
     internal CallInterceptor? Interceptor { get; }
+
+    /// <summary>The process whose step or timer callback is running; null in other events.</summary>
+    internal Incarnation? RunningProcess => Scheduler.Current?.Incarnation ?? (SynchronizationContext.Current as EventContext)?.Process;
 
     internal IReadOnlyDictionary<string, long> FaultCounts => _faults;
 

@@ -45,22 +45,21 @@ namespace SimGraph.Tests.Simulation
             }).Violation?.Name);
 
         [Fact]
-        public void A_step_that_never_ends_fails_with_its_line()
+        public void A_step_that_takes_too_long_fails_with_its_method()
         {
-            static async Task SpinAsync(World world, IPlatform harness)
+            static Task SpinAsync(World world, IPlatform harness) => Task.Run(async () =>
             {
-                while (true)
+                await Task.Yield();
+                while (world.Watchdog!.Overdue is null)
                 {
                     await Task.CompletedTask;
                 }
-            }
+            });
 
-            // The first run compiles the code, which must not count as the step.
-            Worlds.Run(1, static (_, _) => Task.CompletedTask);
-            Violation? violation = Worlds.Run(1, SpinAsync, static all => all with { StepTimeMax = TimeSpan.FromSeconds(0.5) }).Violation;
+            Violation? violation = Worlds.Run(1, SpinAsync, static all => all with { StepTimeMax = TimeSpan.FromSeconds(2) }).Violation;
 
             Assert.Equal("liveness.endless-step", violation?.Name);
-            Assert.Matches(@"without waiting: UnusualWorkTests\.cs:\d+", violation!.Message);
+            Assert.Matches(@"in or below .*\(UnusualWorkTests\.cs:\d+\)", violation!.Message);
         }
 
         [Fact]
@@ -80,6 +79,7 @@ namespace SimGraph.Tests.Simulation
             {
                 world.AddMachine("server", new MachineOptions()).Boot((platform, stop) => Task.WhenAll(
                     CountAsync(new ValueTask<Task>(Task.WhenAny(signal.Task))),
+                    signal.Task.ContinueWith(_ => resumed++, stop, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default),
                     CountAsync(channel.Reader.ReadAsync(CancellationToken.None)),
                     CountAsync((timer = new PeriodicTimer(TimeSpan.FromHours(1), platform.Clock)).WaitForNextTickAsync(stop))));
                 return Task.Delay(TimeSpan.FromSeconds(1), harness.Clock, CancellationToken.None);

@@ -46,19 +46,35 @@ public sealed class StopRuleTests
             Task.Delay(Second, platform.Clock, CancellationToken.None), Task.Delay(500 * Second, platform.Clock, CancellationToken.None)),
         isScenario, allowsLoops: false));
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Work_that_the_stop_starts_and_does_not_await_fails(bool isScenario) => Assert.Contains(
+        "Task.Run of",
+        FailureOf(
+            static async (platform, stop) =>
+            {
+                await Worlds.UntilStoppedAsync(stop);
+                _ = Task.Run(static () => { }, CancellationToken.None);
+            },
+            isScenario, allowsLoops: false),
+        StringComparison.Ordinal);
+
     [Fact]
     public void A_load_that_its_first_caller_leaves_to_the_program_is_no_orphan() => Assert.Null(FailureOf(
         static async (platform, _) =>
         {
-            var load = new Lazy<Task>(async () =>
+            async Task LoadAsync()
             {
                 await Task.Delay(Second, platform.Clock, CancellationToken.None);
                 await Task.Delay(2 * Second, platform.Clock, CancellationToken.None);
-            });
+            }
+
+            Task? load = null;
             await using var callers = new TaskScope(platform.Tasks, "callers");
-            callers.Run("impatient", token => Task.WhenAny(load.Value, Task.Delay(Second / 2, platform.Clock, token)));
+            callers.Run("impatient", token => Task.WhenAny(load = LoadAsync(), Task.Delay(Second / 2, platform.Clock, token)));
             await Task.Delay(2 * Second, platform.Clock, CancellationToken.None);
-            await load.Value;
+            await load!;
         },
         isScenario: true, allowsLoops: false));
 

@@ -2,7 +2,8 @@
 // thread. Every API of these kinds ends in a few private methods, so code in packages and in the shared framework needs no change. For
 // example, Task.Delay, CancelAfter and HttpClient.Timeout all end in TimerQueueTimer.Change.
 //
-// An answer of null lets the patched method continue as usual. Any other answer is its result.
+// An answer of null lets the patched method continue as usual. Any other answer is its result. HookedMethod, in the patcher, lists the
+// arguments of each call.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Kernel.Tasks;
@@ -17,9 +18,10 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
     // Much code takes a timestamp of zero for "not set".
     private const long TicksAtStart = TimeSpan.TicksPerHour;
 
-    // The clock stands still within a step. Code that polls it would never end, so it advances after this many readings.
+    // The clock stands still within a step. Code that polls it would never end, so after this many readings each one takes 100 ns,
+    // about as long as a real one. After a million, each takes longer.
     private const int FreeReadings = 1000;
-    private const long TicksPerReading = 10 * TimeSpan.TicksPerMicrosecond;
+    private const int ReadingsPerTick = 1_000_000;
 
     private static readonly object Done = true;
 
@@ -32,25 +34,42 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
     private (long Turn, int Count) _readings;
 
     /// <summary>The process whose code is running. An event of the simulator that belongs to none gets that of the scenario.</summary>
-    private Incarnation? Process =>
-        world.Scheduler.Current?.Incarnation ?? (SynchronizationContext.Current as EventContext)?.Process ?? world.Harness.Process;
+    public Incarnation? Process => world.RunningProcess ?? world.Harness.Process;
 
-    public object? Answer(int call, object? first, object? second, object? third) => (InterceptedCall)call switch
+    /// <summary>Answers the calls of this thread until the result is disposed.</summary>
+    public IDisposable Begin()
     {
+        var session = new Session(PatchedRuntime.Use(Receive));
+        InterceptedRandom.SeedActivityIds();
+        return session;
+    }
+
+    private object? Receive(int call, object? first, object? second, object? third)
+    {
+        world.Watchdog?.Interrupt();
+        return Answer((InterceptedCall)call, first, second, third);
+    }
+
+    private object? Answer(InterceptedCall call, object? first, object? second, object? third) => call switch
+    {
+        InterceptedCall.EndAwait => null,
         InterceptedCall.QueueWork => Queue(first!),
         InterceptedCall.TakeBackWork => _pool.TryTakeBack((Task)first!),
+
+        // The second argument says whether .NET may run the continuation inline.
         InterceptedCall.Resume => second is true && _continuations.TryRun(first!) ? Done : null,
         InterceptedCall.ResumeInContext => second is true && _continuations.TryRunInContext(first!) ? Done : null,
         InterceptedCall.DeleteTimer => _timers.Delete(first!),
-        InterceptedCall.HoldTimer or InterceptedCall.HoldWeakly => Hold((InterceptedCall)call, first),
+        InterceptedCall.HoldTimer or InterceptedCall.HoldWeakly => Hold(call, first),
         InterceptedCall.GetVariable => InterceptedTimers.VariableOf((string?)first),
 
         // A host reads its settings from the current folder, which differs between test runners and the commands.
         InterceptedCall.GetFolder => PatchedRuntime.OutputFolder,
         InterceptedCall.FailTask => NoteFailure(first as Exception),
         InterceptedCall.StartThread or InterceptedCall.Sleep or InterceptedCall.CreateHandle or InterceptedCall.OpenFile
-            or InterceptedCall.ChangeFile => RealResources.Check(world, (InterceptedCall)call, first, second),
-        var other => Process is { } process ? AnswerFor(process, other, first, second, third) : null,
+            or InterceptedCall.ChangeFile or InterceptedCall.CreateFolder or InterceptedCall.SendBlocking =>
+            RealResources.Check(world, call, first, second),
+        _ => Process is { } process ? AnswerFor(process, call, first, second, third) : null,
     };
 
     private object? AnswerFor(Incarnation process, InterceptedCall call, object? first, object? second, object? third) => call switch
@@ -71,7 +90,18 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
 
     private object Queue(object item)
     {
-        _pool.Schedule(item, TaskInternals.TaskResumedBy(item));
+        Task? resumed = TaskInternals.TaskResumedBy(item);
+        if (resumed is not null && tasks.IsOfOutside(resumed))
+        {
+            // The run has woken an ordinary method, such as the reader of a log that all tests share. It must keep real time.
+            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+            ThreadPool.UnsafeQueueUserWorkItem(LocalPoolQueue.Execute, item, preferLocal: false);
+        }
+        else
+        {
+            _pool.Schedule(item, resumed);
+        }
+
         return Done;
     }
 
@@ -110,9 +140,18 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
         _readings = (turn, _readings.Turn == turn ? _readings.Count + 1 : 1);
         if (_readings.Count > FreeReadings)
         {
-            world.Scheduler.Elapse(TicksPerReading);
+            world.Scheduler.Elapse(1 + (_readings.Count / ReadingsPerTick));
         }
 
         return process.Machine.Clock;
+    }
+
+    private sealed class Session(PatchedRuntime.Scope hook) : IDisposable
+    {
+        public void Dispose()
+        {
+            hook.Dispose();
+            InterceptedRandom.SeedActivityIds();
+        }
     }
 }

@@ -18,7 +18,7 @@ internal sealed class InlineContinuations(World world, TaskTracker tasks)
     public bool TryRun(object continuation)
     {
         Task? resumed = TaskInternals.TaskResumedBy(continuation);
-        return (resumed is null || !tasks.IsOfEndedProcess(resumed))
+        return (resumed is null || !(tasks.IsOfEndedProcess(resumed) || tasks.IsOfOutside(resumed)))
             && TryRunAs((resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current, continuation);
     }
 

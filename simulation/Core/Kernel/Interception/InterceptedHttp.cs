@@ -13,6 +13,7 @@ internal sealed class InterceptedHttp
 {
     private static readonly FieldInfo Settings = RuntimeMembers.Field(typeof(SocketsHttpHandler), "_settings");
     private static readonly MethodInfo CloneSettings = RuntimeMembers.Method(Settings.FieldType, "CloneAndNormalize");
+    private static readonly MethodInfo CloneFields = RuntimeMembers.Method(typeof(object), nameof(MemberwiseClone));
 
     private readonly Dictionary<(Incarnation Process, object Handler), HttpMessageInvoker> _senders = [];
     private readonly HashSet<object> _copies = [];
@@ -33,7 +34,7 @@ internal sealed class InterceptedHttp
             _senders[(process, handler)] = sender = new HttpMessageInvoker(CopyOf(handler, process));
         }
 
-        return sender.SendAsync((HttpRequestMessage)request, token);
+        return SendAsync(process, sender, (HttpRequestMessage)request, token);
     }
 
     public object? Close(Incarnation process, object handler)
@@ -42,14 +43,34 @@ internal sealed class InterceptedHttp
         return null;
     }
 
+    // Only methods of .NET wait for a request that is forgotten, and its connection is the pool's. So the ledger has the request itself.
+    private static async Task<HttpResponseMessage> SendAsync(
+        Incarnation process, HttpMessageInvoker sender, HttpRequestMessage request, CancellationToken token)
+    {
+        LedgerEntry pending = process.Ledger.Add(LedgerKind.Connection, $"for {request.Method} {request.RequestUri}");
+        try
+        {
+            return await sender.SendAsync(request, token).ConfigureAwait(false);
+        }
+        finally
+        {
+            process.Ledger.Remove(pending);
+        }
+    }
+
     private SocketsHttpHandler CopyOf(object handler, Incarnation process)
     {
         var copy = new SocketsHttpHandler();
-        Settings.SetValue(copy, CloneSettings.Invoke(Settings.GetValue(handler), null));
+
+        // CloneAndNormalize creates a missing container for cookies, and would share it with the original.
+        Settings.SetValue(copy, CloneSettings.Invoke(CloneFields.Invoke(Settings.GetValue(handler), null), null));
         copy.ConnectCallback ??= (context, token) => ConnectAsync(process, context, token);
 
         // The proxy of the real machine does not exist in the world.
         copy.UseProxy &= copy.Proxy is not null;
+
+        // The sessions of TLS are cached for the whole process, so later runs would have shorter handshakes.
+        copy.SslOptions.AllowTlsResume = false;
         _copies.Add(copy);
         return copy;
     }

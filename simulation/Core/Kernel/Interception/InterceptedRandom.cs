@@ -1,6 +1,8 @@
 // A static constructor, or other lazy initialization, draws its numbers only in the first run of a process. So a number depends on the
 // seed, the step, its kind, and its position among those of that step and kind. An additional draw then changes few others.
 
+using System.Diagnostics;
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using SimGraph.Simulation.Choices;
@@ -10,7 +12,20 @@ namespace SimGraph.Simulation.Kernel.Interception;
 /// <summary>The numbers of <c>Guid.NewGuid</c>, of <c>RandomNumberGenerator</c>, and of each <c>Random</c> without a seed.</summary>
 internal sealed class InterceptedRandom(World world)
 {
+    private static readonly FieldInfo? GeneratorOfActivities =
+        RuntimeMembers.FindField(typeof(Activity).Assembly.GetType("System.Diagnostics.RandomNumberGenerator"), "t_random");
+
     private readonly Dictionary<InterceptedCall, (long Turn, ulong Count)> _draws = [];
+
+    /// <summary>
+    /// Renews this thread's generator for the IDs of activities. It seeds itself with <c>Guid.NewGuid</c>, which would otherwise happen
+    /// during a request of the thread's first run. Call it at the start of a run, and after its end.
+    /// </summary>
+    public static void SeedActivityIds()
+    {
+        GeneratorOfActivities?.SetValue(null, null);
+        _ = ActivityTraceId.CreateRandom();
+    }
 
     public ulong Next(InterceptedCall kind)
     {

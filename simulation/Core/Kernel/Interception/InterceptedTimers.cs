@@ -13,6 +13,8 @@ internal sealed class InterceptedTimers
     private static readonly FieldInfo StateField = RuntimeMembers.Field(RealTimer, "_state");
     private static readonly FieldInfo ContextField = RuntimeMembers.Field(RealTimer, "_executionContext");
     private static readonly FieldInfo IsClosedField = RuntimeMembers.Field(RealTimer, "_canceled");
+    private static readonly FieldInfo DueTimeField = RuntimeMembers.Field(RealTimer, "_dueTime");
+    private static readonly FieldInfo WasQueuedField = RuntimeMembers.Field(RealTimer, "_everQueued");
 
     private readonly Dictionary<object, SimulatedTimer> _timers = new(ReferenceEqualityComparer.Instance);
 
@@ -24,7 +26,8 @@ internal sealed class InterceptedTimers
 
     public object? Change(Incarnation process, object timer, uint dueMilliseconds, uint periodMilliseconds)
     {
-        if (IsClosedField.GetValue(timer) is true)
+        // A timer that is running on the real clock belongs to code outside the run.
+        if (IsClosedField.GetValue(timer) is true || DueTimeField.GetValue(timer) is not uint.MaxValue)
         {
             return null;
         }
@@ -38,10 +41,9 @@ internal sealed class InterceptedTimers
             }
 
             object? state = StateField.GetValue(timer);
-            void Fire(object? _) => process.TimerTask.Post(static item => PoolSteps.Execute(item!), timer);
-            _timers[timer] = simulated = new SimulatedTimer(process, Fire, state)
+            _timers[timer] = simulated = new SimulatedTimer(process, _ => Fire(process, timer), state)
             {
-                IsHousekeeping = state is not Task && IsHousekeeping(timer, owner),
+                IsHousekeeping = state is not Task && IsOfDotNet(timer, owner) ? () => !CallsUser(state) : null,
             };
         }
 
@@ -56,10 +58,33 @@ internal sealed class InterceptedTimers
         return null;
     }
 
-    // The core library's own timers cancel a token or signal a PeriodicTimer; a method that waits for that is found as such. Other parts
-    // of .NET capture the caller's ExecutionContext if they call back, as System.Timers.Timer does, but not to clean their own pools.
-    private static bool IsHousekeeping(object timer, Type? owner) => owner is not null && DotNetCode.Includes(owner.Assembly)
-        && (owner.Assembly == RealTimer.Assembly || ContextField.GetValue(timer) is null);
+    private static void Fire(Incarnation process, object timer)
+    {
+        // CancellationTokenSource.TryReset must not reuse a source whose callback is on its way.
+        WasQueuedField.SetValue(timer, true);
+        process.TimerTask.Post(static item => PoolSteps.Execute(item!), timer);
+    }
+
+    // The core library's own timers cancel a token or signal a PeriodicTimer; a method that waits for that is found as such. Other parts of
+    // .NET clean their pools and caches with internal classes, and do not capture the caller's ExecutionContext for that.
+    private static bool IsOfDotNet(object timer, Type? owner) => owner is not null && DotNetCode.Includes(owner.Assembly)
+        && (owner.Assembly == RealTimer.Assembly || (!owner.IsPublic && ContextField.GetValue(timer) is null));
+
+    // Whether the state of a timer is a CancellationTokenSource on whose token the user has registered a callback.
+    private static bool CallsUser(object? state)
+    {
+        object? node = RuntimeMembers.Read(RuntimeMembers.Read(state as CancellationTokenSource, "_registrations"), "Callbacks");
+        while (node is not null && !CallSites.IsOwn(CallbackOf(node)?.Method.DeclaringType))
+        {
+            node = RuntimeMembers.Read(node, "Next");
+        }
+
+        return node is not null;
+    }
+
+    // Register passes an action without parameters as the state of its own callback.
+    private static Delegate? CallbackOf(object registration) =>
+        RuntimeMembers.Read(registration, "CallbackState") as Delegate ?? RuntimeMembers.Read(registration, "Callback") as Delegate;
 
     private static TimeSpan TimeOf(uint milliseconds) =>
         milliseconds == uint.MaxValue ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(milliseconds);

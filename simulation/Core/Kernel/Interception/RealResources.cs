@@ -13,16 +13,20 @@ internal static class RealResources
 
         // Locks and concurrent collections sleep for up to a millisecond while another run has them.
         InterceptedCall.Sleep when first is not (0 or 1) => Refuse(world, "blocks the only thread of the run", "use await Task.Delay"),
+        InterceptedCall.SendBlocking => Refuse(world, "blocks the only thread of the run", "use SendAsync"),
         InterceptedCall.CreateHandle when first is SafeHandle && first.GetType().Name == "SafeSocketHandle" => Refuse(
             world, "opens a real socket",
             "use HttpClient or IPlatform.Network, call AddSimulation on a host, or give a GrpcChannel an HttpClientHandler"),
         InterceptedCall.OpenFile when second is not FileAccess.Read => RefuseFile(world, first),
         InterceptedCall.ChangeFile => RefuseFile(world, first),
+#pragma warning disable RS0030 // Only the real folder shows whether the call changes anything.
+        InterceptedCall.CreateFolder when !Directory.Exists((string?)first) => RefuseFile(world, first),
+#pragma warning restore RS0030
         _ => null,
     };
 
     private static object? RefuseFile(World world, object? path) =>
-        Refuse(world, $"changes the real file {path}", "use IPlatform.Disk, or a store in memory");
+        Refuse(world, $"changes the real file {path ?? "in the temporary folder"}", "use IPlatform.Disk, or a store in memory");
 
     private static object? Refuse(World world, string action, string instead)
     {

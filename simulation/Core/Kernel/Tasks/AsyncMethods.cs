@@ -1,3 +1,7 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+
 namespace SimGraph.Simulation.Kernel.Tasks;
 
 /// <summary>The .NET tasks that one process has created: those of its async methods, of <c>Task.Run</c> and of combinators.</summary>
@@ -43,6 +47,19 @@ internal sealed class AsyncMethods(Incarnation process)
     public IReadOnlyList<WaitingMethod> Waiting() => [.. Current().Select(static entry => WaitingMethod.Of(entry.Task, entry.Owner))
         .OfType<WaitingMethod>()];
 
+    /// <summary>
+    /// Names the methods that have resumed or begun on the pool, and that run now; null if there are none. Another thread may call it.
+    /// </summary>
+    public string? DescribeRunning()
+    {
+        IEnumerable<string> running =
+            from entry in Snapshot()
+            let method = entry.Task is { IsCompleted: false } task ? RunningMethodOf(task) : null
+            where method is not null && CallSites.IsOwn(method.DeclaringType)
+            select $"{CallSites.NameOf(method)} ({SourceLines.Of(method, 0)?.ToString() ?? "no symbols"})";
+        return string.Join(", ", running) is [_, ..] names ? $"in or below {names}" : null;
+    }
+
     /// <summary>Returns the exceptions of the faulted tasks that nothing has awaited or inspected so far.</summary>
     public IReadOnlyList<(Exception Exception, SimulatedTask Owner)> Unobserved() => [.. Current()
         .Select(static entry => (Exception: TaskInternals.UnobservedExceptionOf(entry.Task)!, entry.Owner))
@@ -57,6 +74,31 @@ internal sealed class AsyncMethods(Incarnation process)
         }
 
         _tasks.RemoveAll(static entry => entry.Task.IsCompleted);
+    }
+
+    // The run's thread may be growing the list, and then its array and its count do not fit for a moment.
+    private (Task Task, SimulatedTask Owner)[] Snapshot()
+    {
+        try
+        {
+            return CollectionsMarshal.AsSpan(_tasks).ToArray();
+        }
+        catch (InvalidOperationException)
+        {
+            return [];
+        }
+    }
+
+    // The code of an async lambda is in its state machine.
+    private static MethodInfo? RunningMethodOf(Task task)
+    {
+        if (TaskInternals.StateMachineOf(task) is { } machine)
+        {
+            return TaskInternals.IsRunning(machine) ? WaitingMethod.MoveNextOf(machine) : null;
+        }
+
+        MethodInfo? body = task.Status == TaskStatus.Running ? TaskInternals.DelegateOf(task)?.Method : null;
+        return body?.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType.GetMethod("MoveNext", RuntimeMembers.Any) ?? body;
     }
 
     private List<(Task Task, SimulatedTask Owner)> Current()

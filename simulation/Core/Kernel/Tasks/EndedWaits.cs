@@ -11,9 +11,23 @@ internal static class EndedWaits
     private static readonly Action<Task, object> RemoveContinuation =
         RuntimeMembers.Method(typeof(Task), "RemoveContinuation").CreateDelegate<Action<Task, object>>();
 
+    /// <summary>Empties the work of <c>ContinueWith</c> that has not begun.</summary>
+    public static void DropDelegates(IEnumerable<Task> tasks)
+    {
+        foreach (Task task in tasks.Where(static one => one.Status == TaskStatus.WaitingForActivation))
+        {
+            if (CallSites.IsOwn(TaskInternals.DelegateOf(task)?.Method.DeclaringType))
+            {
+                TaskInternals.DropDelegate(task);
+            }
+        }
+    }
+
     public static void Disconnect(IEnumerable<Task> tasks)
     {
-        foreach (Task method in tasks.Where(static task => !task.IsCompleted && TaskInternals.MayResumeWithoutContext(task)))
+        Task[] unfinished = [.. tasks.Where(static task => !task.IsCompleted)];
+        DropDelegates(unfinished);
+        foreach (Task method in unfinished)
         {
             object? awaited = TaskInternals.StateMachineOf(method) is { } machine ? TaskInternals.AwaitedBy(machine) : null;
             if (awaited is Task task)

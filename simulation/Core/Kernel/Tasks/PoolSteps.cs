@@ -21,11 +21,11 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
         // A combinator or an adapter belongs to whichever tasks await it, so it completes even if the process that has triggered it ends.
         bool isShared = TaskInternals.CompletesCombinator(item) || (resumed is not null && TaskInternals.SourceOf(resumed) is not null);
         SimulatedTask? owner = isShared ? null
-            : (resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current
-                ?? (SynchronizationContext.Current as EventContext)?.Process?.TimerTask;
+            : (resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current ?? world.RunningProcess?.TimerTask;
         if (owner is null)
         {
-            _ = new Alarm(world, TimeSpan.Zero, () => Execute(item));
+            Incarnation? process = (resumed is null ? null : tasks.OwnerOf(resumed)?.Incarnation) ?? world.RunningProcess;
+            _ = new Alarm(world, TimeSpan.Zero, () => ExecuteShared(item, process));
             return;
         }
 
@@ -37,14 +37,27 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
 
         // Like Task.Run, ThreadPool.QueueUserWorkItem starts work that belongs to the process.
         owner.MayBeOutlived |= resumed is null && world.Interceptor is not null;
+        owner.Incarnation.QueuedWork++;
         owner.Post(Run, item);
     }
 
     /// <summary>Lets code that waits for a queued task run it itself, as a pool thread does. Returns false if it has begun.</summary>
     public bool TryTakeBack(Task task) => task.Status == TaskStatus.WaitingToRun && tasks.OwnerOf(task) is not null && _takenBack.Add(task);
 
+    // The item may run a synchronous continuation, whose work needs a process.
+    private static void ExecuteShared(object item, Incarnation? process)
+    {
+        if (process is { IsAlive: true })
+        {
+            SynchronizationContext.SetSynchronizationContext(process.TimerContext);
+        }
+
+        Execute(item);
+    }
+
     private void Run(object? item)
     {
+        world.RunningProcess!.QueuedWork--;
         if (item is not Task task || !_takenBack.Remove(task))
         {
             Execute(item!);

@@ -16,7 +16,7 @@ internal static class TaskInternals
     private const int WrappersMax = 6;
 
     private static readonly ConcurrentDictionary<(Type Type, string Prefix), FieldInfo[]> Fields = new();
-    private static readonly ConcurrentDictionary<Type, bool> HasConfiguredAwait = new();
+    private static readonly ConcurrentDictionary<Type, FieldInfo[]> Awaiters = new();
     private static readonly FieldInfo? InstrumentationFlags =
         FindField(FindType("System.Runtime.CompilerServices.AsyncInstrumentation"), "s_activeFlags");
 
@@ -33,15 +33,8 @@ internal static class TaskInternals
     /// <summary>Whether a state machine is known to be running, or to have ended.</summary>
     public static bool IsRunning(object stateMachine) => Read(stateMachine, "<>1__state") is int and < 0;
 
-    /// <summary>Whether the async method of a task has an await with <c>ConfigureAwait</c>.</summary>
-    public static bool MayResumeWithoutContext(Task task) => HasConfiguredAwait.GetOrAdd(
-        task.GetType(),
-        static box => FindField(box, "StateMachine") is not null && Array.Exists(
-            box.GenericTypeArguments[^1].GetFields(OfInstance),
-            static field => field.FieldType.Name.StartsWith("Configured", StringComparison.Ordinal)));
-
     /// <summary>Returns the task or other source that a suspended state machine awaits.</summary>
-    public static object? AwaitedBy(object stateMachine) => FieldsOf(stateMachine, "<>u__")
+    public static object? AwaitedBy(object stateMachine) => Awaiters.GetOrAdd(stateMachine.GetType(), AwaitersIn)
         .Select(field => FirstReferenceIn(field.GetValue(stateMachine)))
         .FirstOrDefault(static awaited => awaited is not null);
 
@@ -54,6 +47,9 @@ internal static class TaskInternals
 
     /// <summary>Returns what a task of <c>Task.Run</c> will execute.</summary>
     public static Delegate? DelegateOf(Task task) => DelegateField.GetValue(task) as Delegate;
+
+    /// <summary>Makes a task that has not begun do nothing.</summary>
+    public static void DropDelegate(Task task) => DelegateField.SetValue(task, null);
 
     /// <summary>Returns the first exception of a faulted task, unless code has awaited the task or read its exception.</summary>
     public static Exception? UnobservedExceptionOf(Task task)
@@ -95,11 +91,12 @@ internal static class TaskInternals
     /// <summary>Returns the task of the only method or combinator that waits for a task; null if there is none.</summary>
     public static Task? WaiterOf(Task task) => TaskResumedBy(ContinuationField.GetValue(task));
 
-    /// <summary>Whether any code waits for a task, also through tasks that only combine others, as for <c>Task.WhenAll</c>.</summary>
+    /// <summary>Whether any code waits for a task, also through <c>ContinueWith</c> and combinators such as <c>Task.WhenAll</c>.</summary>
     public static bool IsAwaited(Task task) => ContinuationField.GetValue(task) switch
     {
         null => false,
         Task next when StateMachineOf(next) is null && !RuntimeAsyncFrame.IsTask(next.GetType()) => IsAwaited(next),
+        var link when Read(link, "m_task") is Task continuation => IsAwaited(continuation),
         _ => true,
     };
 
@@ -126,6 +123,12 @@ internal static class TaskInternals
     /// <summary>The tasks that have not ended, by their IDs. The runtime locks the table for each change.</summary>
     [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = "s_currentActiveTasks")]
     public static extern ref Dictionary<int, Task>? ActiveTasks(Task? declaringType = null);
+
+    // C# keeps an awaiter that is a class in a field of the type object. Other languages have other names for their fields.
+    private static FieldInfo[] AwaitersIn(Type stateMachine) => Array.FindAll(
+        stateMachine.GetFields(OfInstance),
+        field => FindField(stateMachine, "<>1__state") is null ? field.FieldType.IsAssignableTo(typeof(INotifyCompletion))
+            : field.Name.StartsWith("<>u__", StringComparison.Ordinal));
 
     private static IEnumerable<Task> PartsOf(Task combinator, FieldInfo[] fields) => fields.Select(field => field.GetValue(combinator))
         .SelectMany(static value => value as IEnumerable<Task?> ?? [value as Task]).OfType<Task>();

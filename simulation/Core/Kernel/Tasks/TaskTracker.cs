@@ -14,6 +14,9 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 {
     // These stay reachable until the run ends. Otherwise a finalizer, such as that of PeriodicTimer, could resume them on a real thread.
     private readonly HashSet<Task> _ofEndedProcesses = [];
+
+    // The processes whose code may resume without its context. That of a strict machine does not, and is spared the cost.
+    private readonly HashSet<Incarnation> _unrestricted = [];
     private TaskTracker? _outer;
     private int _newestId;
     private (SimulatedTask? Task, Incarnation? Process) _creator;
@@ -38,7 +41,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     {
         Collect();
         hook.Leave(_outer);
-        EndedWaits.Disconnect(All());
+        EndedWaits.Disconnect(_unrestricted.SelectMany(static process => process.AsyncMethods.Tasks()));
     }
 
     /// <summary>Notes that a task is about to be entered into the runtime's table, or removed from it.</summary>
@@ -51,7 +54,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
         _newestId = taskId;
         SimulatedTask? current = world.Scheduler.Current;
-        _creator = (current, current?.Incarnation ?? (SynchronizationContext.Current as EventContext)?.Process);
+        _creator = (current, world.RunningProcess ?? world.Interceptor?.Process);
         if (_thrown.Exception is { } exception && _thrown.Turn == Turn && ExpectsTask && IsFailingTask())
         {
             // An async method that throws before its first wait creates a task that is never in the table.
@@ -104,6 +107,10 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         && running.AsyncMethods.OwnerOf(task) is { } near ? near
         : LiveProcesses().Select(process => process.AsyncMethods.OwnerOf(task)).FirstOrDefault(static owner => owner is not null);
 
+    /// <summary>Whether a task is that of an async method which has begun outside the run.</summary>
+    public bool IsOfOutside(Task task) =>
+        TaskInternals.StateMachineOf(task) is not null && OwnerOf(task) is null && !IsOfEndedProcess(task);
+
     public bool IsOfEndedProcess(Task task)
     {
         Collect();
@@ -119,6 +126,10 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         _ofEndedProcesses.UnionWith(process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted));
         process.Services.Check();
         process.AsyncMethods.HandOver(Unobserved);
+        if (_unrestricted.Contains(process))
+        {
+            EndedWaits.DropDelegates(process.AsyncMethods.Tasks());
+        }
     }
 
     /// <summary>Reports an exception that nothing can observe any more. Call it when the run has ended without a violation.</summary>
@@ -142,6 +153,11 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     private void Add(Task task, SimulatedTask owner)
     {
         owner.Incarnation.AsyncMethods.Add(task, owner);
+        if (!owner.Incarnation.Machine.CallsAreAwaited)
+        {
+            _unrestricted.Add(owner.Incarnation);
+        }
+
         if (!owner.Incarnation.IsAlive)
         {
             _ofEndedProcesses.Add(task);

@@ -73,7 +73,7 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
             TaskInternals.ContinuationsOf(antecedent),
             link => RuntimeMembers.Read(link, "m_task") == continuation
                 && RuntimeMembers.Read(link, "m_options") is TaskContinuationOptions options
-                && options.HasFlag(TaskContinuationOptions.NotOnRanToCompletion)));
+                && options.HasFlag(TaskContinuationOptions.OnlyOnFaulted)));
 
     private static WaitingMethod? OfRuntimeTask(Task task, SimulatedTask owner) =>
         RuntimeAsyncFrame.In(task).Find(static frame => CallSites.IsOwn(frame.Method.DeclaringType)) is { } own
