@@ -17,7 +17,7 @@ internal sealed class BackupFileReader : IAsyncDisposable
     private readonly string _path;
     private readonly BackupFileRecord _expected;
     private readonly XxHash3 _hash = new();
-    private byte[] _buffer = new byte[BufferBytes];
+    private byte[] _buffer;
     private int _start;
     private int _end;
     private long _offset;
@@ -27,6 +27,9 @@ internal sealed class BackupFileReader : IAsyncDisposable
         _file = file;
         _path = path;
         _expected = expected;
+
+        // A backup can have thousands of small files, and each full buffer would go to the large object heap.
+        _buffer = new byte[Math.Clamp(expected.Length, 0, BufferBytes)];
     }
 
     /// <summary>Where the last record that was read begins.</summary>
