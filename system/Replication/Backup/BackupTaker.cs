@@ -109,6 +109,7 @@ public sealed class BackupTaker
                 continue;
             }
 
+            rotation.Succeeded();
             if (++cuts >= _options.Addresses.Length)
             {
                 await PublishAsync(archive, manifest, cancellationToken);
@@ -307,10 +308,10 @@ public sealed class BackupTaker
 
     private async Task NextAttemptAsync(MemberRotation rotation, SourceFailedException failure, CancellationToken cancellationToken)
     {
-        if (rotation.Failed + 1 >= _options.AttemptsMax)
+        if (rotation.Failed + 1 >= rotation.AttemptsMax)
         {
             throw new BackupException(
-                $"no member served the backup in {_options.AttemptsMax} attempts; the last one failed with: {failure.Message}", failure);
+                $"no member served the backup in {rotation.AttemptsMax} attempts; the last one failed with: {failure.Message}", failure);
         }
 
         BackupLog.SourceFailed(_logger, failure.Message);

@@ -21,6 +21,12 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
     /// <summary>Number of consecutive failed attempts.</summary>
     public int Failed { get; private set; }
 
+    /// <summary>
+    /// Consecutive failed attempts that end a call. After a member has reported a cut, they suffice to ask all others and then that member
+    /// again, so that unavailable members cannot hide a gap.
+    /// </summary>
+    public int AttemptsMax => _cutAfter is null ? options.AttemptsMax : Math.Max(options.AttemptsMax, options.Addresses.Length);
+
     public NetworkAddress Next()
     {
         NetworkAddress address = options.Addresses[_next];

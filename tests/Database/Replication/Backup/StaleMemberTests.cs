@@ -1,9 +1,11 @@
+using System.Collections.Immutable;
 using SimGraph.Properties;
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.Backup.Files;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -51,6 +53,24 @@ public sealed class StaleMemberTests
         await harness.Clock.DelayAsync(TimeSpan.FromMinutes(1), None);
         await isolate();
         await Assert.ThrowsAsync<BackupGapException>(() => taker.ContinueAsync(None));
+    });
+
+    [Fact]
+    public void Unavailable_members_do_not_hide_a_gap() => Run(flushEntries: 5, async (harness, taker, isolate) =>
+    {
+        await taker.TakeAsync(None);
+        await harness.Clock.DelayAsync(TimeSpan.FromMinutes(1), None);
+        await isolate();
+        ImmutableArray<NetworkAddress> members = new FixedCluster(3, 5).Client().Addresses;
+        var options = new BackupOptions
+        {
+            Addresses = [.. members, .. members.Select(static member => member with { Port = member.Port + 1 })],
+            ClusterId = FixedCluster.Id,
+            Folder = Folder,
+            AttemptsMax = 2,
+        };
+
+        await Assert.ThrowsAsync<BackupGapException>(() => new BackupTaker(harness, options).ContinueAsync(None));
     });
 
     [Fact]
