@@ -16,7 +16,7 @@ public sealed class WorkloadTests
     [Fact]
     public void Every_pair_of_workloads_is_drawn_or_excluded_with_a_reason()
     {
-        ClusterPlan[] plans = [.. Enumerable.Range(1, 600).Select(seed => PlanOf((ulong)seed))];
+        ClusterPlan[] plans = [.. Enumerable.Range(1, 2400).Select(seed => PlanOf((ulong)seed))];
 
         IEnumerable<string> wrong =
             from first in WorkloadKinds.All

@@ -20,9 +20,9 @@ internal static class WorkloadKinds
 {
     /// <summary>
     /// One run in this many has optional workloads, each with a probability of one half. With independent draws, pairs would be rare or
-    /// most runs would be expensive.
+    /// most runs would be expensive. Such a run costs as much as eight others, so these runs take about a third of the time.
     /// </summary>
-    private const int OptionalOneIn = 4;
+    private const int OptionalOneIn = 16;
 
     /// <summary>A run creates and calls its workloads in this order.</summary>
     public static ImmutableArray<WorkloadKind> All { get; } =
