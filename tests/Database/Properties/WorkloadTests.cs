@@ -62,5 +62,18 @@ public sealed class WorkloadTests
         Assert.True(result.Violation is null, result.Violation?.Message);
     }
 
+    [Fact, Slow]
+    public void A_sweep_ends_the_writes_for_the_checks_that_need_it()
+    {
+        // A read replica of this seed gets entries only by asking for them, so it always lags while anybody writes.
+        const ulong Seed = 7000016;
+        var swept = (ClusterPlan)Sweep.PlanOf(_scenario, Seed, Profiles.Brutal, "10323490117316537905 30448855 1 0 200000")!;
+        Assert.True(swept is { Replicas.CentreIsBlocked: true, Outage: not null });
+
+        RunResult result = _scenario.Run(new ScenarioRequest { Seed = Seed, Profile = Profiles.Brutal }, swept).Result;
+
+        Assert.True(result.Violation is null, result.Violation?.Message);
+    }
+
     private ClusterPlan PlanOf(ulong seed) => (ClusterPlan)_scenario.Plan(new ScenarioRequest { Seed = seed });
 }
