@@ -33,7 +33,8 @@ internal sealed class StoryLoggerProvider(ILoggerFactory trace) : ILoggerProvide
             if (IsEnabled(logLevel))
             {
                 // Formatting may throw or have effects, so every run does it.
-                trace.Log(logLevel, eventId, formatter(state, exception), exception, static (text, _) => text);
+                string message = formatter(state, exception);
+                trace.Log(logLevel, eventId, message, exception, static (text, _) => text);
             }
         }
     }

@@ -75,9 +75,9 @@ public sealed class WebTests
                 .Boot(static (platform, stop) => Shop.Build(BuilderOn(platform), []).RunAsync(stop));
             await world.AddMachine("client", new MachineOptions()).Boot(static async (platform, stop) =>
             {
-                await Task.Delay(10);
-                _ = Shared.PostAsync("http://server/orders/key", null);
-                await Task.Delay(10);
+                await Task.Delay(10, stop);
+                _ = Shared.PostAsync("http://server/orders/key", null, stop);
+                await Task.Delay(10, stop);
             }).Exited;
         });
 
