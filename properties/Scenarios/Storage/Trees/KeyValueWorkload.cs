@@ -103,8 +103,9 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
             _ = expected.Find(held);
             return false;
         }
-        catch (Exception exception) when (exception is LsmCorruptException or LogCorruptException)
+        catch (Exception exception) when (exception is LogCorruptException || exception.GetBaseException() is LsmCorruptException)
         {
+            // If a compaction finds the damage first, the tree fails with the damage as its cause.
             return true;
         }
         finally

@@ -1,3 +1,4 @@
+using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Folder;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
@@ -33,7 +34,7 @@ internal sealed class NodeDamage(string logDirectory)
     }
 
     private bool NamesDamage(Exception exception) =>
-        exception is LogCorruptException || (IsOutsideLog && exception is DataFolderException)
+        exception is LogCorruptException || (IsOutsideLog && exception is DataFolderException or BootCounterException)
             || (exception is LsmCorruptException damage && _files.Contains(damage.File))
             || (exception.InnerException is { } cause && NamesDamage(cause));
 }
