@@ -17,6 +17,10 @@ internal sealed class BackupRequestHandler(
     ReplicaOptions options, ReplicaInbox inbox, InboundConnection inbound, BackupSlots slots, FolderGuard folders, IProbes probes)
     : IAsyncDisposable
 {
+    // A leader sends many small batches at once, but a backup asks for one at a time. With single entries, it would never catch up with
+    // several writers. A frame has room for this much beyond AppendBytesMax.
+    private const int AnswerBytesMin = 2048;
+
     private FrozenReader? _frozen;
 
     public async Task ServeAsync(ClientRequest clientRequest, ClientLink link, CancellationToken cancellationToken)
@@ -103,7 +107,7 @@ internal sealed class BackupRequestHandler(
     private async Task ReadEntriesAsync(BackupRequest request, ulong id, ClientLink link, CancellationToken cancellationToken)
     {
         AnsweredInspection<EntriesAnswer?> inspection = request.IsForDigest ? new DigestInspection(request.Previous.Index)
-            : new EntriesInspection(request.Previous, options.AppendBytesMax, inbound.Number);
+            : new EntriesInspection(request.Previous, Math.Max(options.AppendBytesMax, AnswerBytesMin), inbound.Number);
         EntriesAnswer? result = await PostAsync(inspection, cancellationToken) ? await inspection.WaitAsync(cancellationToken) : null;
         if (result is null)
         {
