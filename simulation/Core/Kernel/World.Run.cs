@@ -41,7 +41,7 @@ public sealed partial class World
     {
         { HostsPrograms: true } => null,
         { TracksTasks: true } when TrackingGap.Reason is { } reason => reason,
-        _ when Interceptor is not null => PatchedRuntime.Problem,
+        _ when IsIntercepted => PatchedRuntime.Problem,
         _ => DotNetCode.IsSimulated ? null : EscapeListener.Problem,
     };
 
@@ -49,7 +49,7 @@ public sealed partial class World
     {
         SynchronizationContext? outer = SynchronizationContext.Current;
         using PatchedRuntime.Scope enclosing = PatchedRuntime.Use(null);
-        bool isListening = !Options.HostsPrograms && Interceptor is null;
+        bool isListening = !Options.HostsPrograms && !IsIntercepted;
         World? outerWorld = EscapeListener.Enter(isListening ? this : null);
         Pool = Tasks is not null && isListening && EscapeListener.IsListening && LocalPoolQueue.Install() is { } queue
             ? new(this, Tasks, queue) : null;
@@ -100,7 +100,7 @@ public sealed partial class World
 
     private void Conclude(SchedulerEnd end)
     {
-        if (_escapes.Conclude(Violation, isIdle: end == SchedulerEnd.Idle && Interceptor is null) is { } escape)
+        if (_escapes.Conclude(Violation, isIdle: end == SchedulerEnd.Idle && !IsIntercepted) is { } escape)
         {
             Violation = new Violation(ViolationClass.Nondeterminism, Escapes.Name, escape, Scheduler.Steps, Now);
         }

@@ -98,8 +98,14 @@ public sealed partial class World
     /// <summary>Answers the calls of a patched runtime; null on a plain one.</summary>
     internal CallInterceptor? Interceptor { get; }
 
+    /// <summary>Whether .NET's own thread pool, timers and clocks are part of the run.</summary>
+    internal bool IsIntercepted => Interceptor is not null;
+
     /// <summary>The process whose step or timer callback is running; null in other events.</summary>
     internal Incarnation? RunningProcess => Scheduler.Current?.Incarnation ?? (SynchronizationContext.Current as EventContext)?.Process;
+
+    /// <summary>The owner of a call into .NET. In an intercepted run, a call outside every process belongs to the scenario.</summary>
+    internal Incarnation? CallingProcess => RunningProcess ?? (IsIntercepted ? Harness.Process : null);
 
     internal IReadOnlyDictionary<string, long> FaultCounts => _faults;
 

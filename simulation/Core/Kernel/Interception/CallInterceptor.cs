@@ -33,9 +33,6 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
     private InterceptedHttp? _http;
     private (long Turn, int Count) _readings;
 
-    /// <summary>The process whose code is running. An event of the simulator that belongs to none gets that of the scenario.</summary>
-    public Incarnation? Process => world.RunningProcess ?? world.Harness.Process;
-
     /// <summary>Answers the calls of this thread until the result is disposed.</summary>
     public IDisposable Begin()
     {
@@ -69,7 +66,7 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
         InterceptedCall.StartThread or InterceptedCall.Sleep or InterceptedCall.CreateHandle or InterceptedCall.OpenFile
             or InterceptedCall.ChangeFile or InterceptedCall.CreateFolder or InterceptedCall.SendBlocking =>
             RealResources.Check(world, call, first, second),
-        _ => Process is { } process ? AnswerFor(process, call, first, second, third) : null,
+        _ => world.CallingProcess is { } process ? AnswerFor(process, call, first, second, third) : null,
     };
 
     private object? AnswerFor(Incarnation process, InterceptedCall call, object? first, object? second, object? third) => call switch

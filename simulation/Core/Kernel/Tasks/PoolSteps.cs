@@ -36,7 +36,7 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
         }
 
         // Like Task.Run, ThreadPool.QueueUserWorkItem starts work that belongs to the process.
-        owner.MayBeOutlived |= resumed is null && world.Interceptor is not null;
+        owner.MayBeOutlived |= resumed is null && world.IsIntercepted;
         owner.Incarnation.QueuedWork++;
         owner.Post(Run, item);
     }

@@ -54,7 +54,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
         _newestId = taskId;
         SimulatedTask? current = world.Scheduler.Current;
-        _creator = (current, world.RunningProcess ?? world.Interceptor?.Process);
+        _creator = (current, world.CallingProcess);
         if (_thrown.Exception is { } exception && _thrown.Turn == Turn && ExpectsTask && IsFailingTask())
         {
             // An async method that throws before its first wait creates a task that is never in the table.
@@ -70,7 +70,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         {
             SimulatedTask owner = CreatorTask();
             Add(task, owner);
-            if (task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning) && world.Interceptor is null)
+            if (task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning) && !world.IsIntercepted)
             {
                 world.Fail(ViolationClass.Nondeterminism, Escapes.Name, EscapeAdvice.DescribeLongRunning(owner));
             }
