@@ -31,7 +31,7 @@ public static class CoyoteTest
     /// A schedule threw, deadlocked, did not end, left a task behind, or made a call that Coyote cannot control.
     /// </exception>
     /// <exception cref="ArgumentException">The function captures a value that cannot be passed to rewritten code.</exception>
-    /// <exception cref="InvalidOperationException">The build has not rewritten the function's assembly.</exception>
+    /// <exception cref="InvalidOperationException">The build has not rewritten the function's assembly, or not patched .NET.</exception>
     [TestEntryPoint]
     public static void Run(Func<IPlatform, Task> scenario, CoyoteTestOptions? options = null, [CallerMemberName] string test = "")
     {
@@ -48,6 +48,12 @@ public static class CoyoteTest
 
     private static void Explore(Func<IPlatform, Task> scenario, TestIdentity identity, CoyoteTestOptions options)
     {
+        if (DotNetCode.IsSimulated)
+        {
+            SimulatedProcess.Run(scenario, identity.Name);
+            return;
+        }
+
         lock (OneAtATime)
         {
             (uint? seed, bool isLiveness, string text) = RewrittenCopies.Of(identity.Program).Explore(scenario, identity, options);

@@ -29,4 +29,19 @@ public sealed record CoyoteTestOptions
             field = value;
         }
     } = 20_000;
+
+    /// <summary>
+    /// In some schedules, the timers of .NET overtake running work, by at most this time in total. The limit of a blocking wait expires
+    /// early only within a tenth of it, and a timer of the platform's clock never does. Default 1 second.
+    /// </summary>
+    /// <exception cref="ArgumentOutOfRangeException">The value is negative.</exception>
+    public TimeSpan LongestStall
+    {
+        get;
+        init
+        {
+            ArgumentOutOfRangeException.ThrowIfLessThan(value, TimeSpan.Zero, nameof(LongestStall));
+            field = value;
+        }
+    } = TimeSpan.FromSeconds(1);
 }

@@ -21,11 +21,10 @@ internal sealed class AssemblyReview(IEnumerable<string> rewritten, IReadOnlyLis
             path,
             new ReaderParameters { ReadSymbols = true, SymbolReaderProvider = new DefaultSymbolReaderProvider(throwIfNoSymbol: false) });
         return [.. module.GetTypes().Where(type => !IsExcepted(type)).SelectMany(static type => type.Methods).SelectMany(Review)
-            .Select(static found => found.Finding).Distinct()];
+            .Distinct()];
     }
 
-    /// <summary>Returns the findings in a method, each with its instruction.</summary>
-    internal IEnumerable<(Instruction Place, Finding Finding)> Review(MethodDefinition method)
+    private IEnumerable<Finding> Review(MethodDefinition method)
     {
         if (!method.HasBody)
         {
@@ -42,8 +41,8 @@ internal sealed class AssemblyReview(IEnumerable<string> rewritten, IReadOnlyLis
             foreach (RefusedForm form in _forms.Where(form => form.Matches(instruction, named)))
             {
                 SequencePoint? point = PointOf(method, instruction.Offset) ?? PointOf(BodyOf(method), 0);
-                yield return (instruction, new Finding(
-                    form, NameOf(method), point?.Document.Url ?? method.Module.Name, point?.StartLine ?? 0, point?.StartColumn ?? 0));
+                yield return new Finding(
+                    form, NameOf(method), point?.Document.Url ?? method.Module.Name, point?.StartLine ?? 0, point?.StartColumn ?? 0);
             }
         }
     }

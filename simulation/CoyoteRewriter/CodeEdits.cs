@@ -7,8 +7,12 @@ namespace SimGraph.CoyoteRewriter;
 /// <summary>Inserts calls of simulation/Coyote/Hooks/CodeHooks.cs into methods.</summary>
 internal static class CodeEdits
 {
+    /// <summary>All methods with code, except the hooks themselves.</summary>
     internal static MethodDefinition[] MethodsOf(ModuleDefinition module) =>
-        [.. module.GetTypes().SelectMany(static type => type.Methods).Where(static method => method.HasBody)];
+    [
+        .. module.GetTypes().Where(static type => !type.FullName.StartsWith(CoyoteModule.Hooks, StringComparison.Ordinal))
+            .SelectMany(static type => type.Methods).Where(static method => method.HasBody),
+    ];
 
     internal static Instruction CallHook(ModuleDefinition module, string name, params TypeReference[] parameters) =>
         Instruction.Create(OpCodes.Call, CoyoteModule.HookOf(module, "CodeHooks", name, module.TypeSystem.Void, parameters));
@@ -26,6 +30,29 @@ internal static class CodeEdits
             generic.ElementType.MakeGenericInstanceType([.. generic.GenericArguments.Select(argument => Close(argument, called))]),
         _ => type,
     };
+
+    /// <summary>Inserts code directly after calls, and not before the next instruction, to which a branch may lead.</summary>
+    internal static void InsertAfter(MethodBody body, IReadOnlyList<(Instruction Call, Instruction[] Added)> insertions)
+    {
+        if (insertions.Count == 0)
+        {
+            return;
+        }
+
+        body.SimplifyMacros();
+        foreach ((Instruction call, Instruction[] added) in insertions)
+        {
+            if (call.Previous?.OpCode == OpCodes.Tail)
+            {
+                call.Previous.OpCode = OpCodes.Nop;
+            }
+
+            int index = body.Instructions.IndexOf(call);
+            Array.ForEach(added, instruction => body.Instructions.Insert(++index, instruction));
+        }
+
+        body.OptimizeMacros();
+    }
 
     /// <summary>Inserts code before instructions, so that branches, handlers and source lines lead to the new code.</summary>
     internal static void InsertBefore(MethodBody body, IReadOnlyList<(Instruction Place, Instruction[] Added)> insertions)

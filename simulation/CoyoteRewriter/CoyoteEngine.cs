@@ -14,13 +14,12 @@ internal static class CoyoteEngine
     private const BindingFlags Members = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
     /// <summary>Replaces assemblies in a folder, and copies Coyote's own there.</summary>
-    /// <param name="folder">Has the assemblies.</param>
+    /// <param name="folder">Has the assemblies, and those that they refer to.</param>
     /// <param name="files">Their names.</param>
-    /// <param name="dependencies">The folder with the assemblies that they refer to.</param>
     /// <param name="withFields">Whether Coyote adds scheduling points at fields.</param>
     /// <returns>Its warnings.</returns>
     /// <exception cref="TargetInvocationException">It has failed.</exception>
-    internal static string Rewrite(string folder, string[] files, string dependencies, bool withFields)
+    internal static string Rewrite(string folder, string[] files, bool withFields)
     {
         Type type = typeof(RewritingEngine).Assembly.GetType("Microsoft.Coyote.Rewriting.RewritingOptions", throwOnError: true)!;
         object options = type.GetMethod("Create", Members)!.Invoke(null, null)!;
@@ -28,7 +27,7 @@ internal static class CoyoteEngine
         Set("AssembliesDirectory", folder);
         Set("OutputDirectory", folder);
         Set("AssemblyPaths", files.Select(file => Path.Join(folder, file)).ToHashSet());
-        Set("DependencySearchPaths", (string[])[dependencies]);
+        Set("DependencySearchPaths", (string[])[folder]);
         Set("IsRewritingMemoryLocations", withFields);
 
         using var warnings = new StringWriter();

@@ -10,7 +10,7 @@ internal sealed class CoyoteModule(ModuleDefinition module)
     /// <summary>The assembly with the hooks.</summary>
     internal const string Package = "SimGraph.Coyote";
 
-    private const string Hooks = Package + ".Hooks";
+    internal const string Hooks = Package + ".Hooks";
 
     /// <summary>The changes rely on how this version works, which finding the same calls in another one would not prove.</summary>
     private static readonly Version Supported = new(1, 7, 11, 0);
@@ -85,7 +85,7 @@ internal sealed class CoyoteModule(ModuleDefinition module)
     private static void PublishHooks(string path)
     {
         using var file = new ModuleFile(path);
-        foreach (TypeDefinition type in file.Module.Types.Where(static type => type.Namespace == Hooks))
+        foreach (TypeDefinition type in file.Module.Types.Where(static type => type.Namespace.StartsWith(Hooks, StringComparison.Ordinal)))
         {
             type.IsPublic = true;
         }

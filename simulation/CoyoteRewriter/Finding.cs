@@ -10,9 +10,4 @@ internal sealed record Finding(RefusedForm Form, string Method, string File, int
         CultureInfo.InvariantCulture,
         $"{File}({Line},{Column}): error FINE00{(int)Form.Harm}: {Method}: {Form.Name} is refused in code that Coyote rewrites: "
             + $"{Form.Why}. Instead, {Form.Instead}. See docs/coyote.md.");
-
-    /// <summary>The message of a schedule that reaches the form.</summary>
-    internal string ToRefusal() => string.Create(
-        CultureInfo.InvariantCulture,
-        $"Coyote cannot control {Form.Name} in {Method} ({File}:{Line}): {Form.Why}. Instead, {Form.Instead}.");
 }

@@ -8,7 +8,7 @@ using static SimGraph.CoyoteRewriter.RefusedForm;
 
 namespace SimGraph.CoyoteRewriter;
 
-/// <summary>The forms that are refused in code that Coyote rewrites.</summary>
+/// <summary>The forms that are build errors in the database, which Coyote's own rewriter changes. A user's copies need no list.</summary>
 internal static class RefusedForms
 {
     private const string Tasks = "System.Threading.Tasks.";
@@ -44,16 +44,6 @@ internal static class RefusedForms
             && method.ReturnType.GetElementType().FullName is Tasks + "ValueTask" or Tasks + "ValueTask`1"
             && IsForeign(method, rewritten)
             && !IsStored(instruction.Next));
-
-    /// <summary>Whether a call that needs no replacement works in the copies of a user's assemblies, whose tests have more hooks.</summary>
-    internal static bool WorksInCopies(Instruction call, MethodReference method) => (TypeOf(method), method.Name) switch
-    {
-        (Threading + "Channels.Channel", "CreateBounded") or (Threading + "Lock", ".ctor") => true,
-        (Threading + "PeriodicTimer", not ".ctor") => true,
-        (Threading + "SemaphoreSlim", _) => method.Parameters.Count == 1 && call.Previous.OpCode == OpCodes.Ldc_I4_0,
-        ("System.Random", ".ctor") => method.HasParameters,
-        _ => false,
-    };
 
     private static IEnumerable<RefusedForm> Crashing()
     {
@@ -187,7 +177,7 @@ internal static class RefusedForms
 
     private static bool HasRealLimit(MethodReference method) => Takes(method, "System.TimeSpan") && !Takes(method, "System.TimeProvider");
 
-    private static bool MayBeValueType(TypeReference type) =>
+    internal static bool MayBeValueType(TypeReference type) =>
         type is GenericParameter parameter ? !parameter.HasReferenceTypeConstraint : type.IsValueType;
 
     // Coyote replaces ValueTask and its builder with its own types, so they do not count as foreign.

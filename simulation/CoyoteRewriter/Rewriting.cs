@@ -1,7 +1,10 @@
-// The steps that put assemblies under Coyote's control. Coyote's own rewriter does the main part. Before it, the copies
-// of a user's assemblies get scheduling points and refusals. After it, Coyote's runtime is changed to reuse threads.
+// The steps that put assemblies under Coyote's control. The copies of a user's assemblies only get hooks, because they run on a patched
+// .NET. The database's tests run on Coyote's models, so its own rewriter changes them. In both cases, Coyote's runtime is changed last.
 
 using System.Reflection;
+using Microsoft.Coyote;
+using Microsoft.Coyote.Rewriting;
+using Mono.Cecil;
 
 namespace SimGraph.CoyoteRewriter;
 
@@ -30,35 +33,20 @@ internal sealed class Rewriting(string output, string[] files)
         }
 
         Directory.CreateDirectory(folder);
-        HashSet<string> names = [.. files.Select(static file => Path.GetFileNameWithoutExtension(file))];
-        using var package = new ModuleFile(Path.Join(_output, Package));
-        var replaced = new ReplacedCalls(package.Module);
-        var refusals = new Refusals(new AssemblyReview(names, except: []), replaced);
-        foreach (string file in files)
+        try
         {
-            using var copy = new ModuleFile(Path.Join(_output, file));
-
-            // These two are written for Coyote, and their own races are not the user's concern.
-            if (file is not (Package or Runtime))
-            {
-                SpanOverloads.ReplaceIn(copy.Module);
-                ReplacedCalls.StoreValueTasks(copy.Module, RefusedForms.UnstoredValueTask(names));
-                refusals.AddTo(copy.Module);
-                SchedulingPoints.AddTo(copy.Module);
-                replaced.ReplaceIn(copy.Module);
-            }
-
-            copy.Save(Path.Join(folder, file));
+            WriteCopies(folder);
+        }
+        catch (Exception exception) when (exception is AssemblyResolutionException or BadImageFormatException or NotSupportedException)
+        {
+            return Fail($"{exception.GetType().Name}: {exception.Message}");
         }
 
-        if (RunCoyote(folder, withFields: false, isStrict: false) != 0 || CoyoteModule.ChangeAll(folder, Console.Out) != 0)
+        if (CoyoteModule.ChangeAll(folder, Console.Out) != 0)
         {
             return 1;
         }
 
-        // Coyote copies this dependency of its own, but the test process has it already.
-        File.Delete(Path.Join(folder, "Microsoft.ApplicationInsights.dll"));
-        File.WriteAllLines(Path.Join(folder, "refused.txt"), refusals.Describe());
         File.WriteAllText(Path.Join(folder, "complete"), string.Empty);
         return 0;
     }
@@ -66,7 +54,7 @@ internal sealed class Rewriting(string output, string[] files)
     /// <summary>Rewrites the assemblies in the output. Those that are rewritten already stay as they are.</summary>
     internal int Replace(bool withFields)
     {
-        if (RunCoyote(_output, withFields, isStrict: true) != 0)
+        if (RunCoyote(withFields) != 0)
         {
             return 1;
         }
@@ -86,13 +74,50 @@ internal sealed class Rewriting(string output, string[] files)
         return 1;
     }
 
-    // A method that Coyote cannot resolve would crash the process when called. In the copies, a refusal precedes such a call.
-    private int RunCoyote(string folder, bool withFields, bool isStrict)
+    // RewritingEngine.IsAssemblyRewritten looks for this attribute.
+    private static void MarkAsRewritten(ModuleDefinition module)
+    {
+        Type mark = typeof(RewritingSignatureAttribute);
+        var version = new CustomAttributeArgument(module.TypeSystem.String, $"{mark.Assembly.GetName().Version}");
+        if (!module.Assembly.CustomAttributes.Any(attribute => attribute.AttributeType.FullName == mark.FullName))
+        {
+            MethodReference constructor = module.ImportReference(mark.GetConstructors().Single());
+            module.Assembly.CustomAttributes.Add(new CustomAttribute(constructor) { ConstructorArguments = { version, version } });
+        }
+    }
+
+    private void WriteCopies(string folder)
+    {
+        string[] coyote = [typeof(RewritingEngine).Assembly.Location, typeof(Configuration).Assembly.Location];
+        Array.ForEach(coyote, file => File.Copy(file, Path.Join(folder, Path.GetFileName(file))));
+        using var package = new ModuleFile(Path.Join(_output, Package));
+        using var models = new ModuleFile(coyote[0]);
+        var former = new FormerCalls(package.Module, models.Module);
+        foreach (string file in files)
+        {
+            using var copy = new ModuleFile(Path.Join(_output, file));
+            bool isOfUser = file is not (Package or Runtime);
+            Action<ModuleDefinition> addPoints = isOfUser ? SchedulingPoints.AddTo : SchedulingPoints.AddHiddenTo;
+            addPoints(copy.Module);
+            if (file != Package)
+            {
+                EndHooks.TrackTasks(copy.Module);
+            }
+
+            EndHooks.GuardHandlers(copy.Module);
+            former.AddTo(copy.Module, isOfUser);
+            MarkAsRewritten(copy.Module);
+            copy.Save(Path.Join(folder, file));
+        }
+    }
+
+    // A method that Coyote cannot resolve would crash the process when called.
+    private int RunCoyote(bool withFields)
     {
         try
         {
-            string warnings = CoyoteEngine.Rewrite(folder, files, _output, withFields);
-            return isStrict && warnings.Contains("Unable to resolve the ", StringComparison.Ordinal) ? Fail(warnings) : 0;
+            string warnings = CoyoteEngine.Rewrite(_output, files, withFields);
+            return warnings.Contains("Unable to resolve the ", StringComparison.Ordinal) ? Fail(warnings) : 0;
         }
         catch (TargetInvocationException exception)
         {

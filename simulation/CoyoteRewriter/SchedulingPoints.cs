@@ -1,6 +1,7 @@
-// Coyote switches threads at tasks, locks and atomic operations, and on request at fields, but not in async methods and properties, nor
-// at static fields and array elements. This pass adds a scheduling point before all of those. Each has its source line, so that the report
-// of a failure can show the last steps.
+// A schedule can switch threads before each access to a field or an element, and before each call of an object that is made for threads.
+// Each of these scheduling points has its source line, so that the report of a failure can show the last steps.
+//
+// Traces without a seed have only the points of Read, Write and the collections, so those must stay where they are.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -13,6 +14,8 @@ internal static class SchedulingPoints
 {
     private const string Threading = "System.Threading";
     private const string Tasks = Threading + ".Tasks";
+
+    private static readonly Instruction[] Nothing = [];
 
     internal static void AddTo(ModuleDefinition module)
     {
@@ -31,48 +34,86 @@ internal static class SchedulingPoints
         }
     }
 
+    /// <summary>For SimGraph's own code, whose races are not the user's concern. Threads switch there only at locks and atomics.</summary>
+    internal static void AddHiddenTo(ModuleDefinition module)
+    {
+        foreach (MethodBody body in CodeEdits.MethodsOf(module).Select(static method => method.Body))
+        {
+            CodeEdits.InsertBefore(body, [.. from call in body.Instructions
+                                             where call.OpCode.FlowControl == FlowControl.Call
+                                             where call.Operand is MethodReference { DeclaringType.Name: "Monitor" or "Interlocked" } called
+                                                 && SynchronizingCalls.ActionOf(called) is not null
+                                             select (call, (Instruction[])[CodeEdits.CallHook(module, "Switch")])]);
+        }
+    }
+
     // A static constructor runs only in the first schedule, and under a lock of the runtime that Coyote does not see.
     private static void MarkInitializer(MethodBody body, ModuleDefinition module)
     {
-        Instruction[] returns = [.. body.Instructions.Where(static one => one.OpCode == OpCodes.Ret)];
-        CodeEdits.InsertBefore(body, [.. returns.Select(one => (one, (Instruction[])[CodeEdits.CallHook(module, "LeaveInitializer")]))]);
+        // It may throw, so the second hook is in a finally block.
+        body.SimplifyMacros();
+        Instruction first = body.Instructions[0];
+        Instruction leave = CodeEdits.CallHook(module, "LeaveInitializer"), end = Instruction.Create(OpCodes.Ret);
+        foreach (Instruction exit in body.Instructions.Where(static one => one.OpCode.Code is Code.Ret or Code.Tail))
+        {
+            (exit.OpCode, exit.Operand) = exit.OpCode == OpCodes.Ret ? (OpCodes.Leave, end) : (OpCodes.Nop, null);
+        }
+
+        foreach (ExceptionHandler handler in body.ExceptionHandlers)
+        {
+            handler.HandlerEnd ??= leave;
+        }
+
+        Array.ForEach([leave, Instruction.Create(OpCodes.Endfinally), end], body.Instructions.Add);
+        body.ExceptionHandlers.Add(
+            new(ExceptionHandlerType.Finally) { TryStart = first, TryEnd = leave, HandlerStart = leave, HandlerEnd = end });
         body.Instructions.Insert(0, CodeEdits.CallHook(module, "EnterInitializer"));
+        body.OptimizeMacros();
     }
 
     private static Instruction[] HookFor(MethodDefinition method, Instruction instruction)
     {
+        TypeReference text = method.Module.TypeSystem.String;
+        Instruction[] Step(string hook, string subject) =>
+        [
+            Instruction.Create(OpCodes.Ldstr, subject), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, instruction)),
+            CodeEdits.CallHook(method.Module, hook, text, text),
+        ];
+
         if (StepOf(method, instruction) is var (hook, subject))
         {
-            TypeReference text = method.Module.TypeSystem.String;
-            return
-            [
-                Instruction.Create(OpCodes.Ldstr, subject), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, instruction)),
-                CodeEdits.CallHook(method.Module, hook, text, text),
-            ];
+            return Step(hook, subject);
         }
 
-        return instruction is { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called }
-            && instruction.Previous?.OpCode != OpCodes.Constrained
-            ? CollectionHooks.For(method, called, () => PlaceOf(method, instruction))
-            : [];
+        if (instruction is not { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called })
+        {
+            return [];
+        }
+
+        // The process would outlive the schedule, and no patched method sees its start.
+        if (called is { Name: "Start", DeclaringType.FullName: "System.Diagnostics.Process" })
+        {
+            return [Instruction.Create(OpCodes.Ldstr, "another process"), CodeEdits.CallHook(method.Module, "Refuse", text)];
+        }
+
+        TypeReference? constraint = instruction.Previous is { OpCode.Code: Code.Constrained, Operand: TypeReference type } ? type : null;
+        return
+        [
+            .. constraint is null ? CollectionHooks.For(method, called, () => PlaceOf(method, instruction)) : [],
+            .. SynchronizingCalls.ActionOf(called) is { } action ? Step("Synchronize", action) : [],
+            .. SynchronizingCalls.MayDisposeSharedObject(called, constraint) ? [CodeEdits.CallHook(method.Module, "Switch")] : Nothing,
+        ];
     }
 
-    // The hook follows the call directly, and not the next instruction, to which a branch may lead.
     private static void MarkStarts(MethodDefinition method)
     {
         TypeSystem types = method.Module.TypeSystem;
-        foreach (Instruction start in method.Body.Instructions.Where(IsStart).ToArray())
-        {
-            Instruction[] added =
-            [
-                Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, start)),
-                CodeEdits.CallHook(method.Module, "Started", types.Object, types.String),
-            ];
-            method.Body.SimplifyMacros();
-            int index = method.Body.Instructions.IndexOf(start);
-            Array.ForEach(added, instruction => method.Body.Instructions.Insert(++index, instruction));
-            method.Body.OptimizeMacros();
-        }
+        Instruction[] HookOf(Instruction start) =>
+        [
+            Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, start)),
+            CodeEdits.CallHook(method.Module, "Started", types.Object, types.String),
+        ];
+        CodeEdits.InsertAfter(method.Body, [.. method.Body.Instructions.Where(IsStart).Select(start => (start, HookOf(start)))]);
     }
 
     private static bool IsStart(Instruction instruction) =>
@@ -100,8 +141,6 @@ internal static class SchedulingPoints
 
     private static (string Hook, string Subject)? StepOf(MethodDefinition method, MethodReference called) => called switch
     {
-        { Name: "Enter" or "EnterScope", DeclaringType.FullName: Threading + ".Monitor" or Threading + ".Lock" } =>
-            ("Lock", "asks for a lock"),
         { Name: "AwaitUnsafeOnCompleted" or "AwaitOnCompleted" } => ("Await", method.DeclaringType.FullName.Replace('/', '+')),
         { Name: "CreateTimer", DeclaringType.FullName: "System.TimeProvider" }
             or { Name: ".ctor", DeclaringType.FullName: Threading + ".PeriodicTimer" } => ("Write", "a timer"),

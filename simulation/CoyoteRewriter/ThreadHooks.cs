@@ -1,6 +1,6 @@
 // Coyote starts a thread for each continuation, and waits until that thread runs. This pass changes the copy of Microsoft.Coyote.dll in the
 // output of a test project, so that it asks simulation/Coyote/Hooks/OperationHooks.cs for threads. It changes no choice of Coyote,
-// except that simulation/Coyote/Hooks/PoolWork.cs takes part in each step of a user's test.
+// except that simulation/Coyote/Hooks/SchedulerHooks.cs takes part in each step of a user's test.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -12,7 +12,9 @@ namespace SimGraph.CoyoteRewriter;
 internal sealed class ThreadHooks(CoyoteModule module)
 {
     private const string Runtime = "Runtime.CoyoteRuntime";
+    private const string Section = "Runtime.SynchronizedSection";
     private const string Hooks = "OperationHooks";
+    private const string Scheduler = "SchedulerHooks";
 
     private TypeReference Object => module.Types.Object;
 
@@ -26,7 +28,11 @@ internal sealed class ThreadHooks(CoyoteModule module)
         module.Edit(Runtime, "StartControlledThread", hooks.EnableWithoutThread);
         module.Edit(Runtime, "ScheduleNextOperation", hooks.RedirectSignals);
         module.Edit(Runtime, "PauseOperation", hooks.RedirectWait);
-        module.Edit(Runtime, "OnStarted", hooks.AnnounceOperation);
+        module.Edit(Runtime, "SetCurrentExecutionContext", hooks.AnnounceOperation);
+        module.Edit(Runtime, "CleanCurrentExecutionContext", hooks.AnnounceEnd);
+        module.Edit(Runtime, "IsThreadControlled", hooks.RecognizeThread);
+        module.Edit(Section, "InvokeAction", body => hooks.AnnounceLock(body, "EnterScheduler"));
+        module.Edit(Section, "Dispose", body => hooks.AnnounceLock(body, "LeaveScheduler"));
         module.Edit(Runtime, "ScheduleNextOperation", hooks.AnnounceStep);
     }
 
@@ -98,15 +104,36 @@ internal sealed class ThreadHooks(CoyoteModule module)
         body, body.Instructions.Single(static one => IsCallOf(one, "ControlledOperation", "WaitSignal")),
         Instruction.Create(OpCodes.Call, module.Hook(Hooks, "Pause", module.Types.Void, Object)));
 
-    // PoolWork.BeginOperation();
-    private void AnnounceOperation(MethodBody body) =>
-        Insert(body, 0, Instruction.Create(OpCodes.Call, module.Hook("PoolWork", "BeginOperation", module.Types.Void)));
+    // SchedulerHooks.BeginOperation(this.SyncContext);
+    private void AnnounceOperation(MethodBody body)
+    {
+        Instruction call = body.Instructions.Single(static one => IsCallOf(one, "SynchronizationContext", "SetSynchronizationContext"));
+        call.Operand = module.Hook(Scheduler, "BeginOperation", module.Types.Void, ((MethodReference)call.Operand).DeclaringType);
+    }
 
-    // if (!PoolWork.BeginStep(type == SchedulingPointType.ContinueWith)) return false;
+    // SchedulerHooks.EndOperation();
+    private void AnnounceEnd(MethodBody body) =>
+        Insert(body, 0, Instruction.Create(OpCodes.Call, module.Hook(Scheduler, "EndOperation", module.Types.Void)));
+
+    // if (SchedulerHooks.IsControlled(thread)) return true;
+    private void RecognizeThread(MethodBody body) => Insert(
+        body, 0, Instruction.Create(OpCodes.Ldarg_1),
+        Instruction.Create(
+            OpCodes.Call, module.Hook(Scheduler, "IsControlled", module.Types.Boolean, ParameterOf(body, "thread").ParameterType)),
+        Instruction.Create(OpCodes.Brfalse, body.Instructions[0]), Instruction.Create(OpCodes.Ldc_I4_1), Instruction.Create(OpCodes.Ret));
+
+    // SchedulerHooks.EnterScheduler(this.Action == LockingAction.Acquire);
+    private void AnnounceLock(MethodBody body, string hook) => Insert(
+        body, 0, Instruction.Create(OpCodes.Ldarg_0),
+        Instruction.Create(OpCodes.Ldfld, module.TypeOf(Section).Fields.Single(static field => field.Name == "Action")),
+        Constant("SynchronizedSection/LockingAction", "Acquire"), Instruction.Create(OpCodes.Ceq),
+        Instruction.Create(OpCodes.Call, module.Hook(Scheduler, hook, module.Types.Void, module.Types.Boolean)));
+
+    // if (!SchedulerHooks.BeginStep(type == SchedulingPointType.ContinueWith)) return false;
     private void AnnounceStep(MethodBody body) => Insert(
         body, 0, Instruction.Create(OpCodes.Ldarg, ParameterOf(body, "type")), Constant("SchedulingPointType", "ContinueWith"),
         Instruction.Create(OpCodes.Ceq),
-        Instruction.Create(OpCodes.Call, module.Hook("PoolWork", "BeginStep", module.Types.Boolean, module.Types.Boolean)),
+        Instruction.Create(OpCodes.Call, module.Hook(Scheduler, "BeginStep", module.Types.Boolean, module.Types.Boolean)),
         Instruction.Create(OpCodes.Brtrue, body.Instructions[0]), Instruction.Create(OpCodes.Ldc_I4_0), Instruction.Create(OpCodes.Ret));
 
     private Instruction Constant(string type, string member) =>

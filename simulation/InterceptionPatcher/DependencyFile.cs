@@ -8,6 +8,10 @@ internal static class DependencyFile
 {
     private const string Library = "SimGraph.PatchedRuntime/1.0.0";
 
+    /// <summary>Whether the file lists a package or a project.</summary>
+    public static bool Lists(string path, string name) => JsonNode.Parse(File.ReadAllText(path))!["libraries"]!.AsObject()
+        .Any(library => library.Key.StartsWith($"{name}/", StringComparison.OrdinalIgnoreCase));
+
     /// <summary>Writes a file that lists nothing else.</summary>
     public static void Create(string path, JsonObject assets)
     {

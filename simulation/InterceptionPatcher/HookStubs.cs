@@ -10,7 +10,7 @@ using static Mono.Cecil.Cil.Instruction;
 
 namespace SimGraph.InterceptionPatcher;
 
-/// <summary>Adds the hook to the core library, and its calls to methods.</summary>
+/// <summary>Adds a hook to the core library, and its calls to methods.</summary>
 internal sealed class HookStubs
 {
     private const int ArgumentsOfHook = 3;
@@ -18,26 +18,25 @@ internal sealed class HookStubs
     private readonly FieldDefinition _hook;
     private readonly MethodReference _invoke;
 
-    public HookStubs(ModuleDefinition core)
+    public HookStubs(ModuleDefinition core, string field)
     {
-        Core = core;
         TypeReference any = core.TypeSystem.Object;
         TypeDefinition open = core.GetType("System.Func`5");
         var function = new GenericInstanceType(open) { GenericArguments = { core.TypeSystem.Int32, any, any, any, any } };
         _invoke = new MethodReference("Invoke", open.GenericParameters[^1], function) { HasThis = true };
         open.GenericParameters.SkipLast(1).ToList().ForEach(parameter => _invoke.Parameters.Add(new ParameterDefinition(parameter)));
-        _hook = new FieldDefinition(PatchedFiles.HookField, FieldAttributes.Public | FieldAttributes.Static, function)
+        _hook = new FieldDefinition(field, FieldAttributes.Public | FieldAttributes.Static, function)
         {
             CustomAttributes = { new CustomAttribute(core.Find("System.ThreadStaticAttribute", ".ctor")) },
         };
-        string[] name = PatchedFiles.HookType.Split('.');
-        core.Types.Add(new(name[0], name[1], TypeAttributes.Public | TypeAttributes.Abstract | TypeAttributes.Sealed, any)
+        if (core.GetType(PatchedFiles.HookType) is null)
         {
-            Fields = { _hook },
-        });
-    }
+            string[] name = PatchedFiles.HookType.Split('.');
+            core.Types.Add(new(name[0], name[1], TypeAttributes.Public | TypeAttributes.Abstract | TypeAttributes.Sealed, any));
+        }
 
-    public ModuleDefinition Core { get; }
+        core.GetType(PatchedFiles.HookType).Fields.Add(_hook);
+    }
 
     /// <summary>Patches the method, and its overloads unless the parameters select one.</summary>
     /// <exception cref="MissingMethodException">The module lacks the method.</exception>
@@ -46,7 +45,7 @@ internal sealed class HookStubs
         MethodDefinition first = module.Find(hooked.Type, hooked.Name, hooked.Parameters);
         foreach (MethodDefinition method in first.DeclaringType.Methods.Where(one => one.Name == first.Name && one.HasBody))
         {
-            if (method == first || hooked.Parameters is [])
+            if (hooked.Parameters is [] ? method.HasThis == first.HasThis : method == first)
             {
                 CodeInsertion.InsertFirst(method, _ => CodeOf(method, hooked));
             }
@@ -58,12 +57,12 @@ internal sealed class HookStubs
     /// over a hashed collection. Tables outlive runs, so this applies to the whole process.
     /// </summary>
     /// <exception cref="MissingMethodException">The core library lacks a method.</exception>
-    public void FixHashSeeds()
+    public static void FixHashSeeds(ModuleDefinition core)
     {
         const int Seed = 0x5EED;
         void Return(MethodDefinition method, Instruction value) => CodeInsertion.InsertFirst(method, _ => [value, Create(OpCodes.Ret)]);
-        Return(Core.Find("System.Marvin", "GenerateSeed"), Create(OpCodes.Ldc_I8, (long)Seed));
-        Return(Core.Find("System.HashCode", "GenerateGlobalSeed"), Create(OpCodes.Ldc_I4, Seed));
+        Return(core.Find("System.Marvin", "GenerateSeed"), Create(OpCodes.Ldc_I8, (long)Seed));
+        Return(core.Find("System.HashCode", "GenerateGlobalSeed"), Create(OpCodes.Ldc_I4, Seed));
     }
 
     // A pointer is passed as a number. A span cannot be boxed, so the address of its parameter is passed.
@@ -87,7 +86,7 @@ internal sealed class HookStubs
         return
         [
             Create(OpCodes.Ldsfld, method.Module.ImportReference(_hook)), Create(OpCodes.Dup), Create(OpCodes.Brfalse, declined),
-            Create(OpCodes.Ldc_I4, (int)hooked.Call),
+            Create(OpCodes.Ldc_I4, (int)(object)hooked.Call),
             .. hooked.Arguments.SelectMany(position => Load(method, position)),
             .. Enumerable.Range(0, ArgumentsOfHook - hooked.Arguments.Length).Select(static _ => Create(OpCodes.Ldnull)),
             Create(OpCodes.Callvirt, method.Module.ImportReference(_invoke)), Create(OpCodes.Dup), Create(OpCodes.Brfalse, declined),

@@ -4,12 +4,12 @@ using static SimGraph.Simulation.Kernel.Interception.InterceptedCall;
 namespace SimGraph.InterceptionPatcher;
 
 /// <summary>A method of .NET that first asks the run of its thread. All are managed, and exist on every operating system.</summary>
-/// <param name="Call">What it asks.</param>
+/// <param name="Call">What it asks: an <see cref="InterceptedCall"/>, or a call that only Coyote answers.</param>
 /// <param name="Type">The full name of its type.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="Arguments">The positions of the arguments that it passes, where <c>this</c> is 0.</param>
 /// <param name="Parameters">The names of its parameters' types, if it has overloads.</param>
-internal sealed record HookedMethod(InterceptedCall Call, string Type, string Name, int[] Arguments, params string[] Parameters)
+internal sealed record HookedMethod(Enum Call, string Type, string Name, int[] Arguments, params string[] Parameters)
 {
     public const string CoreFile = "System.Private.CoreLib.dll";
 
@@ -50,7 +50,7 @@ internal sealed record HookedMethod(InterceptedCall Call, string Type, string Na
         new(GetVariable, "System.Environment", "GetEnvironmentVariable", [0], "String"),
         new(GetFolder, "System.Environment", "get_CurrentDirectory", []),
         new(GetFolder, "System.AppContext", "get_BaseDirectory", []),
-        new(StartThread, $"{Threading}.Thread", "StartCore", []),
+        new(StartThread, $"{Threading}.Thread", "StartCore", [0]),
         new(Sleep, $"{Threading}.Thread", "Sleep", [0], "Int32"),
         new(CreateHandle, "System.Runtime.InteropServices.SafeHandle", ".ctor", [0]),
         new(OpenFile, "System.IO.Strategies.FileStreamHelpers", "ValidateArguments", [0, 2]),
@@ -72,8 +72,6 @@ internal sealed record HookedMethod(InterceptedCall Call, string Type, string Na
             File = "System.Security.Cryptography.dll",
         },
     ];
-
-    public static IEnumerable<string> Files => All.Select(static method => method.File);
 
     /// <summary>The assembly that has the method.</summary>
     public string File { get; private init; } = CoreFile;

@@ -1,16 +1,36 @@
 // The build starts this program with the runtimeconfig.json of the test project, so it runs on the .NET that the tests will use.
 
 using SimGraph.InterceptionPatcher;
+using SimGraph.Simulation.Kernel.Interception;
 
-if (args is not [string dependencyFile])
+if (args is not ([_] or [_, "--self-contained"]))
 {
-    Console.Error.WriteLine("usage: SimGraph.InterceptionPatcher PROGRAM.deps.json");
+    Console.Error.WriteLine("usage: SimGraph.InterceptionPatcher PROGRAM.deps.json [--self-contained]");
     return 1;
 }
 
-var copy = new RuntimeCopy(Path.GetDirectoryName(Path.GetFullPath(dependencyFile))!);
+// The package SimGraph.Coyote alone must not change how simulations run. Only Coyote tests work in a self-contained project.
+(string dependencyFile, bool isSelfContained) = (args[0], args.Length > 1);
+Dictionary<string, HookedMethod[]> hooks = [];
+if (DependencyFile.Lists(dependencyFile, "SimGraph.Coyote"))
+{
+    hooks[PatchedFiles.ScheduleField] = ScheduleMethods.All;
+}
+
+if (!isSelfContained && (hooks.Count == 0 || DependencyFile.Lists(dependencyFile, "SimGraph.Interception")))
+{
+    hooks[PatchedFiles.HookField] = HookedMethod.All;
+}
+
+var copy = new RuntimeCopy(Path.GetDirectoryName(Path.GetFullPath(dependencyFile))!, hooks);
 try
 {
+    if (isSelfContained)
+    {
+        copy.PatchOwnRuntime();
+        return 0;
+    }
+
     copy.Ensure();
     DependencyFile.Update(dependencyFile, copy.Assets);
     return 0;

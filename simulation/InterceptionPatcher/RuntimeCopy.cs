@@ -10,7 +10,9 @@ using SimGraph.Simulation.Kernel.Interception;
 namespace SimGraph.InterceptionPatcher;
 
 /// <summary>The patched copy of the runtime's core in the output folder of a project.</summary>
-internal sealed class RuntimeCopy(string output)
+/// <param name="output">That folder.</param>
+/// <param name="hooks">The name of each hook that the project needs, with the methods that call it.</param>
+internal sealed class RuntimeCopy(string output, Dictionary<string, HookedMethod[]> hooks)
 {
     private const string StampFile = "source.txt";
 
@@ -21,11 +23,12 @@ internal sealed class RuntimeCopy(string output)
     private static readonly string Relative = $"{PatchedFiles.Folder}/{RuntimeInformation.RuntimeIdentifier}";
 
     private readonly string _folder = Path.Join(output, Relative);
+    private readonly string[] _patched = [.. hooks.Values.SelectMany(static methods => methods).Select(static one => one.File).Distinct()];
 
     /// <summary>The entries that make the host load the copy, for <c>runtimeTargets</c> in a deps.json.</summary>
     public JsonObject Assets => new(
         from file in Directory.GetFiles(_folder).Select(Path.GetFileName).Order(StringComparer.Ordinal)
-        let isManaged = file != HookedMethod.CoreFile && HookedMethod.Files.Contains(file)
+        let isManaged = file != HookedMethod.CoreFile && _patched.Contains(file)
         where isManaged || file is "libcoreclr.so" or "libcoreclr.dylib" or "coreclr.dll"
         select KeyValuePair.Create($"{Relative}/{file}", (JsonNode?)AssetOf(isManaged)));
 
@@ -33,7 +36,8 @@ internal sealed class RuntimeCopy(string output)
     /// <exception cref="MissingMemberException">This version of .NET lacks a method that must be patched.</exception>
     public void Ensure()
     {
-        string stamp = $"{Environment.Version} {typeof(object).Module.ModuleVersionId} {typeof(RuntimeCopy).Module.ModuleVersionId}";
+        string stamp = $"{Environment.Version} {typeof(object).Module.ModuleVersionId} {typeof(RuntimeCopy).Module.ModuleVersionId} "
+            + string.Join(' ', hooks.Keys);
         string stampPath = Path.Join(_folder, StampFile);
         string[] files = [.. Directory.GetFiles(Installed).Select(Path.GetFileName).OfType<string>().Where(IsNeeded)];
         if (File.Exists(stampPath) && File.ReadAllText(stampPath) == stamp && files.All(file => File.Exists(Path.Join(_folder, file))))
@@ -48,15 +52,25 @@ internal sealed class RuntimeCopy(string output)
 
         Directory.CreateDirectory(_folder);
         Array.ForEach(files, file => File.Copy(Path.Join(Installed, file), Path.Join(_folder, file)));
-        Patch();
+        Patch(Installed, _folder);
         DependencyFile.Create(Path.Join(_folder, PatchedFiles.Dependencies), Assets);
 
         // Written last, so that the next build repeats an interrupted patch.
         File.WriteAllText(stampPath, stamp);
     }
 
+    /// <summary>Patches the runtime in the output of a self-contained project, unless the build has left the patched one there.</summary>
+    public void PatchOwnRuntime()
+    {
+        using var folder = new FrameworkFolder(output);
+        if (folder.Read(HookedMethod.CoreFile).GetType(PatchedFiles.HookType) is null)
+        {
+            Patch(output, output);
+        }
+    }
+
     // The runtime loads its compiler, its messages and its support for debuggers and dumps from its own folder.
-    private static bool IsNeeded(string file) => HookedMethod.Files.Contains(file) || (file != "mscorlib.dll"
+    private bool IsNeeded(string file) => _patched.Contains(file) || (file != "mscorlib.dll"
         && Array.Exists(["clr", "mscor", "createdump"], part => file.Contains(part, StringComparison.Ordinal)));
 
     private static JsonObject AssetOf(bool isManaged)
@@ -70,21 +84,18 @@ internal sealed class RuntimeCopy(string output)
         return asset;
     }
 
-    private void Patch()
+    private void Patch(string source, string target)
     {
-        using var installed = new FrameworkFolder(Installed);
-        using var copy = new FrameworkFolder(_folder);
-        var stubs = new HookStubs(installed.Read(HookedMethod.CoreFile));
-        stubs.FixHashSeeds();
-        foreach (IGrouping<string, HookedMethod> methods in HookedMethod.All.GroupBy(static method => method.File))
+        using var installed = new FrameworkFolder(source);
+        using var copy = new FrameworkFolder(target);
+        Dictionary<string, ModuleDefinition> modules = _patched.ToDictionary(static file => file, installed.Read);
+        HookStubs.FixHashSeeds(modules[HookedMethod.CoreFile]);
+        foreach ((string field, HookedMethod[] methods) in hooks)
         {
-            ModuleDefinition module = methods.Key == HookedMethod.CoreFile ? stubs.Core : installed.Read(methods.Key);
-            foreach (HookedMethod method in methods)
-            {
-                stubs.Insert(module, method);
-            }
-
-            copy.Replace(module, methods.Key);
+            var stubs = new HookStubs(modules[HookedMethod.CoreFile], field);
+            Array.ForEach(methods, method => stubs.Insert(modules[method.File], method));
         }
+
+        Array.ForEach(_patched, file => copy.Replace(modules[file], file));
     }
 }

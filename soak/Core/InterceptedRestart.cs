@@ -1,5 +1,5 @@
-// A project with the package SimGraph.Interception runs on a patched copy of .NET's core, and uses ASP.NET Core. Only the start of a
-// process can select these, so a command with --assembly starts itself again with the files of that project.
+// A project with the package SimGraph.Interception or SimGraph.Coyote runs on a patched copy of .NET's core, and may use ASP.NET Core. Only
+// the start of a process can select these, so a command with --assembly starts itself again with the files of that project.
 //
 // This code is compiled in every start of the tool, so it avoids LINQ.
 
@@ -28,7 +28,7 @@ internal static class InterceptedRestart
             return null;
         }
 
-        return AssemblyIn(args) is { } assembly && HostOptionsOf(assembly) is { Length: > 0 } options && !PatchedRuntime.IsLoaded
+        return AssemblyIn(args) is { } assembly && HostOptionsOf(assembly) is { Length: > 0 } options && !PatchedRuntime.IsCopy
             ? Run(["exec", .. options, ChildTool.EntryAssembly, .. args]) : null;
     }
 

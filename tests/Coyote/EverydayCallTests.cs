@@ -1,4 +1,6 @@
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
+using Microsoft.Extensions.Hosting;
 using SimGraph.Coyote;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
@@ -6,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.CoyotePackage;
 
-/// <summary>Correct code that uses the tasks, locks and channels of .NET holds, although Coyote itself does not control them.</summary>
+/// <summary>Correct code that uses the tasks, locks and channels of .NET holds, also in libraries that are not rewritten.</summary>
 public sealed class EverydayCallTests
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
@@ -168,6 +170,51 @@ public sealed class EverydayCallTests
         await signal.Task;
     });
 
+    [Fact]
+    public void Every_form_of_await_works() => Holds(static async _ =>
+    {
+        static async IAsyncEnumerable<int> CountAsync()
+        {
+            await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+            yield return await PooledAsync().Preserve();
+        }
+
+        [AsyncMethodBuilder(typeof(PoolingAsyncValueTaskMethodBuilder<>))]
+        static async ValueTask<int> PooledAsync() => await Task.Run(static () => 1).ConfigureAwait(false);
+        await using ConfiguredAsyncDisposable stream = new MemoryStream().ConfigureAwait(false);
+        DayOfWeek day = default;
+        await foreach (int item in CountAsync().ConfigureAwait(false))
+        {
+            await foreach (Task<int> ended in Task.WhenEach(Task.Run(() => item)))
+            {
+                Interlocked.Exchange(ref day, (DayOfWeek)await ended);
+            }
+        }
+
+        Assert.Equal(DayOfWeek.Monday, day);
+    });
+
+    [Fact]
+    public void A_scheduler_of_the_code_keeps_its_promise() => Holds(static async _ =>
+    {
+        var exclusive = new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+        int count = 0;
+#pragma warning disable xUnit1051 // The factory has the token.
+        await Task.WhenAll(exclusive.StartNew(() => count++), exclusive.StartNew(() => count++));
+#pragma warning restore xUnit1051
+        Assert.Equal(2, count);
+    });
+
+    [Fact]
+    public void A_background_service_starts_and_stops() => Holds(static async _ =>
+    {
+        using var worker = new Worker();
+        await worker.StartAsync(default);
+        await Task.Delay(2.5 * Hour, TimeProvider.System, default);
+        await worker.StopAsync(default);
+        Assert.Equal(2, worker.Rounds);
+    });
+
     private static void Holds(Func<IPlatform, Task> scenario) => CoyoteTest.Run(scenario, Failures.Few);
 
     private static async Task<Exception?> FailureOfAsync(Task task)
@@ -180,6 +227,20 @@ public sealed class EverydayCallTests
         catch (Exception exception) when (exception is OperationCanceledException or TimeoutException)
         {
             return exception;
+        }
+    }
+
+    private sealed class Worker : BackgroundService
+    {
+        internal int Rounds { get; private set; }
+
+        protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+        {
+            using var timer = new PeriodicTimer(Hour);
+            while (await timer.WaitForNextTickAsync(stoppingToken))
+            {
+                Rounds++;
+            }
         }
     }
 }

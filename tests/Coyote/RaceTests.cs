@@ -115,6 +115,13 @@ public sealed class RaceTests
     }
 
     [Fact]
+    public void An_exception_before_the_first_await_must_be_observed_too()
+    {
+        static async Task FailAsync() => await Task.FromResult(new List<int>()[0]);
+        Assert.Contains("Nothing awaits", Failures.Of(static _ => Task.FromResult(FailAsync())), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_test_that_never_ends_fails() => Assert.Contains("did not end within 1000 steps", Failures.Of(static async platform =>
     {
         while (true)

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using SimGraph.Coyote;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
@@ -10,32 +9,19 @@ namespace SimGraph.Tests.CoyotePackage;
 /// <summary>What a test says about its schedules, and whether a trace brings its failure back.</summary>
 public sealed class ReportTests
 {
-    private const string Replay = "SIMGRAPH_COYOTE_REPLAY";
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
     private static int[]? _table;
-    private static SemaphoreSlim? _places;
 
     [Fact]
-    public void A_wait_inside_a_library_is_reported_with_its_line()
+    public void A_wait_for_a_thread_outside_the_test_is_reported_with_its_line()
     {
-        string report = Failures.Of(static async platform =>
+        object gate = new();
+        lock (gate)
         {
-            (object? gate, string? value, int made) = (null, null, 0);
-            string Get() => LazyInitializer.EnsureInitialized(ref value, ref gate, () => $"{made++}");
-            await Task.WhenAll(Task.Run(Get), Task.Run(Get));
-        });
-        Assert.Matches($"(?s)The schedule hangs.*{Failures.Above(3).Replace(":", ":line ", StringComparison.Ordinal)}", report);
-    }
-
-    [Fact]
-    public void A_refusal_lists_the_calls_that_no_schedule_has_reached()
-    {
-        string report = Failures.Of(static async _ =>
-        {
-            await Task.Delay(1);
-            Assert.NotEqual(Guid.Empty, Guid.NewGuid());
-        });
-        Assert.Contains($"Guid.NewGuid at {Failures.Above(2)}: use IPlatform.Random", report, StringComparison.Ordinal);
+            string report = Failures.Of(_ => Task.FromResult(Monitor.TryEnter(gate, Timeout.Infinite)));
+            string place = Failures.Above(1).Replace(":", ":line ", StringComparison.Ordinal);
+            Assert.Matches($"(?s)The schedule hangs.*simgraph test.*{place}", report);
+        }
     }
 
     [Fact]
@@ -50,10 +36,6 @@ public sealed class ReportTests
         });
         Assert.Matches($@"(?s){Failures.Above(3)} +reads count.*   \.\.\..*writes count", report);
     }
-
-    [Fact]
-    public void A_static_semaphore_is_refused() =>
-        Assert.Contains("in a static field", Failures.Of(static _ => (_places ??= new(2)).WaitAsync()), StringComparison.Ordinal);
 
     [Fact]
     public void A_periodic_timer_must_be_disposed()
@@ -82,13 +64,14 @@ public sealed class ReportTests
         {
             _table ??= [1, 2, 3];
             var queue = new ConcurrentQueue<int>(_table[..2]);
-            void Take() => Assert.True(queue.IsEmpty || queue.TryDequeue(out _));
+            bool isHarmless = Random.Shared.Next(4) > 0;
+            void Take() => Assert.True(queue.IsEmpty || queue.TryDequeue(out _) || isHarmless);
             await Task.WhenAll(Task.Run(Take), Task.Run(Take), Task.Run(Take));
-        });
-        if (Environment.GetEnvironmentVariable(Replay) is null)
+        }, schedules: 500);
+        if (Environment.GetEnvironmentVariable(Failures.Replay) is null)
         {
             Assert.DoesNotContain("on schedule 1 ", report, StringComparison.Ordinal);
-            await RunAgainAsync(Replay, report.Split("simgraph repro \"")[1].Split('"')[0]);
+            await Failures.RunAgainAsync(Failures.Replay, report.Split("simgraph repro \"")[1].Split('"')[0]);
         }
     }
 
@@ -99,23 +82,8 @@ public sealed class ReportTests
         CoyoteTest.Run(static async platform => await Task.Run(static () => Hour.Ticks), Failures.Few);
         if (Environment.GetEnvironmentVariable("SIMGRAPH_COYOTE_SEED") is null)
         {
-            string output = await RunAgainAsync("SIMGRAPH_COYOTE_SEED", "1");
+            string output = await Failures.RunAgainAsync("SIMGRAPH_COYOTE_SEED", "1");
             Assert.Contains("No two threads ever ran concurrently", output, StringComparison.Ordinal);
         }
-    }
-
-    /// <summary>Runs the current test in a new process, where it must pass, and returns the output.</summary>
-    private static async Task<string> RunAgainAsync(string variable, string value)
-    {
-        string method = $"{typeof(ReportTests).FullName}.{TestContext.Current.TestMethod!.MethodName}";
-        using Process process = Process.Start(new ProcessStartInfo("dotnet", [typeof(ReportTests).Assembly.Location, "-method", method])
-        {
-            Environment = { [variable] = value },
-            RedirectStandardOutput = true,
-        })!;
-        string output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(process.ExitCode == 0 && output.Contains("Total: 1,", StringComparison.Ordinal), output);
-        return output;
     }
 }

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Net.Sockets;
 using Microsoft.Coyote.Rewriting;
 using SimGraph.Coyote;
 using SimGraph.Runtime;
@@ -10,6 +12,9 @@ using Xunit;
 namespace SimGraph.Tests.CoyotePackage;
 
 /// <summary>How a test reaches the rewritten copy of its function, and what is refused there.</summary>
+/// <remarks>A simulation here waits for a Coyote test, which must not have to wait for those of other classes.</remarks>
+[Collection(typeof(RewrittenCopyTests))]
+[CollectionDefinition(DisableParallelization = true)]
 public sealed class RewrittenCopyTests(ITestOutputHelper output)
 {
     [Fact]
@@ -42,28 +47,34 @@ public sealed class RewrittenCopyTests(ITestOutputHelper output)
         Assert.Contains("captures 'known'", refusal.Message, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public void A_call_is_refused_only_if_a_schedule_reaches_it()
+    [Theory]
+    [InlineData("a real socket")]
+    [InlineData("another process")]
+    [InlineData("Thread.Interrupt")]
+    [InlineData("ThreadPool.RegisterWaitForSingleObject")]
+    public void A_call_is_refused_only_if_a_schedule_reaches_it(string subject)
     {
-        static Task WaitAsync(bool isReal) => isReal ? Task.Delay(1) : Task.CompletedTask;
-        string place = Failures.Above(1);
-        CoyoteTest.Run(static _ => WaitAsync(isReal: false), Failures.Few);
-        Assert.Matches($@"cannot control .*Task\.Delay .*{place}.*DelayAsync", Failures.Of(static _ => WaitAsync(isReal: true)));
+        static object? Use(string subject) => subject switch
+        {
+            "a real socket" => new Socket(SocketType.Stream, ProtocolType.Tcp),
+            "another process" => Process.Start("dotnet", "--version"),
+            "Thread.Interrupt" => Record.Exception(Thread.CurrentThread.Interrupt),
+            "nothing" => null,
+            _ => ThreadPool.RegisterWaitForSingleObject(new AutoResetEvent(false), static (_, _) => { }, null, 1, executeOnlyOnce: true),
+        };
+        CoyoteTest.Run(static _ => Task.FromResult(Use("nothing")), Failures.Few);
+        string report = Failures.Of(_ => Task.FromResult(Use(subject)));
+        Assert.Matches($@"(?s)cannot control {subject}\..*`simgraph test`.*{nameof(RewrittenCopyTests)}\.cs:line", report);
+        Assert.DoesNotContain(subject == "a real socket" ? "process" : "socket", report.Split("   at ")[0], StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Code_that_would_crash_when_rewritten_is_refused()
+    public void The_package_does_not_change_how_simulations_run()
     {
-        string report = Failures.Of(static async _ => await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding));
-        Assert.Matches($"cannot control .*ConfigureAwait .*{Failures.Above(1)}.*plain await", report);
-    }
-
-    [Fact]
-    public void A_task_of_a_library_that_is_not_rewritten_is_refused()
-    {
-        string report = Failures.Of(static async _ => await Assert.ThrowsAsync<IOException>(static () => new TaskCompletionSource().Task));
-        Assert.Contains("<CoyoteAssembly", report, StringComparison.Ordinal);
-        Assert.Contains(Failures.Above(2).Replace(":", ":line ", StringComparison.Ordinal), report, StringComparison.Ordinal);
+        DateTime seen = default;
+        DateTime before = DateTime.UtcNow;
+        new World(new WorldOptions { Seed = 1 }).Run((_, _) => Task.FromResult(seen = DateTime.UtcNow));
+        Assert.InRange(seen, before - TimeSpan.FromDays(1), before + TimeSpan.FromDays(1));
     }
 
     [Fact]

@@ -1,39 +1,25 @@
-using System.Text.RegularExpressions;
+using System.Globalization;
 using SimGraph.Coyote.Hooks;
+using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Engine;
 
 /// <summary>Rewords Coyote's report for a user, who has neither its command nor its options, and adds the last steps.</summary>
-internal static partial class BugReport
+internal static class BugReport
 {
     private const string Workaround = " As a workaround, ";
-    private const string Advice = "Coyote controls only the tasks of rewritten assemblies. Use the platform instead, or let the "
-        + "build rewrite that library: <CoyoteAssembly Include=\"Library.dll\" />.";
-
-    // It differs from process to process.
-    [GeneratedRegex("task '[0-9]+'")]
-    private static partial Regex TaskNumber { get; }
 
     internal static string Of(string bug, int stepLimit)
     {
         List<string> lines = [.. $"{bug}\n{StepLog.FailedStack}".ReplaceLineEndings("\n").Split('\n').Where(IsOfUser)];
-        if (lines[0].StartsWith("Coyote cannot control ", StringComparison.Ordinal))
+        if (lines[0].StartsWith("Potential deadlock or hang", StringComparison.Ordinal))
         {
-            lines.Add("All refused calls in the rewritten assemblies, which matter only if a Coyote test reaches them:");
-            string folder = Path.GetDirectoryName(typeof(BugReport).Assembly.Location)!;
-            lines.AddRange(File.ReadAllLines(Path.Join(folder, "refused.txt")).Select(static call => $"   {call}"));
-        }
-        else if (lines[0].StartsWith("Accessing 'SemaphoreSlim(", StringComparison.Ordinal))
-        {
-            lines[0] = "Coyote cannot use a SemaphoreSlim of an earlier schedule, such as one in a static field. Create it in the test.";
-        }
-        else if (lines[0].StartsWith("Potential deadlock or hang", StringComparison.Ordinal))
-        {
-            lines[0] = $"The schedule hangs: a thread has taken no step for a minute, since {StepLog.LastPlace ?? "the start"}.";
+            lines[0] = $"The schedule hangs: a thread has taken no step for a minute, since {StepLog.LastPlace ?? "the start"}. "
+                + $"Coyote cannot control a wait for input or for another process. {Refusal.Advice}";
         }
         else if (lines[0].IndexOf(Workaround, StringComparison.Ordinal) is >= 0 and int end)
         {
-            lines[0] = $"{TaskNumber.Replace(lines[0][..end], "a task")} {Advice}";
+            lines[0] = $"{lines[0][..end]} {Refusal.Advice}";
         }
         else if (lines[0].StartsWith("Deadlock detected.", StringComparison.Ordinal))
         {
@@ -42,7 +28,15 @@ internal static partial class BugReport
         else if (lines[0].Contains($"{nameof(TestEnds)} detected ", StringComparison.Ordinal))
         {
             lines[0] = $"The test did not end within {stepLimit} steps: a liveness bug, or it needs a higher StepLimit. "
-                + "Virtual time advances only when all tasks wait.";
+                + "The platform's timers fire only when all tasks wait.";
+        }
+
+        if (Schedule.Latest?.Time.Stalled is { Ticks: > 0 } stalled)
+        {
+            lines.Add(string.Create(
+                CultureInfo.InvariantCulture,
+                $"In this schedule, timers overtake running work by {stalled.TotalMilliseconds} ms, as on a busy machine. "
+                + $"{nameof(CoyoteTestOptions)}.{nameof(CoyoteTestOptions.LongestStall)} limits that."));
         }
 
         if (StepLog.Describe() is [_, ..] steps)
@@ -57,5 +51,6 @@ internal static partial class BugReport
     // Frames without a source line are those of .NET, of Coyote and of other packages.
     private static bool IsOfUser(string line) => line.Length > 0 && !line.StartsWith("--- End of stack", StringComparison.Ordinal)
         && (!line.StartsWith("   at ", StringComparison.Ordinal)
-            || (line.Contains(":line ", StringComparison.Ordinal) && !line.StartsWith("   at SimGraph.Coyote.", StringComparison.Ordinal)));
+            || (line.Contains(":line ", StringComparison.Ordinal) && !line.StartsWith("   at SimGraph.Coyote.", StringComparison.Ordinal)
+                && !line.StartsWith("   at SimGraph.Simulation.Kernel.", StringComparison.Ordinal)));
 }

@@ -1,6 +1,5 @@
-// One schedule of a user's test. Virtual time stands still while any task can run, as in the simulator: otherwise every time limit could
-// expire at once, and correct code would fail. When all tasks wait, the earliest timers fire, each as a task of its own. So work that is
-// due at the same moment races.
+// One schedule of a user's test. When all tasks wait, the earliest timers fire, each as a task of its own. So work that is due at the same
+// moment races. ScheduleTime says when timers may fire sooner.
 
 using System.Reflection;
 using Microsoft.Coyote.Runtime;
@@ -21,13 +20,16 @@ internal sealed class PlatformScenario
     /// <summary>Explores a test. The signature has only types that the original and the rewritten copy of this assembly share.</summary>
     /// <returns>The seed and the report of a failure, or null and the summary of a pass.</returns>
     internal static (uint? FailedSeed, bool IsLiveness, string Text) Explore(
-        Delegate scenario, Assembly program, string method, string name, int schedules, int steps)
+        Delegate scenario, Assembly program, string method, string name, int schedules, int steps, TimeSpan longestStall)
     {
+        var options = new CoyoteTestOptions { StepLimit = steps, LongestStall = longestStall };
+        var seeds = new ScheduleSeeds(method, CoyoteReplay.Current?.Asked.Trace);
         var limits = new CoyoteLimits { UnfairSteps = (uint)steps / 5, PromiseSteps = (uint)steps, Steps = 2 * (uint)steps };
         var search = new ScheduleSearch(
-            program, method, name, () => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario), limits)
+            program, method, name, () => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario, seeds.Next(), options), limits)
         {
             Explain = bug => BugReport.Of(bug, steps),
+            Seeds = seeds,
             WarmsUpReplays = true,
         };
         CoyoteOutcome outcome = Run(search, (uint)schedules);
@@ -42,15 +44,10 @@ internal sealed class PlatformScenario
     {
         using var hangs = new HangWatch();
         StepLog.HasOverlapped = false;
-        PoolWork.IsCaught = true;
-        try
-        {
-            return search.Run(schedules);
-        }
-        finally
-        {
-            PoolWork.IsCaught = false;
-        }
+
+        // Its first call measures the speed of the clock, which would take virtual time in one schedule only.
+        _ = Thread.GetCurrentProcessorId();
+        return search.Run(schedules);
     }
 
     private static string SummaryOf(CoyoteOutcome outcome) => outcome switch
@@ -63,13 +60,12 @@ internal sealed class PlatformScenario
                 : "No two threads ever ran concurrently, so no race on memory was tested: start the work with Task.Run."),
     };
 
-    private async Task RunAsync(Func<IPlatform, Task> scenario)
+    private async Task RunAsync(Func<IPlatform, Task> scenario, ulong? seed, CoyoteTestOptions options)
     {
-        StepLog.Begin();
-        CollectionCalls.Begin();
+        var schedule = Schedule.Begin(_clock, seed, options);
         var platform = new CoyotePlatform("localhost", _clock, new CoyoteNetwork(), new CoyoteSockets());
         Promise.Make<TestEnds>();
-        var time = Task.Run(AdvanceTime);
+        var time = Task.Run(() => AdvanceTime(schedule));
         await scenario(platform);
         (string? unfinished, int steps) = (StepLog.FirstUnfinishedStart(), StepLog.Count);
         Specification.Assert(
@@ -81,7 +77,7 @@ internal sealed class PlatformScenario
 
         // A task that has only signalled the test, and takes no further step, does no harm.
         Specification.Assert(
-            unfinished is null || StepLog.Count == steps,
+            unfinished is null || (StepLog.Count == steps && (schedule.Waits.Sleepers == 0 || StepLog.FirstUnfinishedStart() is null)),
             "The task of Task.Run at {0} still runs at the end of the test. Await it.", unfinished);
         string? timer = _clock.PeriodicTimerPlace;
         Specification.Assert(timer is null, "The periodic timer from {0} is still set at the end of the test. Dispose it.", timer);
@@ -100,19 +96,19 @@ internal sealed class PlatformScenario
         Specification.Assert(problem is null, "{0}", problem);
     }
 
-    private void AdvanceTime()
+    private void AdvanceTime(Schedule schedule)
     {
-        object runtime = CoyoteInternals.RuntimeOfThread!;
         object self = CoyoteInternals.OperationOfThread!;
+        bool IsBusy() => CoyoteInternals.CanAnotherRun(schedule.Runtime, self);
         while (true)
         {
-            Operation.PauseUntil(() => _hasEnded || (_clock.HasTimers && !CoyoteInternals.CanAnotherRun(runtime, self)));
-            if (_hasEnded)
+            Operation.PauseUntil(() => _hasEnded || (_clock.HasTimers && (!IsBusy() || schedule.Time.MayOvertake)));
+            if (_hasEnded || !schedule.IsRunning)
             {
                 return;
             }
 
-            foreach (Action callback in _clock.AdvanceToEarliest())
+            foreach (Action callback in schedule.Time.Advance(isOvertaking: IsBusy()))
             {
                 _ = Task.Run(() => Fire(callback));
             }

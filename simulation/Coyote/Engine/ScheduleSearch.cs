@@ -37,6 +37,9 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
     /// <summary>Whether the scenario may fill static caches, so that its first schedules in a process differ from later ones.</summary>
     internal bool WarmsUpReplays { get; init; }
 
+    /// <summary>The seeds that the scenario draws, one for each schedule. Null if all its choices are Coyote's.</summary>
+    internal ScheduleSeeds? Seeds { get; init; }
+
     /// <summary>Runs the scenario until a schedule fails or all have run, or else serves a replay or a soak session.</summary>
     /// <param name="schedules">The number of schedules, before the factor is applied.</param>
     internal CoyoteOutcome Run(uint schedules)
@@ -59,7 +62,11 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
     }
 
     /// <summary>Replays the schedule of a trace.</summary>
-    internal CoyoteOutcome Replay(string trace) => RunEngine(Strict().WithReproducibleTrace(trace), session: null);
+    internal CoyoteOutcome Replay(string trace)
+    {
+        Seeds?.BeginReplay(trace);
+        return RunEngine(Strict().WithReproducibleTrace(trace), session: null);
+    }
 
     private static uint ReadSetting(string name, uint otherwise, uint least) => CoyoteTrace.Setting(name) switch
     {
@@ -102,6 +109,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             Configuration configuration = Strict()
                 .WithTestingIterations(Math.Min((uint)Limits.SchedulesPerEngine, wanted - made))
                 .WithRandomGeneratorSeed(unchecked(seed + made));
+            Seeds?.BeginSearch(unchecked(seed + made));
             outcome = outcome.Then(RunEngine(configuration, session));
             if (session?.CheckTimeIsUp() == true)
             {
@@ -146,7 +154,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             LongestSteps = Math.Max(report.MaxExploredFairSteps, report.MaxExploredUnfairSteps),
             Unfinished = report.MaxFairStepsHitInFairTests + report.MaxUnfairStepsHitInUnfairTests,
             Bug = failed ? Explain(report.BugReports.First()) : null,
-            Trace = failed ? engine.ReproducibleTrace : null,
+            Trace = failed ? Seeds?.AddTo(engine.ReproducibleTrace) ?? engine.ReproducibleTrace : null,
         };
     }
 }

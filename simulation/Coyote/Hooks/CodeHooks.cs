@@ -1,6 +1,7 @@
 using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
-using Microsoft.Coyote.Specifications;
+using SimGraph.Coyote.Hooks.Patched;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Hooks;
 
@@ -8,9 +9,6 @@ namespace SimGraph.Coyote.Hooks;
 [SkipRewriting("It is a part of the scheduler.")]
 internal static class CodeHooks
 {
-    [ThreadStatic]
-    private static int _initializers;
-
     public static void Read(string memory, string place) => Access(StepKind.Read, memory, place);
 
     public static void Write(string memory, string place) => Access(StepKind.Write, memory, place);
@@ -19,59 +17,131 @@ internal static class CodeHooks
 
     public static void ChangeCollection(object? collection, string method, string place) => Call(collection, isWrite: true, method, place);
 
-    /// <summary>Coyote has a scheduling point here already.</summary>
-    public static void Lock(string action, string place)
+    /// <summary>Precedes the call of a lock, an atomic operation or another object that is made for threads.</summary>
+    public static void Synchronize(string action, string place)
     {
-        StepLog.Add(StepKind.Wait, action, place);
-        StepLog.Approach();
+        if (IsFormer())
+        {
+            // Coyote's model has the scheduling point.
+            StepLog.Add(StepKind.Wait, action, place);
+        }
+        else if (ScheduleThread.Current is { } thread)
+        {
+            Access(StepKind.Wait, action, place);
+            thread.Schedule.Threads.JoinEnded();
+            thread.IsCalledByUser = true;
+        }
+    }
+
+    /// <summary>A scheduling point that the report does not show, and that traces without a seed do not have.</summary>
+    public static void Switch()
+    {
+        if (!IsFormer())
+        {
+            Interleave();
+        }
     }
 
     public static void Await(string stateMachine, string place) => StepLog.AddAwait(stateMachine, place);
 
-    public static void Started(object task, string place) => StepLog.AddStart((Task)task, place);
+    public static void Started(object task, string place)
+    {
+        StepLog.AddStart((Task)task, place);
+        Switch();
+    }
 
-    public static void Refuse(string message) => Specification.Assert(false, "{0}", message);
+    /// <summary>Receives each task that rewritten code gets, so that the end of the test finds the forgotten ones.</summary>
+    public static void Track(object? result)
+    {
+        if (ScheduleThread.Current is { Schedule.IsRunning: true } thread)
+        {
+            using ScheduleThread.Scope scheduler = thread.EnterScheduler();
+            if ((result as Task ?? RuntimeMembers.Read(result, "_obj")) is Task { IsCompletedSuccessfully: false } task)
+            {
+                CoyoteInternals.RegisterKnownControlledTask(thread.Schedule.Runtime, task);
+            }
+        }
+    }
+
+    public static void Refuse(string subject)
+    {
+        if (ScheduleThread.Current is not null)
+        {
+            Refusal.Of(subject);
+        }
+    }
+
+    /// <summary>Begins a handler, which must not swallow the exception that ends the threads of a schedule.</summary>
+    public static void Catch() => ScheduleThread.Current?.Schedule.ThrowIfEnded();
+
+    /// <inheritdoc cref="Schedule.IsFormer" />
+    public static bool IsFormer() => ScheduleThread.Current is { Schedule.IsFormer: true };
+
+    /// <summary>Filters the argument of <c>ConfigureAwait</c>. Coyote's models see only continuations that return to its context.</summary>
+    public static bool KeepsContext(bool asked) => asked || IsFormer();
 
     public static void EnterInitializer()
     {
-        _initializers++;
+        ScheduleThread.Current?.Initializers += 1;
         SchedulingPoint.Suppress();
     }
 
     public static void LeaveInitializer()
     {
         SchedulingPoint.Resume();
-        _initializers--;
+        ScheduleThread.Current?.Initializers -= 1;
     }
-
-    public static T[] ToArray<T>(ReadOnlySpan<T> items) => items.ToArray();
 
     /// <summary>A scheduling point that the report does not show.</summary>
     internal static void Interleave()
     {
-        if (_initializers == 0 && StepLog.IsOfThisThread)
+        if (CanSwitch())
         {
             SchedulingPoint.Interleave();
         }
     }
 
+    private static bool CanSwitch()
+    {
+        if (ScheduleThread.Current is { } thread)
+        {
+            return !thread.IsInScheduler && !thread.IsAtomic && thread.Schedule.IsRunning;
+        }
+
+        // Coyote's runtime flows to the callbacks that a test has registered, but not to finalizers.
+        if (Schedule.Latest is { IsRunning: true } schedule && schedule.Runtime == CoyoteInternals.RuntimeOfContext)
+        {
+            Refusal.Of("a thread outside the test that calls its code");
+        }
+
+        return false;
+    }
+
     private static void Call(object? target, bool isWrite, string method, string place)
     {
-        if (_initializers == 0 && CollectionCalls.CollectionOf(target) is { } collection && StepLog.IsOfThisThread)
+        if (CollectionCalls.CollectionOf(target) is { } collection && CanSwitch())
         {
             StepLog.Approach();
             CollectionCalls.Interleave(collection, isWrite, method, place);
             StepLog.Add(isWrite ? StepKind.Write : StepKind.Read, $"a {collection.GetType().Name.Split('`')[0]}", place);
         }
+        else if (target?.GetType().Namespace == "System.Collections.Concurrent")
+        {
+            Switch();
+        }
     }
 
     private static void Access(StepKind kind, string memory, string place)
     {
-        if (_initializers == 0 && StepLog.IsOfThisThread)
+        if (CanSwitch())
         {
             StepLog.Approach();
             SchedulingPoint.Interleave();
             StepLog.Add(kind, memory, place);
+            if (kind == StepKind.Write)
+            {
+                ScheduleThread.Current!.Yields = 0;
+            }
         }
     }
 }

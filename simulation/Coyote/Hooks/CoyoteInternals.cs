@@ -13,11 +13,10 @@ internal static class CoyoteInternals
 {
     private const string Runtime = "Microsoft.Coyote.Runtime.CoyoteRuntime, Microsoft.Coyote";
     private const string Operation = "Microsoft.Coyote.Runtime.ControlledOperation, Microsoft.Coyote";
+    private const BindingFlags Members = BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
     // An accessor cannot return a value of an internal type.
     private static readonly FieldInfo OperationsByThreadName = FieldOf("ControlledThreads");
-    private static readonly FieldInfo Status = FieldOf("<ExecutionStatus>k__BackingField");
-    private static readonly object Running = Enum.Parse(Status.FieldType, "Running");
     private static readonly FieldInfo Operations = FieldOf("OperationMap");
     private static readonly FieldInfo Tasks = FieldOf("ControlledTasks");
     private static readonly FieldInfo ThreadRuntime = FieldOf("ThreadLocalRuntime");
@@ -26,10 +25,18 @@ internal static class CoyoteInternals
     private static readonly MethodInfo CreateOperation = MethodOf("CreateControlledOperation");
     private static readonly MethodInfo CreateThread = MethodOf("CreateControlledThread");
     private static readonly MethodInfo StartThread = MethodOf("StartControlledThread");
-    private static readonly Func<object, bool> IsEnabled = CompileIsEnabled();
+    private static readonly FieldInfo Group = Type.GetType(Operation, throwOnError: true)!.GetField("Group", Members)!;
+    private static readonly PropertyInfo ContextRuntime = Type.GetType(Runtime, throwOnError: true)!.GetProperty("Current", Members)!;
+    private static readonly Func<object, bool> IsEnabled = CompileTest(Operation, "Status", "Enabled");
+    private static readonly Func<object, bool> HasRunningStatus = CompileTest(Runtime, "<ExecutionStatus>k__BackingField", "Running");
 
     /// <summary>Null on a thread that Coyote does not control.</summary>
     internal static object? RuntimeOfThread => ThreadRuntime.GetValue(null);
+
+    /// <summary>Also flows to threads that Coyote does not control.</summary>
+    internal static object RuntimeOfContext => ContextRuntime.GetValue(null)!;
+
+    internal static bool HoldsRuntimeLock => IsSynchronized(null);
 
     internal static object? OperationOfThread => ThreadOperation.GetValue(null);
 
@@ -49,12 +56,18 @@ internal static class CoyoteInternals
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     internal static extern void RegisterKnownControlledTask([UnsafeAccessorType(Runtime)] object runtime, Task task);
 
-    /// <summary>Adds an operation, and takes no step.</summary>
-    internal static void StartOperation(object runtime, Action body)
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "RuntimeLock")]
+    internal static extern ref object LockOf([UnsafeAccessorType(Runtime)] object runtime);
+
+    /// <summary>Whether the code under test has called <c>SchedulingPoint.Suppress</c>.</summary>
+    internal static bool IsSuppressed(object runtime) => SuppressionsOf(runtime) > 0;
+
+    /// <summary>Adds an operation, and takes no step. A continuation joins the group of the calling operation.</summary>
+    internal static void StartOperation(object runtime, Delegate body, bool isContinuation)
     {
         object? Call(MethodInfo method, params object?[] arguments) =>
             method.Invoke(runtime, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null);
-        object? operation = Call(CreateOperation, [null]);
+        object? operation = Call(CreateOperation, [isContinuation ? Group.GetValue(OperationOfThread) : null]);
         Call(StartThread, Call(CreateThread, operation, body, null, null, 0), operation, null);
     }
 
@@ -62,7 +75,7 @@ internal static class CoyoteInternals
     internal static Thread? RunningThreadOf(object runtime) =>
         IsRunning(runtime) && Scheduled.GetValue(runtime) is { } operation ? ThreadsOf(runtime).GetValueOrDefault(IdOf(operation)) : null;
 
-    internal static bool IsRunning(object runtime) => Running.Equals(Status.GetValue(runtime));
+    internal static bool IsRunning(object runtime) => HasRunningStatus(runtime);
 
     internal static Task[] TasksOf(object runtime) => [.. ((IDictionary)Tasks.GetValue(runtime)!).Keys.Cast<Task>()];
 
@@ -83,7 +96,7 @@ internal static class CoyoteInternals
     internal static void Register(object runtime, object operation, Thread thread)
     {
         ThreadsOf(runtime)[IdOf(operation)] = thread;
-        ((IDictionary)OperationsByThreadName.GetValue(runtime)!)[thread.Name!] = operation;
+        ((IDictionary)OperationsByThreadName.GetValue(runtime)!)[thread.Name ?? string.Empty] = operation;
     }
 
     /// <summary>Coyote can use an operation again, and must then not interrupt its former thread.</summary>
@@ -93,13 +106,19 @@ internal static class CoyoteInternals
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "ThreadPool")]
     private static extern ref ConcurrentDictionary<ulong, Thread> ThreadsOf([UnsafeAccessorType(Runtime)] object runtime);
 
-    // It is called for each operation at each step, which is too often for reflection.
-    private static Func<object, bool> CompileIsEnabled()
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "ScheduleSuppressionCount")]
+    private static extern ref uint SuppressionsOf([UnsafeAccessorType(Runtime)] object runtime);
+
+    [UnsafeAccessor(UnsafeAccessorKind.StaticMethod, Name = "get_IsExecutionSynchronized")]
+    private static extern bool IsSynchronized([UnsafeAccessorType(Runtime)] object? declaringType);
+
+    // Whether a field has a certain value of an internal enum. That is asked at each step, which is too often for reflection.
+    private static Func<object, bool> CompileTest(string type, string field, string value)
     {
-        ParameterExpression operation = Expression.Parameter(typeof(object));
-        MemberExpression status = Expression.Field(Expression.Convert(operation, Type.GetType(Operation, throwOnError: true)!), "Status");
+        ParameterExpression owner = Expression.Parameter(typeof(object));
+        MemberExpression status = Expression.Field(Expression.Convert(owner, Type.GetType(type, throwOnError: true)!), field);
         return Expression.Lambda<Func<object, bool>>(
-            Expression.Equal(status, Expression.Constant(Enum.Parse(status.Type, "Enabled"))), operation).Compile();
+            Expression.Equal(status, Expression.Constant(Enum.Parse(status.Type, value))), owner).Compile();
     }
 
     private static MethodInfo MethodOf(string name) =>
@@ -107,6 +126,5 @@ internal static class CoyoteInternals
             ?? throw new MissingMethodException(Runtime, name);
 
     private static FieldInfo FieldOf(string name) =>
-        Type.GetType(Runtime, throwOnError: true)!.GetField(name, BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static)
-            ?? throw new MissingFieldException(Runtime, name);
+        Type.GetType(Runtime, throwOnError: true)!.GetField(name, Members) ?? throw new MissingFieldException(Runtime, name);
 }

@@ -1,10 +1,11 @@
-// If the running thread waits inside code that is not rewritten, Coyote lets no other thread run, and so the wait never ends. Coyote
-// notices that only after minutes, and cannot say where. The watch interrupts the thread, which then fails the schedule with its own stack.
+// If the running thread waits for one outside the schedule, Coyote lets no other thread run, and so the wait may never end. Coyote notices
+// that only after minutes, and cannot say where. The watch interrupts the thread, which then fails the schedule with its own stack.
 
 using System.Diagnostics;
 using System.Runtime.ExceptionServices;
 using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Specifications;
+using SimGraph.Coyote.Hooks.Patched;
 using ThreadState = System.Threading.ThreadState;
 
 namespace SimGraph.Coyote.Hooks;
@@ -15,9 +16,8 @@ internal sealed class HangWatch : IDisposable
 {
     private const int Samples = 30;
     private const int SampleMilliseconds = 100;
-    private const string Report = "The schedule hangs: a thread has waited for 3 seconds inside code that is not rewritten, where Coyote "
-        + "cannot switch threads. That code may wait for I/O, or for a lock that it holds while it calls yours. Move the call out of the "
-        + "test, guard it with a lock of your own, or let the build rewrite its library: <CoyoteAssembly Include=\"Library.dll\" />.";
+    private const string Report = "The schedule hangs: for 3 seconds, a thread has waited for something outside the test, such as a lock "
+        + $"that another test holds. Coyote cannot control that. {Refusal.Advice}";
 
     private readonly ManualResetEventSlim _stop = new();
     private readonly Thread _watcher;
@@ -40,14 +40,15 @@ internal sealed class HangWatch : IDisposable
 
     private void Watch()
     {
-        int steps = -1;
+        (Schedule?, int?) steps = default;
         int blocked = 0;
         while (!_stop.Wait(SampleMilliseconds))
         {
-            Thread? running = StepLog.Runtime is { } runtime ? CoyoteInternals.RunningThreadOf(runtime) : null;
-            blocked = steps != PoolWork.Steps || running is null || Debugger.IsAttached ? 0
+            Schedule? schedule = Schedule.Latest;
+            Thread? running = schedule is null ? null : CoyoteInternals.RunningThreadOf(schedule.Runtime);
+            blocked = steps != (schedule, schedule?.Steps) || running is null || Debugger.IsAttached ? 0
                 : blocked + (running.ThreadState.HasFlag(ThreadState.WaitSleepJoin) ? 1 : 0);
-            steps = PoolWork.Steps;
+            steps = (schedule, schedule?.Steps);
             if (blocked == Samples)
             {
                 blocked = 0;

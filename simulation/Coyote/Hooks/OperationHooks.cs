@@ -8,6 +8,7 @@
 // build refuses another version. Coyote's options for ignoring locks or atomic operations would also save time, but races are found there.
 
 using Microsoft.Coyote.Rewriting;
+using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Hooks;
 
@@ -25,7 +26,7 @@ internal static class OperationHooks
         // whose logic is no Action.
         bool isDeferred = ReusesThreads && logic is Action && CoyoteInternals.IdOf(operation) != 0;
         CoyoteInternals.DeferredOf(operation) = isDeferred ? new DeferredOperation(body, runtime, operation) : null;
-        return isDeferred ? null : new Thread(body, stackSize);
+        return isDeferred ? null : logic is Delegate { Target: StartedThread started } ? started.Adopt(body) : new Thread(body, stackSize);
     }
 
     /// <summary>Lets the scheduled operation run.</summary>

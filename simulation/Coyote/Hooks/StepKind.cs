@@ -6,6 +6,6 @@ internal enum StepKind
     Read,
     Write,
 
-    /// <summary>It asks for a lock, or awaits something that has not ended.</summary>
+    /// <summary>It uses a lock or another object that is made for threads, or awaits something that has not ended.</summary>
     Wait,
 }

@@ -15,8 +15,7 @@ internal static class StepLog
     private static readonly Dictionary<string, string> Awaits = [];
     private static readonly List<(Task Task, string Place)> Starts = [];
 
-    /// <summary>Coyote's runtime of the latest schedule.</summary>
-    internal static object? Runtime { get; private set; }
+    private static Step _last;
 
     /// <summary>Whether two threads have been about to use memory or a lock at once, in any schedule since it was cleared.</summary>
     internal static bool HasOverlapped { get; set; }
@@ -24,26 +23,27 @@ internal static class StepLog
     internal static int Count => Steps.Count;
 
     /// <summary>The source line of the latest step, or null.</summary>
-    internal static string? LastPlace { get; private set; }
+    internal static string? LastPlace => _last.Place;
+
+    /// <summary>The source line of the latest step if that has set a timer, or null.</summary>
+    internal static string? TimerPlace => _last.Subject is "a timer" or "sets a timer" ? _last.Place : null;
 
     /// <summary>False for the threads of an ended schedule, which still run their finally blocks, and for finalizers.</summary>
-    internal static bool IsOfThisThread => CoyoteInternals.RuntimeOfThread is { } runtime && runtime == Runtime
-        && CoyoteInternals.IsRunning(runtime);
+    internal static bool IsOfThisThread => ScheduleThread.Current is { Schedule.IsRunning: true };
 
     /// <summary>The stack of the thread on which the schedule has failed. Coyote's own has no source lines.</summary>
     internal static string FailedStack { get; private set; } = string.Empty;
 
     /// <summary>Call it in the first operation of each schedule.</summary>
-    internal static void Begin()
+    internal static void Begin(object runtime)
     {
         Steps.Clear();
         Approaching.Clear();
         Awaits.Clear();
         Starts.Clear();
-        LastPlace = null;
+        _last = default;
         FailedStack = string.Empty;
-        Runtime = CoyoteInternals.RuntimeOfThread;
-        ((ICoyoteRuntime)Runtime!).OnFailure += static _ => FailedStack = new StackTrace(fNeedFileInfo: true).ToString();
+        ((ICoyoteRuntime)runtime).OnFailure += static _ => FailedStack = new StackTrace(fNeedFileInfo: true).ToString();
     }
 
     internal static void Add(StepKind kind, string subject, string place)
@@ -52,8 +52,7 @@ internal static class StepLog
         {
             ulong operation = CoyoteInternals.IdOf(CoyoteInternals.OperationOfThread!);
             Approaching.Remove(operation);
-            Steps.Enqueue(new Step(operation, kind, subject, place));
-            LastPlace = place;
+            Steps.Enqueue(_last = new Step(operation, kind, subject, place));
         }
     }
 

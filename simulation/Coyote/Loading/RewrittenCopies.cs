@@ -1,13 +1,15 @@
 using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Coyote.Engine;
+using SimGraph.Coyote.Hooks.Patched;
 using SimGraph.Simulation.Suites;
 
 namespace SimGraph.Coyote.Loading;
 
 /// <summary>
 /// Loads the rewritten copies of a test project's assemblies, and a second time each library that refers to one of them. All others, such
-/// as the test framework, are shared with the original code.
+/// as the test framework, are shared with the original code. A failed schedule can leave static state in any condition, such as a
+/// semaphore that stays taken. So the next test gets new copies, except of the engine, which has a context of its own.
 /// </summary>
 internal sealed class RewrittenCopies : AssemblyLoadContext
 {
@@ -16,18 +18,26 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
     private readonly AssemblyLoadContext _originals;
     private readonly string _output;
     private readonly string _folder;
+    private readonly RewrittenCopies? _engine;
+    private readonly HashSet<string> _ofEngine = [];
 
-    private RewrittenCopies(Assembly program)
+    private RewrittenCopies(Assembly program, RewrittenCopies? engine)
         : base("rewritten for Coyote")
     {
         _originals = GetLoadContext(program)!;
         _output = Path.GetDirectoryName(program.Location) ?? AppContext.BaseDirectory;
         _folder = Path.Join(_output, CoyoteTrace.CopiesFolder);
+        _engine = engine;
+        if (engine is null)
+        {
+            AddToEngine(typeof(RewrittenCopies).Assembly.GetName());
+        }
     }
 
     /// <summary>The caller holds the lock of <see cref="CoyoteTest"/>.</summary>
     internal static RewrittenCopies Of(Assembly program) =>
-        ByProgram.TryGetValue(program, out RewrittenCopies? known) ? known : ByProgram[program] = new RewrittenCopies(program);
+        ByProgram.TryGetValue(program, out RewrittenCopies? known) ? known
+            : ByProgram[program] = new RewrittenCopies(program, new RewrittenCopies(program, engine: null));
 
     /// <summary>Calls the copy of <see cref="PlatformScenario.Explore"/> with the copy of a function.</summary>
     internal (uint? FailedSeed, bool IsLiveness, string Text) Explore(Delegate scenario, TestIdentity test, CoyoteTestOptions options)
@@ -41,15 +51,31 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
                 + "SimGraph.Coyote in the test project, build it again, and look for the warning FINE006.");
         }
 
+        if (!PatchedCalls.IsAvailable)
+        {
+            throw new InvalidOperationException(
+                "Coyote needs the patched copy of .NET that the build lists in the deps.json of the test project, and this process runs "
+                + "without it. Build the project again, and look for the warning SIMGRAPH001.");
+        }
+
         var captured = new CapturedValues(this);
         object?[] arguments =
-            [captured.Copy(scenario, "the function"), test.Program, test.Method, test.Name, options.Schedules, options.StepLimit];
+        [
+            captured.Copy(scenario, "the function"), test.Program, test.Method, test.Name, options.Schedules, options.StepLimit,
+            options.LongestStall,
+        ];
         MethodInfo explore = CounterpartOf(typeof(PlatformScenario))
             .GetMethod(nameof(PlatformScenario.Explore), BindingFlags.NonPublic | BindingFlags.Static)!;
         using ContextualReflectionScope scope = EnterContextualReflection();
-        object result = explore.Invoke(null, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null)!;
+        var result = ((uint? FailedSeed, bool, string))explore.Invoke(
+            null, BindingFlags.DoNotWrapExceptions, binder: null, arguments, culture: null)!;
         captured.CopyBack();
-        return ((uint?, bool, string))result;
+        if (result.FailedSeed is not null)
+        {
+            ByProgram[test.Program] = new RewrittenCopies(test.Program, _engine);
+        }
+
+        return result;
     }
 
     /// <summary>The type as rewritten code knows it. That is the same type if it is shared.</summary>
@@ -64,6 +90,11 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
 
     protected override Assembly Load(AssemblyName assemblyName)
     {
+        if (_engine is not null && _engine._ofEngine.Contains(assemblyName.Name!))
+        {
+            return _engine.LoadFromAssemblyName(assemblyName);
+        }
+
         if (File.Exists(PathOf(assemblyName)))
         {
             return LoadFromAssemblyPath(PathOf(assemblyName));
@@ -75,6 +106,14 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
 
     private Assembly CounterpartOf(Assembly assembly) =>
         NeedsCopy(assembly.GetName(), []) ? LoadFromAssemblyName(assembly.GetName()) : assembly;
+
+    private void AddToEngine(AssemblyName name)
+    {
+        if (NeedsCopy(name, []) && _ofEngine.Add(name.Name!))
+        {
+            Array.ForEach(_originals.LoadFromAssemblyName(new AssemblyName(name.Name!)).GetReferencedAssemblies(), AddToEngine);
+        }
+    }
 
     private string PathOf(AssemblyName name) => Path.Join(_folder, $"{name.Name}.dll");
 

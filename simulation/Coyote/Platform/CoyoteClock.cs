@@ -30,7 +30,20 @@ internal sealed class CoyoteClock : TimeProvider
     internal bool HasTimers => ((System.Collections.ICollection)_timers).Count > 0;
 
     /// <summary>Where the user's code has created a periodic timer that is still set, or null.</summary>
-    internal string? PeriodicTimerPlace => _timers.FirstOrDefault(static timer => timer.PeriodTicks > 0)?.Place;
+    internal string? PeriodicTimerPlace => _timers.Find(static timer => timer is { PeriodTicks: > 0, Place: not null })?.Place;
+
+    /// <summary>
+    /// The time until the earliest timers, and the shortest of their stalls. Null unless all of them may overtake running work. It
+    /// contains no scheduling point.
+    /// </summary>
+    internal (TimeSpan Left, TimeSpan Stall)? Earliest
+    {
+        get
+        {
+            VirtualTimer? first = _timers.MinBy(static timer => (timer.DueTicks, timer.Stall));
+            return first is { Stall: { } stall } ? (TimeSpan.FromTicks(first.DueTicks - _nowTicks), stall) : null;
+        }
+    }
 
     public override long GetTimestamp()
     {
@@ -44,10 +57,14 @@ internal sealed class CoyoteClock : TimeProvider
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
-        var timer = new VirtualTimer(this, callback, state);
+        var timer = new VirtualTimer(this, callback, state) { Place = StepLog.LastPlace };
         timer.Change(dueTime, period);
         return timer;
     }
+
+    /// <inheritdoc cref="Hooks.Patched.ScheduleTime.CreateTimer" />
+    internal ITimer CreateOvertakingTimer(Action callback, TimeSpan stall, string? place) =>
+        new VirtualTimer(this, _ => callback(), state: null) { Stall = stall, Place = place };
 
     /// <summary>Advances time to the earliest timer due within the horizon and fires it. Returns false if there is none.</summary>
     internal bool FireNext(TimeSpan horizon)
@@ -96,7 +113,10 @@ internal sealed class CoyoteClock : TimeProvider
     {
         private bool _disposed;
 
-        internal string? Place { get; } = StepLog.LastPlace;
+        internal string? Place { get; init; }
+
+        /// <summary>Null if the timer fires only when all tasks wait.</summary>
+        internal TimeSpan? Stall { get; init; }
 
         internal long DueTicks { get; set; }
 

@@ -13,7 +13,7 @@ namespace SimGraph.Coyote.Platform;
 
 /// <summary>One machine of a scenario. It is entirely in memory, and Coyote controls every wait. Create it inside the scenario.</summary>
 internal sealed class CoyotePlatform(
-    string name, CoyoteClock clock, CoyoteNetwork network, CoyoteSockets? sockets = null, IProbes? probes = null) : IPlatform
+    string name, TimeProvider clock, CoyoteNetwork network, CoyoteSockets? sockets = null, IProbes? probes = null) : IPlatform
 {
     private readonly CoyoteTaskHost _tasks = new(clock);
 

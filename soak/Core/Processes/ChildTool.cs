@@ -19,5 +19,6 @@ internal static class ChildTool
     public static string EntryAssembly => Path.Join(AppContext.BaseDirectory, "simgraph.dll");
 
     /// <summary>The arguments of <c>dotnet</c> that run the Coyote tests of a user's assembly.</summary>
-    public static string[] CoyoteTestsOf(string assembly) => [EntryAssembly, CoyoteTests, Path.GetFullPath(assembly)];
+    public static string[] CoyoteTestsOf(string assembly) =>
+        ["exec", .. InterceptedRestart.HostOptionsOf(assembly), EntryAssembly, CoyoteTests, Path.GetFullPath(assembly)];
 }

@@ -30,7 +30,7 @@ internal sealed class ScenarioLoadContext(string path, AssemblyDependencyResolve
         Assembly simulation = typeof(IScenario).Assembly;
         Assembly runtime = typeof(Runtime.IPlatform).Assembly;
         AssemblyName[] names = [simulation.GetName(), .. simulation.GetReferencedAssemblies(), .. runtime.GetReferencedAssemblies()];
-        return [.. names.Select(static name => name.Name!), .. PatchedRuntime.IsLoaded ? NamesInFrameworks() : []];
+        return [.. names.Select(static name => name.Name!), .. PatchedRuntime.IsCopy ? NamesInFrameworks() : []];
     }
 
     // ASP.NET Core and the user's code must agree on the types of Microsoft.Extensions and on the patched assemblies.

@@ -27,7 +27,7 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
 
     private readonly PoolSteps _pool = new(world, tasks);
     private readonly InterceptedTimers _timers = new();
-    private readonly InterceptedRandom _random = new(world);
+    private readonly InterceptedRandom _random = new(world.Options.Seed, () => world.Scheduler.Turn);
     private readonly InlineContinuations _continuations = new(world, tasks);
     private readonly List<object?> _heldWeakly = [];
     private InterceptedHttp? _http;

@@ -10,7 +10,9 @@ using SimGraph.Simulation.Choices;
 namespace SimGraph.Simulation.Kernel.Interception;
 
 /// <summary>The numbers of <c>Guid.NewGuid</c>, of <c>RandomNumberGenerator</c>, and of each <c>Random</c> without a seed.</summary>
-internal sealed class InterceptedRandom(World world)
+/// <param name="seed">The seed of the run.</param>
+/// <param name="step">Returns the number of its current step.</param>
+internal sealed class InterceptedRandom(ulong seed, Func<long> step)
 {
     private static readonly FieldInfo? GeneratorOfActivities =
         RuntimeMembers.FindField(typeof(Activity).Assembly.GetType("System.Diagnostics.RandomNumberGenerator"), "t_random");
@@ -29,10 +31,10 @@ internal sealed class InterceptedRandom(World world)
 
     public ulong Next(InterceptedCall kind)
     {
-        long turn = world.Scheduler.Turn;
+        long turn = step();
         ulong count = _draws.TryGetValue(kind, out (long Turn, ulong Count) last) && last.Turn == turn ? last.Count + 1 : 0;
         _draws[kind] = (turn, count);
-        ulong ofStep = StableHash.Mix(StableHash.Combine(StableHash.Mix(world.Options.Seed), (ulong)turn));
+        ulong ofStep = StableHash.Mix(StableHash.Combine(StableHash.Mix(seed), (ulong)turn));
         return StableHash.Mix(StableHash.Combine(ofStep + (ulong)kind, count));
     }
 

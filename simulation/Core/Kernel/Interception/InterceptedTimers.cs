@@ -24,18 +24,28 @@ internal sealed class InterceptedTimers
     /// </summary>
     public static string? VariableOf(string? name) => name == "DOTNET_USE_POLLING_FILE_WATCHER" ? "1" : null;
 
+    /// <summary>Whether a timer is closed, or is running on the real clock, and so belongs to code outside the run.</summary>
+    public static bool StaysReal(object timer) =>
+        IsClosedField.GetValue(timer) is true || DueTimeField.GetValue(timer) is not uint.MaxValue;
+
+    public static bool WatchesFiles(object timer) => OwnerOf(timer)?.FullName == FileWatcher;
+
+    /// <summary><c>CancellationTokenSource.TryReset</c> must not reuse a source whose callback is on its way.</summary>
+    public static void MarkQueued(object timer) => WasQueuedField.SetValue(timer, true);
+
+    public static TimeSpan TimeOf(uint milliseconds) =>
+        milliseconds == uint.MaxValue ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(milliseconds);
+
     public object? Change(Incarnation process, object timer, uint dueMilliseconds, uint periodMilliseconds)
     {
-        // A timer that is running on the real clock belongs to code outside the run.
-        if (IsClosedField.GetValue(timer) is true || DueTimeField.GetValue(timer) is not uint.MaxValue)
+        if (StaysReal(timer))
         {
             return null;
         }
 
         if (!_timers.TryGetValue(timer, out SimulatedTimer? simulated))
         {
-            Type? owner = ((Delegate)CallbackField.GetValue(timer)!).Method.DeclaringType;
-            if (owner?.FullName == FileWatcher)
+            if (WatchesFiles(timer))
             {
                 return true;
             }
@@ -43,7 +53,7 @@ internal sealed class InterceptedTimers
             object? state = StateField.GetValue(timer);
             _timers[timer] = simulated = new SimulatedTimer(process, _ => Fire(process, timer), state)
             {
-                IsHousekeeping = state is not Task && IsOfDotNet(timer, owner) ? () => !CallsUser(state) : null,
+                IsHousekeeping = state is not Task && IsOfDotNet(timer, OwnerOf(timer)) ? () => !CallsUser(state) : null,
             };
         }
 
@@ -58,10 +68,11 @@ internal sealed class InterceptedTimers
         return null;
     }
 
+    private static Type? OwnerOf(object timer) => ((Delegate)CallbackField.GetValue(timer)!).Method.DeclaringType;
+
     private static void Fire(Incarnation process, object timer)
     {
-        // CancellationTokenSource.TryReset must not reuse a source whose callback is on its way.
-        WasQueuedField.SetValue(timer, true);
+        MarkQueued(timer);
         process.TimerTask.Post(static item => PoolSteps.Execute(item!), timer);
     }
 
@@ -85,7 +96,4 @@ internal sealed class InterceptedTimers
     // Register passes an action without parameters as the state of its own callback.
     private static Delegate? CallbackOf(object registration) =>
         RuntimeMembers.Read(registration, "CallbackState") as Delegate ?? RuntimeMembers.Read(registration, "Callback") as Delegate;
-
-    private static TimeSpan TimeOf(uint milliseconds) =>
-        milliseconds == uint.MaxValue ? Timeout.InfiniteTimeSpan : TimeSpan.FromMilliseconds(milliseconds);
 }

@@ -18,6 +18,10 @@ internal static class PatchedRuntime
     private static readonly FieldInfo? HookField =
         RuntimeMembers.FindField(RuntimeMembers.FindType(PatchedFiles.HookType), PatchedFiles.HookField);
 
+    /// <summary>Whether this process runs on a patched copy, even one that serves only Coyote tests.</summary>
+    public static bool IsCopy => RuntimeMembers.FindType(PatchedFiles.HookType) is not null;
+
+    /// <summary>Whether the copy asks simulated runs.</summary>
     public static bool IsLoaded => HookField is not null;
 
     /// <summary>The output folder of the project that has the copy, with a separator at its end.</summary>

@@ -6,12 +6,9 @@ using CoyoteMonitor = Microsoft.Coyote.Rewriting.Types.Threading.Monitor;
 
 #pragma warning disable CS9216 // A Lock becomes the object of a monitor, which Coyote controls.
 
-namespace SimGraph.Coyote.Hooks;
+namespace SimGraph.Coyote.Hooks.Former;
 
-/// <summary>
-/// Replaces calls that would block inside .NET until a thread continues that Coyote has paused
-/// (simulation/CoyoteRewriter/ReplacedCalls.cs). Each waits for the same event, but under Coyote's control.
-/// </summary>
+/// <summary>Replaces calls that would block inside .NET. Each waits for the same event, but in a model of Coyote.</summary>
 [SkipRewriting("It is a part of the scheduler.")]
 internal static class LockReplacements
 {

@@ -3,12 +3,9 @@ using System.Threading.Channels;
 
 #pragma warning disable VSTHRD200 // The names are those of .NET.
 
-namespace SimGraph.Coyote.Hooks;
+namespace SimGraph.Coyote.Hooks.Former;
 
-/// <summary>
-/// Replaces methods of .NET that continue on the global queue of the thread pool, which <see cref="PoolWork"/> cannot catch. Coyote
-/// rewrites this class, and so controls its awaits.
-/// </summary>
+/// <summary>Replaces methods of .NET that continue on the global queue of the pool, which <see cref="PoolWork"/> cannot catch.</summary>
 internal static class AwaitReplacements
 {
     public static async IAsyncEnumerable<T> ReadAllAsync<T>(ChannelReader<T> reader, [EnumeratorCancellation] CancellationToken token)

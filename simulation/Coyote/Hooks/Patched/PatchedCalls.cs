@@ -1,0 +1,142 @@
+// Coyote brings its own models of tasks, locks and events, and its rewriter redirects the calls that it knows. That list has no end, it
+// cannot reach into libraries, and several models are wrong. So a user's test runs the real .NET instead, on a patched core library. There
+// all pool work, timers, clocks, random numbers and blocking waits end in a few methods, which first ask this class. Coyote only chooses
+// the next thread.
+//
+// An answer of null lets the patched method continue as usual. Any other answer is its result.
+
+using System.Reflection;
+using Microsoft.Coyote.Rewriting;
+using Microsoft.Coyote.Runtime;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.Coyote.Hooks.Patched;
+
+/// <summary>Answers the calls that the threads of a schedule make to .NET.</summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal static class PatchedCalls
+{
+    internal static readonly object Done = true;
+
+    private static readonly FieldInfo? Hook =
+        RuntimeMembers.FindField(RuntimeMembers.FindType(PatchedFiles.HookType), PatchedFiles.ScheduleField);
+
+    private static readonly Func<int, object?, object?, object?, object?> Receiver = Receive;
+
+    // On one processor, .NET would run parallel loops in sequence.
+    private static readonly object Processors = Math.Max(2, Environment.ProcessorCount);
+
+    [ThreadStatic]
+    private static bool _isInstalled;
+
+    /// <summary>Whether this process runs on a core library that asks schedules.</summary>
+    internal static bool IsAvailable => Hook is not null;
+
+    /// <summary>Receives the calls of this thread from now on.</summary>
+    internal static void Install()
+    {
+        if (!_isInstalled)
+        {
+            _isInstalled = true;
+            Hook?.SetValue(null, Receiver);
+        }
+    }
+
+    private static object? Receive(int call, object? first, object? second, object? third)
+    {
+        if (ScheduleThread.Current is not { } thread)
+        {
+            return null;
+        }
+
+        bool isNested = thread.IsInScheduler;
+        using ScheduleThread.Scope scheduler = thread.EnterScheduler();
+        if (!thread.Schedule.IsRunning)
+        {
+            return AnswerAfterEnd(call, first, third, isNested);
+        }
+
+        if (thread.Schedule.IsFormer)
+        {
+            return (BlockingCall)call == BlockingCall.WaitForTask && !isNested ? PauseUntilEnd((Task)first!) : null;
+        }
+
+        // A specification monitor runs inside the scheduler. It may read the clock or complete a task, but cannot wait.
+        object? answer = AnswerAtOnce(thread, (InterceptedCall)call, first, second, third);
+        if (answer is null && !isNested)
+        {
+            answer = call < (int)BlockingCall.EnterMonitor ? Answer(thread, (InterceptedCall)call, first, second)
+                : Answer(thread, (BlockingCall)call, first, second, third);
+            thread.IsCalledByUser = false;
+        }
+
+        return answer;
+    }
+
+    private static object? AnswerAtOnce(ScheduleThread thread, InterceptedCall call, object? first, object? second, object? third) =>
+        call switch
+        {
+            InterceptedCall.QueueWork => thread.Schedule.Threads.Queue(first!),
+            InterceptedCall.ChangeTimer => thread.Schedule.Timers.Change(first!, (uint)second!, (uint)third!),
+            InterceptedCall.DeleteTimer => thread.Schedule.Timers.Delete(first!),
+            InterceptedCall.HoldTimer => ScheduleTimers.Hold(first!),
+            InterceptedCall.GetUtcNow or InterceptedCall.GetTimestamp or InterceptedCall.GetTickCount or InterceptedCall.GetTickCount64 =>
+                thread.Schedule.Time.Read(thread, call),
+            _ => null,
+        };
+
+    private static object? Answer(ScheduleThread thread, InterceptedCall call, object? first, object? second) => call switch
+    {
+        InterceptedCall.NewGuid => thread.Schedule.Random.NextGuid(),
+        InterceptedCall.NextNumber => thread.Schedule.Random.Next(call),
+        InterceptedCall.FillNumbers => thread.Schedule.Random.FillSpanAt((nint)first!),
+        InterceptedCall.FillSecret => thread.Schedule.Random.Fill((nint)first!, (int)second!),
+        InterceptedCall.GetVariable => InterceptedTimers.VariableOf((string?)first),
+        InterceptedCall.StartThread => thread.Schedule.Threads.Start(thread, (Thread)first!),
+        InterceptedCall.Sleep => thread.Schedule.Waits.Sleep(thread, (int)first!),
+        InterceptedCall.CreateHandle when first!.GetType().Name == "SafeSocketHandle" => Refusal.Of("a real socket"),
+        _ => null,
+    };
+
+    private static object? Answer(ScheduleThread thread, BlockingCall call, object? first, object? second, object? third) => call switch
+    {
+        BlockingCall.EnterMonitor => thread.Schedule.Locks.Enter(thread, first, Timeout.Infinite) ? null : false,
+        BlockingCall.TryEnterMonitor => thread.Schedule.Locks.Enter(thread, first, second as int? ?? 0) ? null : false,
+        BlockingCall.EnterLock => thread.Schedule.Locks.Enter(thread, first, (int)second!) ? null : ScheduleLocks.NoOwner,
+        BlockingCall.WaitForPulse => thread.Schedule.Locks.WaitForPulse(thread, first, (int)second!),
+        BlockingCall.Pulse or BlockingCall.PulseAll => thread.Schedule.Locks.Pulse(first, call == BlockingCall.PulseAll),
+
+        // With a third argument, a Lock waits for a thread outside the schedule.
+        BlockingCall.WaitOne => third is null ? thread.Schedule.Handles.WaitOne((WaitHandle)first!, (int)second!) : null,
+        BlockingCall.WaitMultiple => thread.Schedule.Handles.Wait((WaitHandle[]?)first, (bool)second!, (int)third!),
+        BlockingCall.Signal => thread.Schedule.Handles.Signal((WaitHandle)first!, second as int? ?? 1),
+        BlockingCall.SignalAndWait => thread.Schedule.Handles.SignalAndWait((WaitHandle?)first, (WaitHandle?)second, (int)third!),
+        BlockingCall.Join => thread.Schedule.Threads.Join((Thread)first!, (int)second!),
+        BlockingCall.Yield => thread.Schedule.Waits.Sleep(thread, 0),
+        BlockingCall.Spin => thread.Schedule.Waits.Spin(thread, mayLast: (int)first! >= 0),
+        BlockingCall.Interrupt => Refusal.Of("Thread.Interrupt"),
+        BlockingCall.RegisterWait => Refusal.Of("ThreadPool.RegisterWaitForSingleObject"),
+        BlockingCall.GetProcessorCount => Processors,
+        _ => null,
+    };
+
+    // Coyote interrupts the threads that are left, and they run their finally blocks. Nothing that they start may reach the next schedule.
+    private static object? AnswerAfterEnd(int call, object? first, object? third, bool isNested) =>
+        ((InterceptedCall)call, (BlockingCall)call) switch
+        {
+            (InterceptedCall.QueueWork or InterceptedCall.ChangeTimer, _) => CoyoteInternals.HoldsRuntimeLock ? null : Done,
+            _ when isNested => null,
+            (InterceptedCall.StartThread, _) or (_, BlockingCall.WaitForPulse or BlockingCall.WaitMultiple or BlockingCall.Join) =>
+                throw new ThreadInterruptedException(),
+            (InterceptedCall.Sleep, _) when first is not 0 => throw new ThreadInterruptedException(),
+            (_, BlockingCall.WaitOne) when third is null => throw new ThreadInterruptedException(),
+            _ => null,
+        };
+
+    private static object? PauseUntilEnd(Task task)
+    {
+        Operation.PauseUntil(() => task.IsCompleted);
+        return null;
+    }
+}

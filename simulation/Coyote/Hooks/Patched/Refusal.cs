@@ -1,0 +1,25 @@
+using System.Diagnostics;
+using System.Reflection;
+using Microsoft.Coyote.Rewriting;
+using Microsoft.Coyote.Specifications;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Coyote.Hooks.Patched;
+
+/// <summary>Fails a schedule that reaches something outside the process, or a thread of .NET that no schedule can own.</summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal static class Refusal
+{
+    internal const string Advice = $"On Linux, {EscapeAdvice.RunsUnchanged}.";
+
+    /// <summary>Whether a static constructor runs that all tests share. An exception would spoil its type for them.</summary>
+    internal static bool IsInSharedInitializer => ScheduleThread.Current is { Initializers: 0 }
+        && Array.Exists(new StackTrace().GetFrames(), static frame => frame.GetMethod() is ConstructorInfo { IsStatic: true });
+
+    /// <summary>Ends the schedule, or returns null if the call must continue.</summary>
+    internal static object? Of(string subject)
+    {
+        Specification.Assert(IsInSharedInitializer, "Coyote cannot control {0}. {1}", subject, Advice);
+        return null;
+    }
+}

@@ -1,0 +1,66 @@
+using System.Runtime.CompilerServices;
+using Microsoft.Coyote.Rewriting;
+using Microsoft.Coyote.Runtime;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Tasks;
+
+namespace SimGraph.Coyote.Hooks.Patched;
+
+/// <summary>Turns each work item of the thread pool, and each started thread, into an operation of Coyote.</summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal sealed class ScheduleThreads(Schedule schedule)
+{
+    private readonly List<StartedThread> _started = [];
+
+    internal object Queue(object item)
+    {
+        // Coyote's strategies give one priority to a task and its continuations. The task of an async method is a continuation.
+        bool isNewTask = item is Task && !item.GetType().GenericTypeArguments.Any(typeof(IAsyncStateMachine).IsAssignableFrom);
+
+        // The item brings its own context.
+        using AsyncFlowControl flow = ExecutionContext.SuppressFlow();
+        CoyoteInternals.StartOperation(schedule.Runtime, () => LocalPoolQueue.Execute(item), isContinuation: !isNewTask);
+        return PatchedCalls.Done;
+    }
+
+    internal object? Start(ScheduleThread caller, Thread thread)
+    {
+        // The threads of the core library serve the whole process. Without a delegate, .NET rejects a second start.
+        if (StartedThread.Of(thread) is not { } started || started.Owner == typeof(object).Assembly || Refusal.IsInSharedInitializer)
+        {
+            return null;
+        }
+
+        if (File.Exists(Path.Join(DotNetCode.Folder, $"{started.Owner.GetName().Name}.dll")))
+        {
+            return Refusal.Of($"the thread that {started.Owner.GetName().Name} starts");
+        }
+
+        _started.Add(started);
+        started.Start(schedule.Runtime);
+        if (!caller.IsAtomic)
+        {
+            SchedulingPoint.Interleave();
+        }
+
+        return PatchedCalls.Done;
+    }
+
+    internal object? Join(Thread thread, int milliseconds) =>
+        milliseconds >= Timeout.Infinite && _started.Find(started => started.Thread == thread) is { } joined
+            ? schedule.Waits.Until(() => joined.HasEnded, milliseconds) && thread.Join(Timeout.Infinite)
+            : null;
+
+    /// <summary>A thread outlives its operation for a moment, which <see cref="Thread.IsAlive"/> must not show.</summary>
+    internal void JoinEnded()
+    {
+        foreach (StartedThread started in _started)
+        {
+            if (started.HasEnded && started.Thread.IsAlive)
+            {
+                using ScheduleThread.Scope real = ScheduleThread.Current!.EnterScheduler();
+                started.Thread.Join();
+            }
+        }
+    }
+}

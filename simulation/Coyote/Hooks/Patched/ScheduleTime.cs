@@ -1,0 +1,107 @@
+// Virtual time mostly stands still while a thread can run: otherwise every limit could expire at once, and correct code would fail. But a
+// real thread can stall, and then a timeout overtakes its work. So half of the schedules let a few timers fire early, as long as all
+// stalls together stay short. The timers of IPlatform.Clock never do, because tests rely on them to wait until all is quiet.
+
+using System.Diagnostics;
+using Microsoft.Coyote.Rewriting;
+using SimGraph.Coyote.Platform;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.Coyote.Hooks.Patched;
+
+/// <summary>Shows the clock of a schedule to .NET, and decides when it may advance although threads can run.</summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal sealed class ScheduleTime
+{
+    // Much code takes a timestamp of zero for "not set".
+    private const long TicksAtStart = TimeSpan.TicksPerHour;
+    private const int FreeReadings = 1000;
+    private const int BusyStepsMin = 500;
+
+    private readonly Schedule _schedule;
+    private readonly CoyoteClock _clock;
+    private readonly Random _chance;
+    private readonly int _stepLimit;
+    private int _stallsLeft;
+    private int _nextStallStep;
+    private int _busySinceStep;
+    private int _readings;
+    private long _polledTicks;
+
+    internal ScheduleTime(Schedule schedule, CoyoteClock clock, ulong seed, CoyoteTestOptions options)
+    {
+        (_schedule, _clock, _chance) = (schedule, clock, new Random((int)(seed >> 33)));
+        (LongestStall, _stepLimit) = (options.LongestStall, options.StepLimit);
+        _stallsLeft = _chance.Next(2) << _chance.Next(4);
+    }
+
+    internal TimeSpan LongestStall { get; }
+
+    /// <summary>The time that has passed while threads could run.</summary>
+    internal TimeSpan Stalled { get; private set; }
+
+    internal TimeSpan Now => TimeSpan.FromTicks(_clock.GetTimestamp());
+
+    /// <summary>Whether the earliest timers may fire now, even if threads can run.</summary>
+    internal bool MayOvertake
+    {
+        get
+        {
+            if (_clock.Earliest is not (TimeSpan left, TimeSpan stall))
+            {
+                return false;
+            }
+
+            // A thread that stays busy for long may be polling for the effect of a timer.
+            int busySteps = _schedule.Steps - _busySinceStep;
+            bool isPolling = busySteps > Math.Max(BusyStepsMin, _stepLimit / 20);
+            bool isChosen = _stallsLeft > 0 && _schedule.Steps >= _nextStallStep;
+            return left == TimeSpan.Zero || busySteps > _stepLimit / 2 || (left <= stall - Stalled && (isChosen || isPolling));
+        }
+    }
+
+    /// <summary>Returns a timer that is not set yet.</summary>
+    /// <param name="callback">Runs as a task of its own.</param>
+    /// <param name="stall">How long the stalls of a schedule may be in total, so that this timer overtakes running work.</param>
+    /// <param name="place">The line to report if the timer is periodic, and still set at the end of the test. Null allows that.</param>
+    internal ITimer CreateTimer(Action callback, TimeSpan stall, string? place = null)
+    {
+        _busySinceStep = _clock.Earliest is null ? _schedule.Steps : _busySinceStep;
+        ChooseNextStall();
+        return _clock.CreateOvertakingTimer(callback, stall, place);
+    }
+
+    /// <summary>Advances to the earliest timers, and returns their callbacks.</summary>
+    internal Action[] Advance(bool isOvertaking)
+    {
+        using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
+        if (isOvertaking && _clock.Earliest is ({ Ticks: > 0 } left, _))
+        {
+            Stalled += left;
+            _stallsLeft--;
+            StepLog.Add(StepKind.Wait, "lets a timer overtake running work", "the clock");
+        }
+
+        (_busySinceStep, _readings) = (_schedule.Steps, 0);
+        ChooseNextStall();
+        return _clock.AdvanceToEarliest();
+    }
+
+    /// <summary>Answers a reading of a clock. A loop that polls one would never end, so after many readings each takes some time.</summary>
+    internal object Read(ScheduleThread thread, InterceptedCall call)
+    {
+        thread.HasReadClock = true;
+        _polledTicks += Math.Max(0, ++_readings - FreeReadings) * TimeSpan.TicksPerMicrosecond;
+        long ticks = TicksAtStart + _clock.GetTimestamp() + _polledTicks;
+        return call switch
+        {
+            InterceptedCall.GetUtcNow => _clock.GetUtcNow().UtcDateTime.AddTicks(_polledTicks),
+            InterceptedCall.GetTimestamp => ticks * (Stopwatch.Frequency / TimeSpan.TicksPerSecond),
+            InterceptedCall.GetTickCount => (object)(int)(ticks / TimeSpan.TicksPerMillisecond),
+            _ => ticks / TimeSpan.TicksPerMillisecond,
+        };
+    }
+
+    // Short distances are the likeliest, but long ones occur too.
+    private void ChooseNextStall() => _nextStallStep = _schedule.Steps + _chance.Next(1 << _chance.Next(9));
+}

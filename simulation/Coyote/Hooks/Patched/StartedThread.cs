@@ -1,0 +1,56 @@
+using System.Reflection;
+using Microsoft.Coyote.Rewriting;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Coyote.Hooks.Patched;
+
+/// <summary>A thread that the code under test starts. It runs the body of an operation of Coyote, which calls its own delegate.</summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal sealed class StartedThread
+{
+    private readonly object _settings;
+    private readonly Delegate _start;
+    private readonly object? _argument;
+
+    private StartedThread(Thread thread, object settings)
+    {
+        (Thread, _settings) = (thread, settings);
+        (_start, _argument) = ((Delegate)FieldOf("_start").GetValue(settings)!, FieldOf("_startArg").GetValue(settings));
+    }
+
+    internal Thread Thread { get; }
+
+    /// <summary>The assembly of its delegate.</summary>
+    internal Assembly Owner => _start.Method.Module.Assembly;
+
+    internal bool HasEnded { get; private set; }
+
+    /// <summary>Returns null if the thread has been started before.</summary>
+    internal static StartedThread? Of(Thread thread) =>
+        RuntimeMembers.Field(typeof(Thread), "_startHelper").GetValue(thread) is { } settings ? new StartedThread(thread, settings) : null;
+
+    internal void Start(object runtime)
+    {
+        // Coyote renames the thread, and starts it with the context of the caller.
+        string? name = Thread.Name;
+        using AsyncFlowControl? flow = FieldOf("_executionContext").GetValue(_settings) is null ? ExecutionContext.SuppressFlow() : null;
+        CoyoteInternals.StartOperation(runtime, (ThreadStart)Run, isContinuation: false);
+        Thread.Name = name;
+    }
+
+    /// <summary>Gives Coyote this thread in place of a new one.</summary>
+    internal Thread Adopt(ParameterizedThreadStart body)
+    {
+        FieldOf("_start").SetValue(_settings, body);
+        return Thread;
+    }
+
+    private FieldInfo FieldOf(string name) => RuntimeMembers.Field(_settings.GetType(), name);
+
+    private void Run()
+    {
+        (_start as ThreadStart)?.Invoke();
+        (_start as ParameterizedThreadStart)?.Invoke(_argument);
+        HasEnded = true;
+    }
+}

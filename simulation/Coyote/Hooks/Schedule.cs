@@ -1,0 +1,111 @@
+using Microsoft.Coyote.Rewriting;
+using SimGraph.Coyote.Hooks.Patched;
+using SimGraph.Coyote.Platform;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.Coyote.Hooks;
+
+/// <summary>What the hooks know about one schedule of a user's test. Its threads run one at a time, so its parts need no locks.</summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal sealed class Schedule
+{
+    private const int UnwindingMillisecondsMax = 3000;
+
+    private readonly object _gate = new();
+    private int _operations;
+
+    private Schedule(CoyoteClock clock, ulong? seed, CoyoteTestOptions options)
+    {
+        Runtime = CoyoteInternals.RuntimeOfThread!;
+        RuntimeLock = CoyoteInternals.LockOf(Runtime);
+        IsFormer = seed is null;
+        Random = new InterceptedRandom(seed ?? 0, () => Steps);
+        Time = new ScheduleTime(this, clock, seed ?? 0, options);
+        (Timers, Waits, Locks, Handles, Threads) = (new(this), new(this), new(this), new(this), new(this));
+    }
+
+    /// <summary>Static, because rewritten code and Coyote have no other way to it. Tests run one at a time.</summary>
+    internal static Schedule? Latest { get; private set; }
+
+    /// <summary>Coyote's runtime of this schedule.</summary>
+    internal object Runtime { get; }
+
+    internal object RuntimeLock { get; }
+
+    /// <summary>Whether it replays a trace without a seed, whose steps are those of Coyote's own models of tasks and locks.</summary>
+    internal bool IsFormer { get; }
+
+    /// <summary>False while the threads of an ended schedule run their finally blocks.</summary>
+    internal bool IsRunning => CoyoteInternals.IsRunning(Runtime);
+
+    internal int Steps { get; private set; }
+
+    internal InterceptedRandom Random { get; }
+
+    internal ScheduleTime Time { get; }
+
+    internal ScheduleTimers Timers { get; }
+
+    internal ScheduleWaits Waits { get; }
+
+    internal ScheduleLocks Locks { get; }
+
+    internal ScheduleHandles Handles { get; }
+
+    internal ScheduleThreads Threads { get; }
+
+    /// <summary>Call it in the first operation of each schedule.</summary>
+    /// <param name="clock">The clock of its platform.</param>
+    /// <param name="seed">Decides its random numbers and stalls. Null for a trace that has none.</param>
+    /// <param name="options">Those of the test.</param>
+    internal static Schedule Begin(CoyoteClock clock, ulong? seed, CoyoteTestOptions options)
+    {
+        Latest?.WaitForThreads();
+        Latest = new Schedule(clock, seed, options);
+        StepLog.Begin(Latest.Runtime);
+        CollectionCalls.Begin();
+        SchedulerHooks.BeginOperation(SynchronizationContext.Current);
+        return Latest;
+    }
+
+    internal void BeginStep(ScheduleThread thread)
+    {
+        Steps++;
+        Locks.Update(thread);
+        Waits.Count(thread);
+    }
+
+    /// <summary>Coyote ends the threads of a schedule with this exception, but only when they block.</summary>
+    internal void ThrowIfEnded()
+    {
+        if (!IsRunning)
+        {
+            throw new ThreadInterruptedException();
+        }
+    }
+
+    internal void AddOperation() => Interlocked.Increment(ref _operations);
+
+    internal void RemoveOperation()
+    {
+        if (Interlocked.Decrement(ref _operations) == 0)
+        {
+            lock (_gate)
+            {
+                Monitor.PulseAll(_gate);
+            }
+        }
+    }
+
+    // Their finally blocks may still hold or change static state. The limit is for a thread that never ends.
+    private void WaitForThreads()
+    {
+        lock (_gate)
+        {
+            if (Volatile.Read(ref _operations) > 0)
+            {
+                Monitor.Wait(_gate, UnwindingMillisecondsMax);
+            }
+        }
+    }
+}

@@ -1,0 +1,52 @@
+using Microsoft.Coyote.Rewriting;
+
+namespace SimGraph.Coyote.Hooks;
+
+/// <summary>A thread while it runs one operation of a user's test.</summary>
+[SkipRewriting("It is a part of the scheduler.")]
+internal sealed class ScheduleThread(Schedule schedule)
+{
+    [field: ThreadStatic]
+    internal static ScheduleThread? Current { get; set; }
+
+    internal Schedule Schedule => schedule;
+
+    /// <summary>How often it has entered Coyote's scheduler or a hook. There it takes no steps, and .NET blocks as usual.</summary>
+    internal int SchedulerDepth { get; set; }
+
+    internal bool IsInScheduler => SchedulerDepth > 0;
+
+    /// <summary>The number of rewritten static constructors that it is in.</summary>
+    internal int Initializers { get; set; }
+
+    /// <summary>Whether other threads may run only if this one waits.</summary>
+    internal bool IsAtomic => Initializers > 0 || (!schedule.IsFormer && CoyoteInternals.IsSuppressed(schedule.Runtime));
+
+    /// <summary>Whether rewritten code is about to call .NET, and no patched method has been reached since.</summary>
+    internal bool IsCalledByUser { get; set; }
+
+    /// <summary>The locks that it held at its last step, and those that it has entered since.</summary>
+    internal List<object> Locks { get; } = [];
+
+    /// <summary>How often it has yielded since it last wrote to memory.</summary>
+    internal int Yields { get; set; }
+
+    /// <summary>The rounds that it has spun inside .NET since its last step.</summary>
+    internal int SpinsOfDotNet { get; set; }
+
+    internal int NapMilliseconds { get; set; }
+
+    internal bool HasReadClock { get; set; }
+
+    internal Scope EnterScheduler()
+    {
+        SchedulerDepth++;
+        return new Scope(this);
+    }
+
+    [SkipRewriting("It is a part of the scheduler.")]
+    internal readonly struct Scope(ScheduleThread thread) : IDisposable
+    {
+        public void Dispose() => thread.SchedulerDepth--;
+    }
+}

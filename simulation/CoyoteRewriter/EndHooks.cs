@@ -1,0 +1,68 @@
+using Mono.Cecil;
+using Mono.Cecil.Cil;
+
+namespace SimGraph.CoyoteRewriter;
+
+/// <summary>Inserts what the end of a schedule needs: it must find the tasks that are left, and unwind the threads.</summary>
+internal static class EndHooks
+{
+    private const string Tasks = "System.Threading.Tasks.";
+
+    /// <summary>Reports the task that a call returns. The builder of an async method returns the task of that method.</summary>
+    internal static void TrackTasks(ModuleDefinition module)
+    {
+        foreach (MethodBody body in CodeEdits.MethodsOf(module).Select(static method => method.Body))
+        {
+            (Instruction Call, Instruction[] Added)[] hooks = [.. body.Instructions.Select(one => (one, HookAfter(one, module)))];
+            CodeEdits.InsertAfter(body, Array.FindAll(hooks, static one => one.Added.Length > 0));
+        }
+    }
+
+    /// <summary>A loop around <c>catch (Exception)</c> would keep its thread running after the schedule has ended.</summary>
+    internal static void GuardHandlers(ModuleDefinition module)
+    {
+        foreach (MethodBody body in CodeEdits.MethodsOf(module).Select(static method => method.Body))
+        {
+            CodeEdits.InsertBefore(body, [.. body.ExceptionHandlers.Where(handler => CatchesAll(handler) && !EndsAsyncMethod(handler))
+                .Select(handler => (handler.HandlerStart, (Instruction[])[CodeEdits.CallHook(module, "Catch")]))]);
+        }
+    }
+
+    private static Instruction[] HookAfter(Instruction call, ModuleDefinition module)
+    {
+        if (call is not { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called })
+        {
+            return [];
+        }
+
+        TypeReference result = call.OpCode == OpCodes.Newobj ? called.DeclaringType : called.ReturnType;
+        Instruction Hook() => CodeEdits.CallHook(module, "Track", module.TypeSystem.Object);
+        return (result is GenericInstanceType generic ? generic.ElementType : result).FullName switch
+        {
+            Tasks + "Task" or Tasks + "Task`1" => [Instruction.Create(OpCodes.Dup), Hook()],
+            Tasks + "ValueTask" or Tasks + "ValueTask`1" when IsBuilder(called.DeclaringType) =>
+                [Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Box, CodeEdits.Close(result, called)), Hook()],
+            _ => [],
+        };
+    }
+
+    private static bool IsBuilder(TypeReference type) => type.Name.Contains("MethodBuilder", StringComparison.Ordinal);
+
+    private static bool CatchesAll(ExceptionHandler handler) =>
+        handler.HandlerType == ExceptionHandlerType.Filter || handler.CatchType?.FullName is "System.Object" or "System.Exception";
+
+    // The compiler's own handler passes the exception to the task, and nothing may leave it.
+    private static bool EndsAsyncMethod(ExceptionHandler handler)
+    {
+        for (Instruction next = handler.HandlerStart; next != handler.HandlerEnd; next = next.Next)
+        {
+            if (next.Operand is MethodReference { Name: "SetException" } called
+                && (IsBuilder(called.DeclaringType) || called.DeclaringType.Name == "ManualResetValueTaskSourceCore`1"))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+}
