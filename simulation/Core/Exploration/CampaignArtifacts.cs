@@ -34,7 +34,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
         };
         try
         {
-            return artifact.Save(Path.Combine(folder, strategy));
+            return artifact.SaveAs(PathOf(artifact, run.Violation!, Path.Combine(folder, strategy)));
         }
         catch (ArtifactException)
         {
@@ -95,7 +95,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
 
         try
         {
-            string path = artifact.Save(Path.Combine(folder, group.Case.Strategy ?? string.Empty));
+            string path = artifact.SaveAs(PathOf(artifact, group.First, Path.Combine(folder, group.Case.Strategy ?? string.Empty)));
             ViolationGroup saved = group with { ArtifactPath = path };
             bool same = artifact.Hash == group.Hash && artifact.Violation?.Name == group.First.Name;
             if (same)
@@ -111,6 +111,10 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
             return (group with { ArtifactProblem = exception.Message }, null);
         }
     }
+
+    // The failure comes first, so that a later campaign in which this seed fails differently replaces no file.
+    private static string PathOf(RunArtifact artifact, Violation violation, string folder) =>
+        Path.Combine(folder, (artifact with { Scenario = RunFileName.Of(artifact.Scenario, violation) }).FileName);
 
     private static ViolationGroup Nondeterministic(ViolationGroup group, RunArtifact artifact)
     {

@@ -137,8 +137,13 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
     {
         (ViolationClass Class, string Signature, string? Strategy) key =
             (violation.Class, ViolationSignature.Of(violation), run.Case.Strategy);
+        RunSize size = run.Result is { } result ? RunSize.Of(result) : new RunSize(Faults: 0, violation.Step);
         _groups[key] = _groups.TryGetValue(key, out ViolationGroup? group)
-            ? group with { Runs = group.Runs + 1 }
+            ? group with
+            {
+                Runs = group.Runs + 1,
+                Simplest = size.IsBelow(group.Simplest?.Size) ? (run.Case, violation, size) : group.Simplest,
+            }
             : new ViolationGroup
             {
                 FirstSeed = run.Case.Seed,
@@ -147,6 +152,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
                 Options = run.Outcome?.Options ?? [],
                 Hash = run.Result?.Hash ?? 0,
                 Runs = 1,
+                Simplest = (run.Case, violation, size),
                 Sample = RunSample.Of(run.Case, run.Result),
                 CanRunAgain = run.Result is not null && violation.Name != StepWatchdog.ViolationName,
                 ArtifactPath = options.Accepts(violation) || violation.Name == StepWatchdog.ViolationName ? null

@@ -10,10 +10,18 @@ internal static class EndlessStep
     /// <summary>The <see cref="WorkLimit"/> within which an aborted run stops, unless it loops within a step.</summary>
     public static readonly TimeSpan Grace = TimeSpan.FromSeconds(20);
 
-    public static Violation Violation { get; } = new(
-        ViolationClass.Liveness,
-        StepWatchdog.ViolationName,
-        $"the run has computed or blocked for {Grace.TotalSeconds:0} s since it was aborted: a step loops or waits without an await",
-        0,
-        TimeSpan.Zero);
+    /// <summary>Returns the verdict on the run of a thread, with the machine and the methods that are known to be running.</summary>
+    public static Violation Of(Thread thread)
+    {
+        StepWatchdog.Position? position = StepWatchdog.PositionOf(thread);
+        string step = position is null ? "a step" : $"a step of {position.Runner}";
+        string place = position?.Methods is { } methods ? $", {methods}" : string.Empty;
+        return new Violation(
+            ViolationClass.Liveness,
+            StepWatchdog.ViolationName,
+            $"the run has computed or blocked for {Grace.TotalSeconds:0} s since it was aborted: {step} loops or waits without an await"
+                + place,
+            position?.Step ?? 0,
+            position?.At ?? TimeSpan.Zero);
+    }
 }

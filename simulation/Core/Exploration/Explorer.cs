@@ -278,7 +278,7 @@ public sealed class Explorer
                 else if (isLate || stuck is not null)
                 {
                     threads.Abandon(run.Thread!);
-                    Complete(run, part, new RunDigest(run.Case) { Violation = stuck ?? EndlessStep.Violation });
+                    Complete(run, part, new RunDigest(run.Case) { Violation = stuck ?? EndlessStep.Of(run.Thread!) });
                 }
             }
 

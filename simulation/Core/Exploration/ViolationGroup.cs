@@ -36,6 +36,9 @@ public sealed record ViolationGroup
     /// <summary>Its seed and plan; null if the seed has drawn the plan.</summary>
     internal FailingCase? GivenCase => Case.Plan is { } plan ? FailingCase.Of(FirstSeed, plan) : null;
 
+    /// <summary>The earliest of its simplest runs; null if no campaign has counted them.</summary>
+    internal (RunCase Case, Violation Violation, RunSize Size)? Simplest { get; init; }
+
     /// <summary>The first run; null if another process cannot repeat it.</summary>
     internal RunSample? Sample { get; init; }
 

@@ -62,6 +62,16 @@ internal sealed class StepWatchdog : IDisposable
         }
     }
 
+    /// <summary>Returns where the run of another thread is now; null if that thread has no watched run.</summary>
+    public static Position? PositionOf(Thread thread)
+    {
+        lock (Watched.Value)
+        {
+            return Watched.Value.Find(one => one._thread == thread) is { _world: var world } watchdog
+                ? new Position(world.Scheduler.Steps, world.Now, world.DescribeRunner(), watchdog.RunningMethods()) : null;
+        }
+    }
+
     /// <summary>Fails the run with the line of the caller, if its step has exceeded its time. Call it on the run's thread.</summary>
     /// <exception cref="InvalidOperationException">The step has exceeded its time.</exception>
     public void Interrupt()
@@ -112,7 +122,7 @@ internal sealed class StepWatchdog : IDisposable
         }
         else if (!hasFailed && step.Limit.IsReached())
         {
-            _overdue = ViolationAt(_world.Scheduler.Current?.Incarnation.AsyncMethods.DescribeRunning());
+            _overdue = ViolationAt(RunningMethods());
             _world.Scheduler.Halt();
         }
         else if (hasFailed && !_isStuck && step.Limit.IsReached())
@@ -123,6 +133,8 @@ internal sealed class StepWatchdog : IDisposable
         }
     }
 
+    private string? RunningMethods() => _world.Scheduler.Current?.Incarnation.AsyncMethods.DescribeRunning();
+
     private Violation Verdict() => _world.Violation ?? _overdue!;
 
     private Violation ViolationAt(string? place) => new(
@@ -132,4 +144,7 @@ internal sealed class StepWatchdog : IDisposable
             + $"{(place is null ? string.Empty : $": {place}")}. An await of a completed task does not let other work run.",
         _world.Scheduler.Steps,
         _world.Now);
+
+    /// <summary>The current step of a run, with its task and machine, and the methods that are known to be running.</summary>
+    internal sealed record Position(long Step, TimeSpan At, string Runner, string? Methods);
 }

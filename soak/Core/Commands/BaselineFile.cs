@@ -23,7 +23,7 @@ internal sealed class BaselineFile(string? path, bool updates)
     }
 
     /// <exception cref="UsageException">The file is missing or malformed.</exception>
-    public static Baseline Open(string? path, bool updates)
+    private static Baseline Open(string? path, bool updates)
     {
         if (path is null)
         {

@@ -116,8 +116,8 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         ShrinkReport report = analysis.Shrink(target.Case) ?? throw (terminal.Interrupted.IsCancellationRequested
             ? new OperationCanceledException(terminal.Interrupted)
             : new UsageException("that run does not fail in this build; nothing to shrink"));
-        string name = TestResults.Of(report.Last.Result) is { Test: { } failing } ? FindingFiles.NameOf(failing, report.Smallest.Seed)
-            : RunFileName.Of(scenario.Name, target.Profile, report.Smallest.Seed);
+        string subject = TestResults.Of(report.Last.Result) is { Test: { } failing } ? FindingFiles.NameOf(failing) : scenario.Name;
+        string name = RunFileName.Of(subject, report.Last.Result.Violation!);
         return (report, analysis.Record(report.Smallest, Path.Combine(folder, $"{name}-shrunk")));
     }
 }

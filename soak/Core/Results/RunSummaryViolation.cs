@@ -31,6 +31,10 @@ internal sealed record RunSummaryViolation
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Sweep { get; init; }
 
+    /// <summary>In a soak session, whose <see cref="Seed"/> is that of the simplest run: the size of that run.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RunSize? Size { get; init; }
+
     public string ToSignature() => ViolationSignature.Join(Name, Detail);
 
     public static RunSummaryViolation Of(Finding finding, ulong seed, long runs) => new()

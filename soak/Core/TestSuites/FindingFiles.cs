@@ -70,14 +70,14 @@ internal sealed class FindingFiles(string folder)
             return string.Join('-', words.Split(' ', StringSplitOptions.RemoveEmptyEntries));
         }
 
-        return NameOf(finding.Test, finding.Run.Seed);
+        return FormattableString.Invariant($"{NameOf(finding.Test)}-{finding.Run.Seed}");
     }
 
-    public static string NameOf(string test, ulong seed)
+    public static string NameOf(string test)
     {
         IEnumerable<char> name = test.TakeLast(NameLengthMax)
             .Select(static one => char.IsAsciiLetterOrDigit(one) || one == '.' ? one : '_');
-        return FormattableString.Invariant($"test-{string.Concat(name)}-{seed}");
+        return $"test-{string.Concat(name)}";
     }
 
     private static TestFinding WithRecording(TestFinding finding, string path)

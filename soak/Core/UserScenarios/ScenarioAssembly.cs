@@ -116,7 +116,11 @@ internal static class ScenarioAssembly
             // Reads the file's header, because the resolver does not check whether the file is an assembly.
             _ = AssemblyName.GetAssemblyName(file);
             var dependencies = new AssemblyDependencyResolver(file);
-            CheckVersion(path, dependencies);
+            if (SimulatorVersion.FindMismatch(dependencies) is { } mismatch)
+            {
+                throw Problem($"{path} {mismatch}");
+            }
+
             var context = new ScenarioLoadContext(path, dependencies);
 
             // Loading by name must also find the user's assemblies, because they are part of a build's identity.
@@ -156,27 +160,6 @@ internal static class ScenarioAssembly
                 + $"with .NET {needed} installed, set DOTNET_ROLL_FORWARD=LatestMajor");
         }
     }
-
-    private static void CheckVersion(string path, AssemblyDependencyResolver dependencies)
-    {
-        AssemblyName own = typeof(IScenario).Assembly.GetName();
-        string version = VersionOf(typeof(IScenario).Assembly.Location);
-        if (dependencies.ResolveAssemblyToPath(new AssemblyName(own.Name!)) is not { } theirs)
-        {
-            return;
-        }
-
-        string wanted = VersionOf(theirs);
-        if (wanted != version)
-        {
-            string update = $"dotnet tool update --global simgraph --version {wanted} --allow-downgrade";
-            throw Problem(
-                $"{path} was built with {own.Name} {wanted}, and this is simgraph {version}; use one version, for instance: {update}");
-        }
-    }
-
-    /// <summary>The version of a package, without the commit.</summary>
-    private static string VersionOf(string file) => (FileVersionInfo.GetVersionInfo(file).ProductVersion ?? string.Empty).Split('+')[0];
 
     private static bool IsScenario(Type type) =>
         type is { IsClass: true, IsAbstract: false, ContainsGenericParameters: false }

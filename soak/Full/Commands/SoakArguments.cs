@@ -75,7 +75,13 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         Description = "With --tests: first let each request meet faults, as `test --faults` does.",
     };
 
-    private readonly Option<string?> _baseline = ResultArguments.FileOption("--baseline", "With --tests: accept what this file lists.");
+    private readonly Option<string?> _baseline =
+        ResultArguments.FileOption("--baseline", "Accept the failures in this file, so that only others fail the session.");
+
+    private readonly Option<bool> _updateBaseline = new("--update-baseline")
+    {
+        Description = "Add the failures of this session to the file of --baseline. Not with --tests.",
+    };
 
     private readonly Option<string[]> _scenario = new("--scenario")
     {
@@ -134,7 +140,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     public IEnumerable<Option> Options =>
     [
         _time, _jobs, _assembly, _compose, _scenario, State, _change, _shard, Merge, _artifacts, _onNew, _runLimit, _memoryLimit, _bisect,
-        _planted, _build, _method, _tests, _faults, _baseline, .. _hosted.SystemOptions,
+        _planted, _build, _method, _tests, _faults, _baseline, _updateBaseline, .. _hosted.SystemOptions,
     ];
 
     public bool NeedsHosting(ParseResult parsed) => IsHosted(parsed) || parsed.GetRequiredValue(_tests) is not [];
@@ -154,7 +160,10 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             : [.. all.Where(static one => one is not TestScenario { RunsOnlyByName: true })];
     }
 
-    /// <exception cref="UsageException">The shard is malformed, or is given for a fleet.</exception>
+    /// <summary>Null until <see cref="Of"/> has opened it.</summary>
+    public BaselineFile? Baseline { get; private set; }
+
+    /// <exception cref="UsageException">The shard or the baseline is malformed, or a shard is given for a fleet.</exception>
     public SoakOptions Of(ParseResult parsed, string revision, bool isFleet)
     {
         if (isFleet && (parsed.GetValue(_shard) is not null || parsed.GetResult(State) is { Implicit: false }))
@@ -181,6 +190,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
         bool plantsOwn = isNight && isOwn && parsed.GetResult(_scenario) is null;
         bool isChange = parsed.GetValue(_change);
         ulong first = (isChange ? FirstSeedOfChange(revision) - 1 : 0) + Shard.Parse(parsed.GetValue(_shard)).SeedOffset + 1;
+        Baseline = new BaselineFile(parsed.GetValue(_baseline), parsed.GetValue(_updateBaseline));
         return new SoakOptions
         {
             Time = parsed.GetValue(_time),
@@ -201,7 +211,8 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             Tests = tests,
             Shard = Shard.Parse(parsed.GetValue(_shard)),
             InjectsFaults = parsed.GetValue(_faults),
-            Baseline = BaselineFile.Open(parsed.GetValue(_baseline), updates: false),
+            Baseline = Baseline.Baseline,
+            UpdatesBaseline = Baseline.Updates,
             RunTimeout = parsed.GetValue(_runLimit) ?? new ExplorerOptions().RunTimeMax,
             MemoryLimit = (parsed.GetValue(_memoryLimit) << 20) ?? (GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 2),
             BisectTime = parsed.GetValue(_bisect) ?? (isNight ? Night / 2 : null),
@@ -242,9 +253,9 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             throw new UsageException("--faults needs --tests; scenarios and Compose files always have faults");
         }
 
-        if (paths is [] && parsed.GetValue(_baseline) is not null)
+        if (paths is not [] && parsed.GetValue(_updateBaseline))
         {
-            throw new UsageException("--baseline needs --tests; with --change, the known failures of a scenario do not count");
+            throw new UsageException("--tests cannot be combined with --update-baseline; `simgraph test` updates the baseline of tests");
         }
 
         Option[] others = [_assembly, _scenario, _method, _planted, _runLimit, _memoryLimit, .. _hosted.SystemOptions];

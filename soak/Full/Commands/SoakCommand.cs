@@ -76,6 +76,7 @@ internal static class SoakCommand
                 SoakReport report = await (fleet is null ? run.RunAloneAsync() : run.RunInFleetAsync(fleet, reconnection));
                 SoakReportFiles.Publish(report, results);
                 terminal.Out.Write($"\n{TextReport.Plain(report)}");
+                arguments.Baseline!.Update(options.Accepted.FindingsOf(report.Failures), terminal.Out);
                 return CommandExit.CodeOf(
                     report.Reasons.Select(static failure => failure.Class), terminal.Interrupted.IsCancellationRequested,
                     isInconclusive: report.Shortcoming is not null);

@@ -70,7 +70,7 @@ internal static class WorkerCommand
                 WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, corpus, sweeps, isWarm, announce: null)),
                 WorkKind.ExploreOneByOne =>
                     new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, corpus, null, isWarm, Reply)),
-                _ => new WorkerReply(Diagnosis: FailureExplanation.Write(scenario, request)),
+                _ => new WorkerReply(Diagnosis: new FailureExplanation(scenario, request).Write()),
             });
         }
     }
@@ -108,7 +108,6 @@ internal static class WorkerCommand
             Jobs = request.Jobs,
             KeepGoing = true,
             Sweeps = sweeps,
-            ArtifactFolder = request.Folder,
             CountsChildProcesses = scenario is HostedScenario,
             RunTimeMax = request.RunTimeout,
 
@@ -124,6 +123,6 @@ internal static class WorkerCommand
             report = ScenarioAssembly.CompareWithNewProcess(scenario, report, CancellationToken.None);
         }
 
-        return TurnResult.Of(report) with { NovelSeeds = corpus.TakeSeeds() };
+        return TurnResult.Of(report, request.Folder) with { NovelSeeds = corpus.TakeSeeds() };
     }
 }

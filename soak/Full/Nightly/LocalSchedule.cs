@@ -63,6 +63,7 @@ internal static class LocalSchedule
         }
         while (before + clock.Elapsed < options.Time);
 
+        await session.RenewReportsAsync(cancellation);
         state.End();
     }
 

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Results;
 
@@ -64,8 +65,17 @@ internal sealed record SoakOptions
     /// <summary>Selects the routes that meet them on this machine.</summary>
     public Shard Shard { get; init; } = new(1, 1);
 
-    /// <summary>The findings of <see cref="Tests"/> that are no failures.</summary>
+    /// <summary>The findings that do not fail the session.</summary>
     public Baseline Baseline { get; init; } = new();
+
+    /// <summary>Whether the failures of the session are added to the baseline, and so accepted.</summary>
+    public bool UpdatesBaseline { get; init; }
+
+    public AcceptedFailures Accepted => new(this);
+
+    /// <summary>Whether a failure makes the session fail.</summary>
+    public bool IsFailedBy(SoakFailure failure) =>
+        (IsChange ? failure.Status == FailureStatus.New : failure.Occurred) && !Accepted.Includes(failure);
 
     /// <summary>The system of the Compose files or machines; null if there are none.</summary>
     public ComposeSystem? Compose { get; init; }

@@ -22,6 +22,9 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
     private readonly IsolatedRuns _runs = new(options);
     private readonly ScratchClone _clone = new(options, terminal.Error);
 
+    /// <summary>The runs that this process has explained.</summary>
+    private readonly HashSet<string> _explained = [];
+
     public SessionPrograms Programs => programs;
 
     /// <summary>The time that the session has used; null in a fleet, whose progress is in seeds.</summary>
@@ -39,7 +42,7 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
         select new Subject(scenario.Name, profile, method == Variant.Guide && scenario is not IPlannedScenario ? Variant.Run : method))
         .Distinct();
 
-    /// <summary>The last failed run of each failure that this session has not shown yet.</summary>
+    /// <summary>The <see cref="SoakFailure.ToTurn">run</see> of each failure that this session has not shown yet.</summary>
     public IEnumerable<Turn> Repetitions() => state.History.Failures()
         .Where(failure => !failure.Occurred && IsScenario(failure.Scenario))
         .Select(static failure => failure.ToTurn() with { Seeds = 1, IsRepetition = true });
@@ -75,7 +78,8 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
     }
 
     /// <summary>A failure of this session that no worker has explained and announced; null if there is none.</summary>
-    public SoakFailure? NextUndiagnosed() => state.Read().Failures.FirstOrDefault(static one => one.Occurred && one.Diagnosis is null);
+    public SoakFailure? NextUndiagnosed() =>
+        state.Read().Failures.FirstOrDefault(one => one is { Occurred: true, Diagnosis: null } && !options.Accepted.Includes(one));
 
     /// <summary>Explains, bisects and announces the failures that are not yet diagnosed. True if there were any.</summary>
     public async Task<bool> DiagnoseAsync(CancellationToken cancellation)
@@ -86,11 +90,12 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
             hasNew = true;
             terminal.Out.WriteLine($"New failure: {failure.Name} in {failure.Scenario}, seed {failure.Seed}");
             bool isScenario = IsScenario(failure.Scenario);
+            _explained.Add(RunOf(failure));
             Diagnosis diagnosis = isScenario ? await _runs.ExplainAsync(failure, cancellation) : new Diagnosis(string.Empty);
             string origin = !isScenario && StoredTestRun.Of(failure) is null ? "Not bisected: --bisect covers only scenarios."
                 : options.BisectTime is not { } time ? "Not bisected: see --bisect."
                 : await new Bisection(failure, _clone, terminal.Out).RunAsync(options.Revision, time, cancellation);
-            await AnnounceAsync(failure, origin, cancellation);
+            await AnnounceAsync(failure, diagnosis with { Origin = origin }, cancellation);
 
             // Last, so that a session that is killed before this point announces the failure when it continues.
             state.Add(failure, diagnosis with { Origin = origin });
@@ -99,22 +104,49 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
         return hasNew;
     }
 
+    /// <summary>Explains again each failure whose report is out of date. Only after the last turn is its simplest run known.</summary>
+    public async Task RenewReportsAsync(CancellationToken cancellation)
+    {
+        foreach (SoakFailure failure in state.Read().Failures.Where(one => options.IsFailedBy(one) && IsScenario(one.Scenario)))
+        {
+            bool hasSimplerRun = failure.Size?.IsBelow(failure.Diagnosis?.Size) is true;
+            bool isCurrent = failure.Diagnosis is { IsOfThisBuild: true, NeedsEarlierRuns: false } && !hasSimplerRun;
+            if (failure.Diagnosis is not { } old || isCurrent || !_explained.Add(RunOf(failure)))
+            {
+                continue;
+            }
+
+            terminal.Out.WriteLine($"Explaining {failure.Name} in {failure.Scenario} with its simplest run, seed {failure.Seed}");
+            Diagnosis renewed = await _runs.ExplainAsync(failure, cancellation);
+
+            // A run that can be shown is worth more than a simpler one that cannot.
+            bool showsRun = old is { IsOfThisBuild: true, Size: not null };
+            if (renewed.Size is not null || (renewed.NeedsEarlierRuns && !showsRun))
+            {
+                state.Renew(failure, renewed);
+            }
+        }
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _runs.DisposeAsync();
         _clone.Dispose();
     }
 
+    private static string RunOf(SoakFailure failure) => $"{failure.Signature} {failure.ToTurn()}";
+
     // Otherwise it is a suite.
     private bool IsScenario(string name) => programs.Scenarios.Any(scenario => scenario.Name == name);
 
-    private async Task AnnounceAsync(SoakFailure failure, string origin, CancellationToken cancellation)
+    private async Task AnnounceAsync(SoakFailure failure, Diagnosis diagnosis, CancellationToken cancellation)
     {
         if (options.OnNew is not { } line)
         {
             return;
         }
 
+        string message = diagnosis.NeedsEarlierRuns ? diagnosis.Events : failure.Message;
         ChildCommand command = ChildCommand.Shell(line, Environment.CurrentDirectory, CommandTimeout) with
         {
             Environment = new Dictionary<string, string?>
@@ -122,8 +154,8 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
                 ["SIMGRAPH_FAILURE"] = $"{failure.Scenario}: {failure.Name}",
 
                 // Operating systems limit the length of a variable.
-                ["SIMGRAPH_MESSAGE"] = SafeText.Of(failure.Message[..Math.Min(failure.Message.Length, 16_000)]),
-                ["SIMGRAPH_ORIGIN"] = origin,
+                ["SIMGRAPH_MESSAGE"] = SafeText.Of(message[..Math.Min(message.Length, 16_000)]),
+                ["SIMGRAPH_ORIGIN"] = diagnosis.Origin,
                 ["SIMGRAPH_REPRODUCE"] = new LocalCommands(programs.Scenarios, programs.Tests, options.Assembly).Of(failure),
             },
         };

@@ -52,10 +52,11 @@ public sealed class HostedToolTests(PatchingFixture fixture) : IDisposable
         string output = await RunAsync(2, "soak", "--compose", ".", "--time", "1ms");
         Assert.Contains("New: hosted.forbidden-output (m) in host-compose", output, StringComparison.Ordinal);
         Assert.Contains("host --seed 1 --profile swarm compose.yaml", output, StringComparison.Ordinal);
-        string test = await File.ReadAllTextAsync(Path.Join(_tool.Folder, "artifacts", "host-compose-swarm-1.cs"), Cancellation);
+        string file = Assert.Single(Directory.GetFiles(Path.Join(_tool.Folder, "artifacts"), "host-compose-hosted.forbidden-output-*.cs"));
+        string test = await File.ReadAllTextAsync(file, Cancellation);
         Assert.Contains("HostedSystem.Load(", test, StringComparison.Ordinal);
 
-        string recording = Path.Join(_tool.Folder, "artifacts", "host-compose-swarm-1.simgraph");
+        string recording = Path.ChangeExtension(file, RunArtifact.Extension);
         Assert.DoesNotContain("madeup", await File.ReadAllTextAsync(recording, Cancellation), StringComparison.Ordinal);
         Assert.Contains("madeup1", RecordedPlans.Complete(RunArtifact.Load(recording), _tool.Folder).Plan, StringComparison.Ordinal);
     }

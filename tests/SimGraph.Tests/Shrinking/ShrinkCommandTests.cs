@@ -19,8 +19,7 @@ public sealed class ShrinkCommandTests
         CommandRun shrunk = CommandRun.Of(
             Scenarios, "shrink", seed, "--scenario", "errands", "--artifacts", folder.Path, "--test", test,
             "--time", RealTime.NoLimitArgument);
-        string artifact = Path.Join(
-            folder.Path, $"errands-swarm-{RunArtifact.Load(Directory.GetFiles(folder.Path, "*.simgraph").Single()).Seed}-shrunk.simgraph");
+        string artifact = Assert.Single(Directory.GetFiles(folder.Path, "errands-errand.broken-??????-shrunk.simgraph"));
 
         Assert.Equal((0, string.Empty), (shrunk.ExitCode, shrunk.Error));
         Assert.Contains("nothing smaller is left to try", shrunk.Out, StringComparison.Ordinal);

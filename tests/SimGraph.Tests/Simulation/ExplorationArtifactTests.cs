@@ -20,7 +20,8 @@ public sealed class ExplorationArtifactTests
         ViolationGroup group = Assert.Single(report.Violations);
         RunArtifact artifact = RunArtifact.Load(group.ArtifactPath!);
 
-        Assert.Equal($"lost-update-swarm-{group.FirstSeed}.simgraph", Path.GetFileName(group.ArtifactPath));
+        Assert.Matches(
+            $"^lost-update-test.lost-update-[0-9a-f]{{6}}-swarm-{group.FirstSeed}.simgraph$", Path.GetFileName(group.ArtifactPath));
         Assert.Equal((group.Hash, group.FirstSeed, group.First), (artifact.Hash, artifact.Seed, artifact.Violation));
         Assert.Equal(group.Options, artifact.Options);
 

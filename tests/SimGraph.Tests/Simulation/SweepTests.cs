@@ -90,11 +90,11 @@ public sealed class SweepTests
         CampaignReport report = Explore(_scenario);
         using var database = SoakDatabase.OpenFile(":memory:");
         var state = SoakState.BeginOrResume(database, "commit", "build", "options");
-        state.Add(0, new Turn(_scenario.Name, Profiles.Swarm, 1), TurnResult.Of(report));
+        state.Add(0, new Turn(_scenario.Name, Profiles.Swarm, 1), TurnResult.Of(report, "artifacts"));
         SoakFailure failure = state.History.Failures().Single();
         Assert.Equal(Variant.Run, failure.Subject.Method);
         ScenarioOutcome again = failure.Variant.CaseOf(failure.Seed).Run(_scenario, new ScenarioRequest { Seed = failure.Seed });
-        Assert.Equal(report.Violations[0].Hash, again.Result.Hash);
+        Assert.Equal(report.Violations[0].Simplest!.Value.Violation, again.Result.Violation);
     }
 
     [Theory]

@@ -1,6 +1,8 @@
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -60,6 +62,25 @@ namespace SimGraph.Tests.Simulation
 
             Assert.Equal("liveness.endless-step", violation?.Name);
             Assert.Matches(@"in or below .*\(UnusualWorkTests\.cs:\d+\)", violation!.Message);
+        }
+
+        [Fact]
+        public void The_verdict_on_an_abandoned_run_names_its_machine_and_its_method()
+        {
+            Violation? verdict = null;
+            async Task CompactAsync(IPlatform platform, CancellationToken stop)
+            {
+                await Task.Yield();
+                verdict = EndlessStep.Of(Thread.CurrentThread);
+            }
+
+            Worlds.Run(1, async (world, harness) =>
+            {
+                world.AddMachine("indexer", new()).Boot(CompactAsync);
+                await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
+            });
+
+            Assert.Matches(@"a step of task \S+ of indexer loops .*in or below .*\(UnusualWorkTests\.cs:\d+\)", verdict!.Message);
         }
 
         [Fact]

@@ -57,7 +57,7 @@ public sealed class CampaignReportTests : IDisposable
     public void A_failure_is_shrunk_and_its_command_repeats_the_run_that_is_shown()
     {
         CommandRun run = RunErrands(_folder.Path, "--shrink-time", RealTime.NoLimitArgument);
-        string shrunk = Path.Join(_folder.Path, $"errands-swarm-{ErrandScenario.FailingSeed}-shrunk");
+        string shrunk = Path.ChangeExtension(Assert.Single(Directory.GetFiles(_folder.Path, "errands-*-shrunk.simgraph")), null);
         Assert.Equal(2, run.ExitCode);
         Assert.Contains($"{shrunk}.simgraph", Line(run, "reproduce"), StringComparison.Ordinal);
         Assert.Contains($"repro {ErrandScenario.FailingSeed} --scenario errands", Line(run, "original"), StringComparison.Ordinal);

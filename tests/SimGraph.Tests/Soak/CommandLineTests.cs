@@ -80,10 +80,10 @@ public sealed class CommandLineTests
         Assert.Contains("test.failing", run.Out, StringComparison.Ordinal);
         Assert.Contains("fails always", run.Out, StringComparison.Ordinal);
         Assert.Contains("repro 11 --scenario failing --profile swarm", run.Out, StringComparison.Ordinal);
-        Assert.Contains(Path.Combine(folder.Path, "failing-swarm-11.simgraph"), run.Out, StringComparison.Ordinal);
+        string recording = Assert.Single(Directory.GetFiles(folder.Path, "failing-test.failing-*-swarm-11.simgraph"));
+        Assert.Contains(recording, run.Out, StringComparison.Ordinal);
         Assert.Equal(exitCode, CommandRun.Of(scenarios, "repro", "11", "--scenario", "failing").ExitCode);
-        CommandRun replay = CommandRun.Of(
-            scenarios, "repro", Path.Combine(folder.Path, "failing-swarm-11.simgraph"), "--twice", "--no-events");
+        CommandRun replay = CommandRun.Of(scenarios, "repro", recording, "--twice", "--no-events");
         Assert.Equal(exitCode, replay.ExitCode);
         Assert.Contains("Came back: test.failing", replay.Out, StringComparison.Ordinal);
         Assert.Contains("the same hash both times", replay.Out, StringComparison.Ordinal);

@@ -254,7 +254,7 @@ public sealed class MutantsTests
             (4, 4, "failing", "swarm", 11UL, 1L, false),
             (run.ExitCode, summary.ExitCode, summary.Scenario, summary.Profile, summary.FromSeed, summary.Runs, summary.Interrupted));
         Assert.Equal((ViolationClass.Leak, "test.failing", 11UL, 1L), (violation.Class, violation.Name, violation.Seed, violation.Runs));
-        Assert.Equal(Path.Combine(folder.Path, "failing-swarm-11.simgraph"), violation.Artifact);
+        Assert.Equal(Assert.Single(Directory.GetFiles(folder.Path, "*-swarm-11.simgraph")), violation.Artifact);
         Assert.True(summary.CpuSeconds >= 0 && summary.WallSeconds > 0);
     }
 

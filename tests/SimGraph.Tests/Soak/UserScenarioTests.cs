@@ -1,4 +1,5 @@
 using Mono.Cecil;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Tests.Simulation;
 using Xunit;
 
@@ -24,7 +25,7 @@ public sealed class UserScenarioTests
         Assert.Equal((2, string.Empty), (run.ExitCode, run.Error));
         Assert.Contains($"repro 11 --scenario mine --profile swarm --assembly {assembly}", run.Out, StringComparison.Ordinal);
         Assert.Equal(2, CommandRun.Of([], "repro", "11", "--scenario", "mine", "--profile", "swarm", "--assembly", assembly).ExitCode);
-        CommandRun replay = CommandRun.Of([], "repro", Path.Combine(folder.Path, "mine-swarm-11.simgraph"), "--assembly", assembly);
+        CommandRun replay = CommandRun.Of([], "repro", Directory.GetFiles(folder.Path, "*.simgraph").Single(), "--assembly", assembly);
         Assert.Contains("Came back: test.failing, and every step is as recorded.", replay.Out, StringComparison.Ordinal);
         Assert.DoesNotContain("The code is not the recorded run's", replay.Out, StringComparison.Ordinal);
     }
@@ -62,6 +63,24 @@ public sealed class UserScenarioTests
         using var folder = new TemporaryFolder();
         UserAssembly.WriteSimulator(folder.Path, "0.1.7+commit");
         Refuse(UserAssembly.Write(folder.Path, "First"), "was built with SimGraph.Simulation 0.1.7, and this is simgraph ");
+    }
+
+    /// <summary>Packages have a version from git, and the tool of a clone has none.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Another_version_of_the_simulator_is_accepted_only_with_the_same_sources(bool hasSameSources)
+    {
+        using var folder = new TemporaryFolder();
+        using ModuleDefinition own = ModuleDefinition.ReadModule(typeof(IScenario).Assembly.Location);
+        byte[] hash = own.Resources.OfType<EmbeddedResource>().Single(static one => one.Name == "SourceHash").GetResourceData();
+        using var packed = ModuleDefinition.CreateModule("SimGraph.Simulation.dll", ModuleKind.Dll);
+        packed.Resources.Add(new EmbeddedResource("SourceHash", ManifestResourceAttributes.Public, hasSameSources ? hash : hash[1..]));
+        packed.Write(Path.Combine(folder.Path, packed.Name));
+
+        CommandRun run = CommandRun.Of([], "scenarios", "--assembly", UserAssembly.Write(folder.Path, "First"));
+
+        Assert.Equal((hasSameSources ? 0 : 1, !hasSameSources), (run.ExitCode, run.Error.Contains("other code", StringComparison.Ordinal)));
     }
 
     private static void Refuse(string assembly, string problem)

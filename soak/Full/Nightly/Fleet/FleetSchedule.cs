@@ -62,6 +62,7 @@ internal sealed class FleetSchedule(SoakSession session, SoakState state, Leases
             isDiagnosed = isDiagnosed || await TryDiagnoseAsync();
             if ((IsComplete && isDiagnosed) || clock.Elapsed >= time)
             {
+                await RenewReportsAsync();
                 return;
             }
 
@@ -88,6 +89,16 @@ internal sealed class FleetSchedule(SoakSession session, SoakState state, Leases
         await session.DiagnoseAsync(terminal.Interrupted);
         leases.Release();
         return true;
+    }
+
+    // The workers that end meanwhile show the earlier reports.
+    private async Task RenewReportsAsync()
+    {
+        if (IsComplete && state.Known.Failures.Any(static one => one.Occurred) && leases.TryTake(Diagnosing) is not null)
+        {
+            await session.RenewReportsAsync(terminal.Interrupted);
+            leases.Release();
+        }
     }
 
     // False if other workers have all open blocks.

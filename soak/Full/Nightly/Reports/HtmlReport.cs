@@ -37,7 +37,7 @@ internal static class HtmlReport
     private static XElement Failure(SoakFailure failure, SoakReport report)
     {
         var section = new XElement(
-            "section", new XAttribute("class", failure.Status), Text("h3", SoakReport.TitleOf(failure)),
+            "section", new XAttribute("class", failure.Status), Text("h3", report.TitleOf(failure)),
             Text("p", SoakReport.HistoryOf(failure)));
         if (failure.Status != FailureStatus.Fixed)
         {

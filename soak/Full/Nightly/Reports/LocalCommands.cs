@@ -15,7 +15,7 @@ namespace SimGraph.Soak.Nightly.Reports;
 /// <param name="userAssembly">The value of <c>--assembly</c>, if any.</param>
 internal sealed partial class LocalCommands(IReadOnlyList<IScenario> scenarios, BuiltSuites? tests, string? userAssembly = null)
 {
-    /// <summary>The command for its latest run; null if its scenario is neither one of the session nor a set of tests.</summary>
+    /// <summary>The command for its stored run; null if its scenario is neither one of the session nor a set of tests.</summary>
     public string? Of(SoakFailure failure)
     {
         if (StoredTestRun.Of(failure) is not { } run)
@@ -36,7 +36,7 @@ internal sealed partial class LocalCommands(IReadOnlyList<IScenario> scenarios, 
     }
 
     /// <summary>Replaces the commands at the end of a stored report, and removes the files that this machine lacks.</summary>
-    /// <param name="report">The report of the first failing run.</param>
+    /// <param name="report">The report of one failing run.</param>
     /// <param name="failure">Its failure.</param>
     /// <param name="latest">The result of <see cref="Of"/>.</param>
     public string Adapt(string report, SoakFailure failure, string latest)
@@ -58,12 +58,12 @@ internal sealed partial class LocalCommands(IReadOnlyList<IScenario> scenarios, 
         List<string> adapted = [.. lines[..end], LineOf("reproduce", command)];
         if (command != latest)
         {
-            bool isFirst = lines.Contains(LineOf("original", latest));
-            adapted.Add(LineOf(isFirst ? "original" : "latest", latest));
+            bool isSame = lines.Contains(LineOf("original", latest));
+            adapted.Add(LineOf(isSame ? "original" : "latest", latest));
         }
         else if (lines[end] != LineOf("reproduce", latest))
         {
-            adapted.Add(LineOf("note", "the events are those of the first failing run, and the command repeats the latest one"));
+            adapted.Add(LineOf("note", "the command may repeat another run with this failure than the one above"));
         }
 
         adapted.AddRange(lines[(end + 1)..].Where(IsValidHere));

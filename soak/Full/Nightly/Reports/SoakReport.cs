@@ -13,11 +13,12 @@ namespace SimGraph.Soak.Nightly.Reports;
 /// <summary>The result of a session, with the sentences that all formats share. It needs no database.</summary>
 internal sealed record SoakReport(SessionResults Results, SessionPrograms Programs, SoakOptions Options)
 {
-    /// <summary>Of all sessions, new ones first.</summary>
+    /// <summary>Of all sessions, new ones first and accepted ones last.</summary>
     public IReadOnlyList<SoakFailure> Failures { get; } =
     [
         .. from failure in Results.Failures
-           orderby failure.Status, StoredTestRun.Of(failure)?.Basis is { IsWitnessed: false }, failure.Class
+           orderby failure.Occurred && Options.Accepted.Includes(failure), failure.Status,
+               StoredTestRun.Of(failure)?.Basis is { IsWitnessed: false }, failure.Class
            select failure,
     ];
 
@@ -27,8 +28,10 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
     public string? Unfinished { get; init; }
 
     /// <summary>The failures that make the session fail.</summary>
-    public IEnumerable<SoakFailure> Reasons =>
-        Failures.Where(failure => Options.IsChange ? failure.Status == FailureStatus.New : failure.Occurred);
+    public IEnumerable<SoakFailure> Reasons => Failures.Where(Options.IsFailedBy);
+
+    /// <summary>The failures of this session that the baseline accepts.</summary>
+    public IEnumerable<SoakFailure> Accepted => Failures.Where(IsAccepted);
 
     /// <summary>Why the absence of failures proves nothing; null if it does.</summary>
     public string? Shortcoming => this switch
@@ -65,6 +68,8 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
             + $"commit {Options.Revision}, build {Programs.Build.Id}. "
             + $"Failures: {Count(FailureStatus.New)} new, {Count(FailureStatus.Known)} known, "
             + $"{Count(FailureStatus.Unseen)} not seen this time, {Count(FailureStatus.Fixed)} fixed.",
+        .. Accepted.Any() ? new[] { $"The baseline accepts {Accepted.Count()} of them. Their runs end at the failure." } : [],
+        .. Options.Accepted.DescribeUnused(Failures, Totals.Select(static total => total.Scenario)),
         .. Unfinished is null || Verdict == $"Incomplete: {Unfinished}" ? [] : new[] { $"Incomplete: {Unfinished}." },
         .. Options.Suites.Select(static choice => choice.Suite).Distinct().Where(HasRun).Select(SummaryOf),
         .. Gaps.Sentences(),
@@ -86,8 +91,13 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
         where Options.Suites.Any(choice => choice.Suite == program.Suite && choice.Includes(test))
         select (program.Suite.Name, test);
 
-    public static string TitleOf(SoakFailure failure) =>
-        $"{(failure.Status == FailureStatus.Unseen ? "Not seen" : failure.Status)}: {failure.Name} in {failure.Scenario}";
+    public bool IsAccepted(SoakFailure failure) => failure.Occurred && Options.Accepted.Includes(failure);
+
+    public string TitleOf(SoakFailure failure)
+    {
+        string status = IsAccepted(failure) ? "Accepted" : failure.Status == FailureStatus.Unseen ? "Not seen" : $"{failure.Status}";
+        return $"{status}: {failure.Name} in {failure.Scenario}";
+    }
 
     public static string HistoryOf(SoakFailure failure)
     {
@@ -115,6 +125,11 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
     /// <summary>The message, what led to it, and the command that repeats it.</summary>
     public string DetailsOf(SoakFailure failure)
     {
+        if (failure.Diagnosis is { NeedsEarlierRuns: true, Events: var withoutCommand })
+        {
+            return SafeText.Of(withoutCommand);
+        }
+
         var commands = new LocalCommands(Programs.Scenarios, Programs.Tests, Options.Assembly);
         string command = commands.Of(failure) ?? $"there is no scenario {failure.Scenario} any more";
         string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal)

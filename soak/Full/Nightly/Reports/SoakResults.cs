@@ -20,6 +20,7 @@ internal static class SoakResults
                 .. report.Reasons.Select(failure => FindingOf(failure, report, sources)),
                 .. report.TestFindings.Where(static finding => finding.Rank == FindingRank.Warning),
             ],
+            Accepted = report.Accepted.Count(),
             Shortcoming = report.Shortcoming,
         };
     }
@@ -31,7 +32,7 @@ internal static class SoakResults
         {
             Rule = ViolationSignature.CheckOf(failure.Name),
             Basis = StoredTestRun.Of(failure)?.Basis,
-            Heading = SoakReport.TitleOf(failure),
+            Heading = report.TitleOf(failure),
             Story = report.DetailsOf(failure).Split('\n'),
         };
         Finding? seen = report.TestFindings.FirstOrDefault(one => one.Name == failure.Name);

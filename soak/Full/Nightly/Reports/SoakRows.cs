@@ -15,7 +15,7 @@ internal static class SoakRows
             Failures =
             [
                 .. report.Reasons.Where(failure => failure.Scenario == total.Scenario && failure.Profile == total.Profile)
-                    .Select(failure => new ResultRow.Failure(failure.Name, SoakReport.TitleOf(failure), report.DetailsOf(failure))),
+                    .Select(failure => new ResultRow.Failure(failure.Name, report.TitleOf(failure), report.DetailsOf(failure))),
             ],
         }),
         .. report.Routes.Where(static route => route.State != RouteState.Checked).Select(TestOutcome.RowOf),

@@ -18,8 +18,8 @@ internal static class TextReport
         List<string> blocks = [heading(2, report.Verdict), .. report.Summary.Select(paragraph)];
         foreach (SoakFailure failure in report.Failures)
         {
-            blocks.AddRange(heading(3, SoakReport.TitleOf(failure)), paragraph(SoakReport.HistoryOf(failure)));
-            if (failure.Occurred)
+            blocks.AddRange(heading(3, report.TitleOf(failure)), paragraph(SoakReport.HistoryOf(failure)));
+            if (failure.Occurred && !report.IsAccepted(failure))
             {
                 blocks.Add(MarkdownReport.CodeBlock(report.DetailsOf(failure)));
             }

@@ -34,16 +34,20 @@ internal sealed record SoakFailure
     /// <summary>The signature as its session has stored it, which may have been an older version.</summary>
     public string StoredName { get; init; } = string.Empty;
 
-    /// <summary>Of its latest run.</summary>
+    /// <summary>Of the run that is repeated.</summary>
     public required string Message { get; init; }
 
-    /// <summary>Of the run that is repeated.</summary>
+    /// <summary>Of the run that is repeated: the simplest one of the latest session with this failure, or else the last one.</summary>
     public required string Profile { get; init; }
 
     public required ulong Seed { get; init; }
 
     public Variant Variant { get; init; } = Variant.Plain;
 
+    /// <summary>Null for tests, for a crash of the process, and in older state.</summary>
+    public RunSize? Size { get; init; }
+
+    /// <summary>The path of its recording, which need not exist; null if its run cannot be recorded.</summary>
     public required string? Artifact { get; init; }
 
     /// <summary>The commit with which it was first seen.</summary>
@@ -94,6 +98,9 @@ internal sealed record SoakFailure
 
     public (string Scenario, ViolationClass Class, string Name) Signature => (Scenario, Class, Name);
 
+    /// <summary>Whether it is a difference between two runs of its seed, each of which may pass.</summary>
+    private bool NeedsTwoRuns => Name == "nondeterminism.run-twice";
+
     /// <summary>A turn that begins with its run.</summary>
     public Turn ToTurn() => new(Scenario, Profile, Seed) { Variant = Variant };
 
@@ -103,7 +110,7 @@ internal sealed record SoakFailure
         : TestSuite.Find(Scenario) is null ? StoredTestRun.Of(this)?.Command : ReproduceCommand.ForTest($"{Scenario}/{Profile}", Seed);
 
     public string ToCommand(IScenario scenario) =>
-        Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed)
+        Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed) + (NeedsTwoRuns ? " --twice" : string.Empty)
         : File.Exists(Artifact) ? ReproduceCommand.For(Artifact, scenario)
         : ReproduceCommand.ForVariant(scenario, Profile, Seed, Variant.ToString());
 }

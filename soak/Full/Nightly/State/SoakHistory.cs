@@ -107,15 +107,17 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
     /// <summary>All failures of all sessions.</summary>
     public IReadOnlyList<SoakFailure> Failures()
     {
+        // The last row of a failure is the one that is repeated. So each session ends with the earliest of its simplest runs.
         List<object[]> failures = database.Query(
             """
             SELECT
                 t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, f.runs * t.explores, s.id,
-                coalesce(w.variant, v.method || ' ' || v.corpus)
+                coalesce(w.variant, v.method || ' ' || v.corpus), z.faults, z.steps
             FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number JOIN session s ON s.id = f.session
                 LEFT JOIN variant v ON v.session = f.session AND v.number = f.number
                 LEFT JOIN sweep w ON w.session = f.session AND w.number = f.number AND w.class = f.class AND w.name = f.name
-            ORDER BY s.started, f.number
+                LEFT JOIN run_size z ON z.session = f.session AND z.number = f.number AND z.class = f.class AND z.name = f.name
+            ORDER BY s.started, z.faults DESC NULLS FIRST, z.steps DESC, CASE WHEN z.steps IS NULL THEN f.number ELSE ~f.number END
             """);
         List<object[]> runs = failures.Count == 0 ? [] : database.Query(
             """
@@ -188,6 +190,7 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
         Profile = (string)row[4],
         Seed = (ulong)(long)row[5],
         Variant = row[9] is string variant ? Variant.Parse(variant) : Variant.Plain,
+        Size = SizeOf(row[10], row[11]),
         Artifact = row[6] as string,
         FirstRevision = seenBy.Revision,
         FirstSeen = seenBy.Started,
@@ -204,7 +207,25 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
         """,
         failure.Scenario, (long)failure.Class, failure.Name, first.StoredName, session)
         is [[var started, string events, string picture, string origin]] && TimeOf(started) >= failure.FirstSeen
-            ? failure with { Diagnosis = new Diagnosis(events, picture, origin) } : failure;
+            ? failure with { Diagnosis = WithExplanation(new Diagnosis(events, picture, origin), failure) } : failure;
+
+    // Before version 8, the diagnosis itself has the report.
+    private Diagnosis WithExplanation(Diagnosis diagnosis, SoakFailure failure) => database.Query(
+        """
+        SELECT s.started, e.events, e.picture, e.faults, e.steps, e.needs_earlier_runs, b.id
+        FROM explanation e JOIN session s ON s.id = e.session LEFT JOIN build b ON b.session = e.session
+        WHERE e.scenario = @p0 AND e.class = @p1 AND e.name = @p2 ORDER BY s.started DESC, e.renewed DESC LIMIT 1
+        """,
+        failure.Scenario, (long)failure.Class, failure.Name) is [var row] && TimeOf(row[0]) >= failure.FirstSeen
+            ? new Diagnosis((string)row[1], (string)row[2], diagnosis.Origin)
+            {
+                Size = SizeOf(row[3], row[4]),
+                NeedsEarlierRuns = (long)row[5] == 1,
+                IsOfThisBuild = BuildOf(row[6]) == build,
+            }
+            : diagnosis;
+
+    private static RunSize? SizeOf(object faults, object steps) => steps is long and >= 0 ? new RunSize((long)faults, (long)steps) : null;
 
     private static TimeSpan SpanOf(object seconds) => TimeSpan.FromSeconds((double)seconds);
 

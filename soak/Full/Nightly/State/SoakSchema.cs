@@ -3,7 +3,7 @@ namespace SimGraph.Soak.Nightly.State;
 /// <summary>Creates the tables of soak sessions, and upgrades those of older versions.</summary>
 internal static class SoakSchema
 {
-    private const long FileVersion = 7;
+    private const long FileVersion = 8;
 
     private const string Tables =
         """
@@ -22,12 +22,19 @@ internal static class SoakSchema
         CREATE TABLE IF NOT EXISTS sweep (
             session TEXT NOT NULL, number BIGINT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL, variant TEXT NOT NULL,
             PRIMARY KEY (session, number, class, name));
+        CREATE TABLE IF NOT EXISTS run_size (
+            session TEXT NOT NULL, number BIGINT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL, faults BIGINT NOT NULL,
+            steps BIGINT NOT NULL, PRIMARY KEY (session, number, class, name));
         CREATE TABLE IF NOT EXISTS probe (
             session TEXT NOT NULL, scenario TEXT NOT NULL, name TEXT NOT NULL, hit BIGINT NOT NULL,
             PRIMARY KEY (session, scenario, name, hit));
         CREATE TABLE IF NOT EXISTS diagnosis (
             session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL,
             events TEXT NOT NULL, picture TEXT NOT NULL, origin TEXT NOT NULL, PRIMARY KEY (session, scenario, class, name));
+        CREATE TABLE IF NOT EXISTS explanation (
+            session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL, renewed BIGINT NOT NULL,
+            events TEXT NOT NULL, picture TEXT NOT NULL, faults BIGINT NOT NULL, steps BIGINT NOT NULL, needs_earlier_runs BIGINT NOT NULL,
+            PRIMARY KEY (session, scenario, class, name, renewed));
         CREATE TABLE IF NOT EXISTS answer (
             session TEXT NOT NULL, scenario TEXT NOT NULL, class BIGINT NOT NULL, name TEXT NOT NULL,
             fixed BIGINT NOT NULL, message TEXT NOT NULL, PRIMARY KEY (session, scenario, class, name));

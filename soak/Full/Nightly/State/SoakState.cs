@@ -61,7 +61,11 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
         using SoakDatabase other = File.Exists(file) ? SoakDatabase.OpenFile(file)
             : throw new UsageException($"--merge: there is no file {file}");
         int Copy(string table) => other.Query($"SELECT * FROM {table}").Count(row => database.TryInsert(table, row));
-        string[] tables = ["build", "turn", "variant", "failure", "sweep", "probe", "diagnosis", "answer", "canary", "change_session"];
+        string[] tables =
+        [
+            "build", "turn", "variant", "failure", "sweep", "run_size", "probe", "diagnosis", "explanation", "answer", "canary",
+            "change_session",
+        ];
 
         // If the answer to the commit is lost, the next attempt finds no new session.
         int sessions = 0;
@@ -116,8 +120,15 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
         Add(turns, index => block is null || index == 0 ? (first ??= Turns) + index : NumberOf($"{block} {index}"));
     }
 
-    public void Add(SoakFailure failure, Diagnosis diagnosis) => database.TryInsert(
-        "diagnosis", session, failure.Scenario, (long)failure.Class, failure.Name, diagnosis.Events, diagnosis.Picture, diagnosis.Origin);
+    /// <summary>Stores the first diagnosis of a failure, which also marks it as announced.</summary>
+    public void Add(SoakFailure failure, Diagnosis diagnosis) => database.Transact(() =>
+    {
+        database.TryInsert("diagnosis", session, failure.Scenario, (long)failure.Class, failure.Name, "", "", diagnosis.Origin);
+        InsertExplanation(failure, diagnosis, isRenewed: false);
+    });
+
+    /// <summary>Replaces the report of a diagnosed failure, at most once in a session. Its origin stays.</summary>
+    public void Renew(SoakFailure failure, Diagnosis diagnosis) => InsertExplanation(failure, diagnosis, isRenewed: true);
 
     public void Add(SoakFailure failure, StoredAnswer answer)
     {
@@ -146,6 +157,10 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
             Counters = Premises.Sum(Counters.Concat(turns.SelectMany(static one => one.Result.Counters)));
         }
     }
+
+    private void InsertExplanation(SoakFailure failure, Diagnosis diagnosis, bool isRenewed) => database.TryInsert(
+        "explanation", session, failure.Scenario, (long)failure.Class, failure.Name, isRenewed ? 1L : 0L, diagnosis.Events,
+        diagnosis.Picture, diagnosis.Size?.Faults ?? -1, diagnosis.Size?.Steps ?? -1, diagnosis.NeedsEarlierRuns ? 1L : 0L);
 
     private void InsertSession()
     {
@@ -176,6 +191,11 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
             if (violation.Sweep is { } sweep)
             {
                 database.TryInsert("sweep", session, number, (long)violation.Class, violation.ToSignature(), sweep);
+            }
+
+            if (violation.Size is var (faults, steps))
+            {
+                database.TryInsert("run_size", session, number, (long)violation.Class, violation.ToSignature(), faults, steps);
             }
         }
 

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Soak.Results;
 
@@ -23,8 +24,10 @@ internal sealed record TurnResult(
     [JsonIgnore]
     public ImmutableHashSet<ulong> States { get; init; } = [];
 
-    public static TurnResult Of(CampaignReport report) => new(
-        report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(RunSummaryViolation.Of)],
+    /// <param name="report">The campaign of the turn.</param>
+    /// <param name="folder">Where the explanations of its failures save their recordings.</param>
+    public static TurnResult Of(CampaignReport report, string folder) => new(
+        report.Runs, report.VirtualTime, report.CpuTime, [.. report.Violations.Select(group => SimplestOf(group, report.Scenario, folder))],
         [.. report.Probes.Keys.Where(name => report.Probes[name].Hits > 0)], report.RequiredProbesMissed)
     {
         Counters = Premises.Sum(report.CountersAndFaults().Concat(SessionWarnings.Of(report)).Concat(
@@ -37,7 +40,7 @@ internal sealed record TurnResult(
         CpuTime + next.CpuTime,
         [
             .. Violations.Concat(next.Violations).GroupBy(static violation => (violation.Class, violation.ToSignature()))
-                .Select(static group => group.First() with { Runs = group.Sum(static violation => violation.Runs) }),
+                .Select(static group => group.Aggregate(Combine)),
         ],
         [.. ProbesHit.Union(next.ProbesHit)],
         [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)])
@@ -46,4 +49,19 @@ internal sealed record TurnResult(
         States = States.Union(next.States),
         Counters = Premises.Sum(Counters.Concat(next.Counters)),
     };
+
+    private static RunSummaryViolation Combine(RunSummaryViolation first, RunSummaryViolation next) =>
+        (next.Size?.IsBelow(first.Size) is true ? next : first) with { Runs = first.Runs + next.Runs };
+
+    private static RunSummaryViolation SimplestOf(ViolationGroup group, string scenario, string folder)
+    {
+        bool canBeRecorded = group is { CanRunAgain: true, First.Class: not ViolationClass.Nondeterminism };
+        ViolationGroup shown = group.Simplest is var (run, violation, _)
+            ? group with { FirstSeed = run.Seed, Case = run, First = violation } : group;
+        return RunSummaryViolation.Of(shown) with
+        {
+            Size = group.Simplest?.Size,
+            Artifact = canBeRecorded ? Path.Combine(folder, RunFileName.Of(scenario, shown.First) + RunArtifact.Extension) : null,
+        };
+    }
 }

@@ -31,7 +31,7 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         }
         while (result.Runs < turn.Seeds);
 
-        // A run without a recording may be in an endless loop, which only the end of its process stops.
+        // A run that cannot be recorded may be in an endless loop, which only the end of its process stops.
         if (result.Violations.Any(static violation => violation.Artifact is null))
         {
             await DisposeAsync();
@@ -40,26 +40,29 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         return result;
     }
 
+    /// <summary>Repeats a failure in a new process, as its user will. State of earlier runs could otherwise cause or hide it.</summary>
     public async Task<Diagnosis> ExplainAsync(SoakFailure failure, CancellationToken cancellation)
     {
-        if (failure.Artifact is null)
+        // One run cannot show nondeterminism, and one that was too long would take that time again.
+        if (failure is { Class: ViolationClass.Nondeterminism } or { Class: ViolationClass.Harness, Artifact: null })
         {
             return new Diagnosis(string.Empty);
         }
 
+        TimeSpan time = options.Time < ShrinkTimeout ? options.Time : ShrinkTimeout;
+        WorkerRequest request = RequestOf(WorkKind.Explain, failure.ToTurn() with { Time = time }) with
+        {
+            Violation = new Violation(failure.Class, failure.Name, failure.Message, failure.Size?.Steps ?? 0, TimeSpan.Zero),
+        };
+        bool loops = failure.Name == StepWatchdog.ViolationName;
+        await using var worker = new WorkerProcess(options, loops ? LoopSampler.Settings : RuntimeSettings.OfCampaign(time));
         try
         {
-            TimeSpan time = options.Time < ShrinkTimeout ? options.Time : ShrinkTimeout;
-            WorkerRequest request = RequestOf(WorkKind.Explain, failure.ToTurn() with { Time = time }) with
-            {
-                Violation = new Violation(failure.Class, failure.Name, failure.Message, 0, TimeSpan.Zero),
-                Artifact = failure.Artifact,
-            };
-            return (await CallAsync(request, cancellation)).Diagnosis!;
+            return (await worker.CallAsync(request, cancellation)).Diagnosis!;
         }
         catch (WorkerEndedException ended)
         {
-            return new Diagnosis($"It could not be explained: {ended.Message}");
+            return new Diagnosis(failure.Name == CheckOf(ended) ? string.Empty : $"It could not be explained: {ended.Message}");
         }
     }
 
@@ -90,6 +93,8 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
         }
     }
 
+    private static string CheckOf(WorkerEndedException ended) => ended.IsOutOfMemory ? "process.out-of-memory" : "process.crashed";
+
     private static TurnResult FailureOf(WorkerEndedException ended, ulong seed, string remark) => TurnResult.Empty with
     {
         Violations =
@@ -97,7 +102,7 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
             new RunSummaryViolation
             {
                 Class = ViolationClass.Unhandled,
-                Name = ended.IsOutOfMemory ? "process.out-of-memory" : "process.crashed",
+                Name = CheckOf(ended),
                 Message = ended.Message + remark,
                 Seed = seed,
                 Runs = 1,
@@ -111,7 +116,7 @@ internal sealed class IsolatedRuns(SoakOptions options) : IAsyncDisposable
     private async Task<WorkerReply> CallAsync(WorkerRequest request, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        _worker ??= new WorkerProcess(options);
+        _worker ??= new WorkerProcess(options, RuntimeSettings.OfCampaign(options.Time));
         try
         {
             return await _worker.CallAsync(request, cancellation);

@@ -15,7 +15,9 @@ internal sealed class WorkerProcess : IAsyncDisposable
     private readonly List<string> _errors = [];
     private bool _isIdle;
 
-    public WorkerProcess(SoakOptions options)
+    /// <param name="options">Those of the session.</param>
+    /// <param name="settings">Variables for its runtime.</param>
+    public WorkerProcess(SoakOptions options, IEnumerable<KeyValuePair<string, string?>> settings)
     {
         string[] assembly = options.Assembly is { } path ? ["--assembly", path] : [];
         var command = new ChildCommand(
@@ -23,7 +25,7 @@ internal sealed class WorkerProcess : IAsyncDisposable
             ["exec", .. InterceptedRestart.HostOptionsOf(options.Assembly), ChildTool.EntryAssembly, ChildTool.Worker, .. assembly],
             Environment.CurrentDirectory, Timeout.InfiniteTimeSpan)
         {
-            Environment = options.Limits.Concat(RuntimeSettings.OfCampaign(options.Time)).ToDictionary(),
+            Environment = options.Limits.Concat(settings).ToDictionary(),
         };
         _process = new Process { StartInfo = ChildProcess.StartInfoOf(command) };
         _process.ErrorDataReceived += (_, line) =>

@@ -13,7 +13,7 @@ internal enum WorkKind
     /// <summary>Explore with one job, and name each seed before its run.</summary>
     ExploreOneByOne,
 
-    /// <summary>Shrink the failure of the first seed, and write its report, its page and a test.</summary>
+    /// <summary>Repeat and shrink the failure of the first seed, and write its files. It must be the only work of its process.</summary>
     Explain,
 }
 
@@ -21,9 +21,6 @@ internal sealed record WorkerRequest(WorkKind Kind, Turn Turn, int Jobs, TimeSpa
 {
     /// <summary>The violation to explain. Its name may be a signature.</summary>
     public Violation? Violation { get; init; }
-
-    /// <summary>The path of that violation's recording.</summary>
-    public string? Artifact { get; init; }
 }
 
 /// <summary>Has one of its members. A seed is followed by more replies.</summary>

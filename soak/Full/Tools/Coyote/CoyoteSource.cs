@@ -36,7 +36,7 @@ internal sealed class CoyoteSource : ICaseSource, IDisposable
 
     public IReadOnlyList<RunCase> Observe(RunDigest run)
     {
-        _isStuck = run.Violation == EndlessStep.Violation;
+        _isStuck = run is { Outcome: null, Violation.Name: StepWatchdog.ViolationName };
         return [];
     }
 

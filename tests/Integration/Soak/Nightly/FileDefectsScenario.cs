@@ -9,6 +9,8 @@ public sealed class FileDefectsScenario : IScenario
 {
     public const string Message = "<script>|```\0\nsecond line";
 
+    private int _runs;
+
     public string Name => "files";
 
     public string Description => "for tests: the file N.defect breaks the seeds that end with the digit N";
@@ -22,6 +24,8 @@ public sealed class FileDefectsScenario : IScenario
     {
         string path = $"{request.Seed % 10}.defect";
         string? defect = File.Exists(path) ? File.ReadAllText(path).Trim() : null;
+        bool isFirstOfProcess = Interlocked.Increment(ref _runs) == 1;
+        defect = defect == "leftover" && isFirstOfProcess ? null : defect;
         return new ExplorationScenario(Name, async (world, platform) =>
         {
             await ExplorationScenario.RaceAsync(world, platform);
@@ -35,6 +39,13 @@ public sealed class FileDefectsScenario : IScenario
                 await Task.Yield();
             }
 
+            // The seeds of the first shard have longer runs.
+            for (int round = 0; defect == "long" && request.Seed < uint.MaxValue && round < 100; round++)
+            {
+                await Task.Yield();
+            }
+
+            Sleep(isForever: defect == "asleep");
             if (defect == "exit")
             {
                 Environment.Exit(42);
@@ -45,5 +56,13 @@ public sealed class FileDefectsScenario : IScenario
                 world.Fail(ViolationClass.Safety, $"test.{defect}", Message);
             }
         }).Run(request);
+    }
+
+    private static void Sleep(bool isForever)
+    {
+        while (isForever)
+        {
+            Thread.Sleep(100);
+        }
     }
 }

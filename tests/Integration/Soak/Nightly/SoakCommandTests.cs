@@ -99,7 +99,7 @@ public sealed class SoakCommandTests : IDisposable
         await _project.CommitAsync("good", "true");
         await _project.CommitAsync("plant", "echo lost > 1.defect");
         Assert.Matches(
-            @"(?s)First bad commit: \w+ \(plant\).*repro \S+explore\.simgraph",
+            @"(?s)First bad commit: \w+ \(plant\).*repro \S+files-test\.lost-\w+\.simgraph",
             await _project.SoakAsync(2, "--method", "explore", "--bisect", "9h", "--build", SoakProject.Build));
         Assert.Contains("explore, seeds from 1: 1 run, violations: test.lost", await _project.SoakAsync(2));
     }
@@ -128,6 +128,8 @@ public sealed class SoakCommandTests : IDisposable
     [InlineData("--shard 4/3", "--shard")]
     [InlineData("--method other", "other")]
     [InlineData("--postgres x --campaign c --seeds 1 --method guide", "only --method run")]
+    [InlineData("--update-baseline", "needs --baseline")]
+    [InlineData("--tests . --baseline b --update-baseline", "cannot be combined with --update-baseline")]
     [InlineData("--seeds 5", "need --postgres")]
     [InlineData("--postgres x", "needs --campaign")]
     [InlineData("--postgres x --campaign c --seeds 1", "not of the form")]

@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
@@ -50,6 +51,7 @@ public sealed class SoakHistoryTests
     [InlineData(3, "DROP TABLE change_session;")]
     [InlineData(4, "")]
     [InlineData(5, "")]
+    [InlineData(7, "")]
     public void The_failures_of_an_older_file_stay_and_those_of_version_1_count_as_announced(int version, string downgrade)
     {
         using var folder = new TemporaryFolder();
@@ -58,7 +60,8 @@ public sealed class SoakHistoryTests
         {
             Session(old, runs: 10, fails: true);
             string sweep = version < 5 ? "DROP TABLE sweep;" : string.Empty;
-            old.Execute($"DROP TABLE build; DROP TABLE answer; {sweep} {downgrade} PRAGMA user_version = {version}");
+            string build = version < 7 ? "DROP TABLE build; DROP TABLE answer;" : string.Empty;
+            old.Execute($"DROP TABLE run_size; DROP TABLE explanation; {build} {sweep} {downgrade} PRAGMA user_version = {version}");
         }
 
         using var database = SoakDatabase.OpenFile(path);
@@ -69,7 +72,8 @@ public sealed class SoakHistoryTests
 
     [Theory]
     [InlineData("")]
-    [InlineData("UPDATE failure SET name = 'unhandled.IOException'; UPDATE diagnosis SET name = 'unhandled.IOException'")]
+    [InlineData("UPDATE failure SET name = 'unhandled.IOException'; DELETE FROM explanation; "
+        + "UPDATE diagnosis SET name = 'unhandled.IOException', events = 'events'")]
     public void A_known_exception_does_not_hide_one_of_its_type_in_another_task(string downgrade)
     {
         using var database = SoakDatabase.OpenFile(":memory:");
@@ -92,6 +96,43 @@ public sealed class SoakHistoryTests
             Class = ViolationClass.Unhandled, Name = "unhandled.IOException", Message = $"task {task} on m failed", Seed = 11, Runs = 1,
             Detail = $"task {task}",
         };
+    }
+
+    [Fact]
+    public void A_failure_repeats_the_earliest_simplest_run_of_its_latest_session()
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+
+        Assert.Equal(2UL, SeedAfter(new(1, 50), new(0, 90), new(0, 90), new(0, 91), new(2, 1)));
+        Assert.Equal(1UL, SeedAfter(new(3, 10), new(3, 20)));
+
+        ulong SeedAfter(params RunSize[] sizes)
+        {
+            SoakState state = Session(database, runs: 10, fails: false);
+            state.Add([.. sizes.Select(static (size, index) => (new Turn("s", "swarm", 1), FailedTurn((ulong)index + 1, size)))]);
+            TurnResult sum = sizes.Select(static (size, index) => FailedTurn((ulong)index + 1, size)).Aggregate(static (a, b) => a.Plus(b));
+            Assert.Equal((state.History.Failures().Single().Seed, sizes.Length), (sum.Violations.Single().Seed, sum.Violations[0].Runs));
+            return sum.Violations[0].Seed;
+        }
+
+        static TurnResult FailedTurn(ulong seed, RunSize size) => TurnResult.Empty with
+        {
+            Violations = [new() { Class = ViolationClass.Safety, Name = "n", Message = "m", Seed = seed, Runs = 1, Size = size }],
+        };
+    }
+
+    [Fact]
+    public void A_renewed_report_keeps_its_origin_and_is_out_of_date_for_another_build()
+    {
+        using var database = SoakDatabase.OpenFile(":memory:");
+        SoakState state = Session(database, runs: 10, fails: true);
+        SoakFailure failure = state.History.Failures().Single();
+        state.Add(failure, new Diagnosis("long", "page", "a commit") { Size = new(2, 90) });
+        state.Renew(failure, new Diagnosis("short") { Size = new(1, 10) });
+
+        var expected = new Diagnosis("short", string.Empty, "a commit") { Size = new(1, 10) };
+        Assert.Equal(expected with { IsOfThisBuild = true }, state.History.Failures().Single().Diagnosis);
+        Assert.Equal(expected, SoakState.BeginOrResume(database, "commit", "other", "options").History.Failures().Single().Diagnosis);
     }
 
     private static SoakState Session(SoakDatabase database, long runs, bool fails)
