@@ -18,11 +18,26 @@ internal static class SourceLines
     private static ReadOnlySpan<byte> DupStlocStfld => [0x25, 0x0A, 0x7D];
 
     /// <summary>Returns the line of an IL offset; null without symbols.</summary>
-    public static Line? Of(MethodBase method, int offset)
+    public static Line? Of(MethodBase method, int offset) =>
+        method.DeclaringType is null ? null : WithSymbols(method.Module.Assembly, symbols => Read(symbols, method, offset));
+
+    /// <summary>Reads the symbols of an assembly; null if it has none.</summary>
+    public static T? WithSymbols<T>(Assembly assembly, Func<MetadataReader, T?> read)
+        where T : class
     {
+        if (assembly.Location is not ([_, ..] and var path))
+        {
+            return null;
+        }
+
         try
         {
-            return method.Module.Assembly.Location is [_, ..] path && method.DeclaringType is not null ? Read(path, method, offset) : null;
+            using var image = new PEReader(File.OpenRead(path));
+            image.TryOpenAssociatedPortablePdb(path, OpenIfExists, out MetadataReaderProvider? provider, out _);
+            using (provider)
+            {
+                return provider is null ? null : read(provider.GetMetadataReader());
+            }
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or BadImageFormatException)
         {
@@ -30,6 +45,10 @@ internal static class SourceLines
             return null;
         }
     }
+
+    /// <summary>The statements of a method, in the order of its IL.</summary>
+    public static SequencePoint[] PointsOf(MetadataReader symbols, MethodDefinitionHandle method) =>
+        [.. symbols.GetMethodDebugInformation(method).GetSequencePoints().Where(static one => !one.IsHidden)];
 
     /// <summary>Returns the line of the await at which a state machine with this state is suspended.</summary>
     public static Line? OfAwait(MethodBase moveNext, int state)
@@ -43,27 +62,16 @@ internal static class SourceLines
         return offset < 0 ? null : Of(moveNext, offset);
     }
 
-    private static Line? Read(string path, MethodBase method, int offset)
+    private static Line? Read(MetadataReader symbols, MethodBase method, int offset)
     {
-        using var image = new PEReader(File.OpenRead(path));
-        if (!image.TryOpenAssociatedPortablePdb(path, OpenIfExists, out MetadataReaderProvider? provider, out _))
+        SequencePoint[] points = PointsOf(symbols, MetadataTokens.MethodDefinitionHandle(method.MetadataToken));
+        if (points.Length == 0)
         {
             return null;
         }
 
-        using (provider)
-        {
-            MetadataReader symbols = provider!.GetMetadataReader();
-            var handle = MetadataTokens.MethodDefinitionHandle(method.MetadataToken);
-            SequencePoint[] points = [.. symbols.GetMethodDebugInformation(handle).GetSequencePoints().Where(static one => !one.IsHidden)];
-            if (points.Length == 0)
-            {
-                return null;
-            }
-
-            SequencePoint point = points.LastOrDefault(one => one.Offset <= offset, points[0]);
-            return new Line(symbols.GetString(symbols.GetDocument(point.Document).Name), point.StartLine);
-        }
+        SequencePoint point = points.LastOrDefault(one => one.Offset <= offset, points[0]);
+        return new Line(symbols.GetString(symbols.GetDocument(point.Document).Name), point.StartLine);
     }
 
     private static FileStream? OpenIfExists(string path) => File.Exists(path) ? File.OpenRead(path) : null;

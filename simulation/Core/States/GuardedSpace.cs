@@ -1,50 +1,107 @@
+// A guarded call runs twice, and must give the same result and leave its state unchanged. That costs several times as much as the call, so
+// a search guards its first calls and a sample of the others, and a replay guards all. A change of a state never escapes the sample,
+// because each state is hashed again after its last step.
+
+using SimGraph.Simulation.Choices;
+
 namespace SimGraph.Simulation.States;
 
-/// <summary>A user's own state space. Each method runs twice, and must give the same result and leave its state unchanged.</summary>
-internal sealed class GuardedSpace<TState, TStep>(IStateSpace<TState, TStep> space) : IUserSpace<TState, TStep>
+/// <summary>A state of a <see cref="GuardedSpace{TState, TStep}"/>.</summary>
+internal sealed class GuardedState<TState>(TState value)
 {
+    private ValueDigest? _digest;
+
+    public TState Value => value;
+
+    /// <summary>The content before any method has got the state.</summary>
+    public ValueDigest Digest => _digest ??= ValueHasher.Of(value);
+
+    public bool HasStep { get; set; }
+}
+
+/// <summary>A user's own state space, whose methods are checked for being functions of their arguments.</summary>
+internal sealed class GuardedSpace<TState, TStep>(IStateSpace<TState, TStep> space, ModelGuard guard)
+    : IUserSpace<GuardedState<TState>, TStep>
+{
+    private const ulong FirstCalls = 4096;
+    private const ulong CallsPerSample = 64;
+
+    private readonly bool _hasFingerprint = IsImplemented(new Func<TState, ulong>(space.Fingerprint));
+    private ulong _calls;
+
     public int DepthMax => int.MaxValue;
 
-    public IEnumerable<string> Coverage => ["Covered: every order of the steps.", "Not covered: liveness."];
+    public IEnumerable<string> Coverage => ["Covered: every order of the steps.", "Not covered: endless cycles."];
 
-    public TState Initial() => Twice(nameof(Initial), state: default, space.Initial);
+    public bool DeclaresEnds { get; } = IsImplemented(new Predicate<TState>(space.IsValidEnd));
 
-    public IEnumerable<TStep> Steps(TState state) => Twice(nameof(Steps), state, () => space.Steps(state).ToArray());
+    public GuardedState<TState> Initial() => new(Call(nameof(Initial), state: null, space.Initial));
 
-    public TState Next(TState state, TStep step) => Twice(nameof(Next), state, () => space.Next(state, step));
-
-    public void Check(TState state) => Twice(nameof(Check), state, () =>
+    public IEnumerable<TStep> Steps(GuardedState<TState> state)
     {
-        space.Check(state);
+        foreach (TStep step in Call(nameof(Steps), state, () => space.Steps(state.Value).ToArray()))
+        {
+            state.HasStep = true;
+            yield return step;
+        }
+
+        RequireUnchanged("a method", state);
+    }
+
+    public GuardedState<TState> Next(GuardedState<TState> state, TStep step) =>
+        new(Call(nameof(Next), state, () => space.Next(state.Value, step)));
+
+    public void Check(GuardedState<TState> state) => Call(nameof(Check), state, () =>
+    {
+        space.Check(state.Value);
         return true;
     });
 
-    public bool IsGoal(TState state) => Twice(nameof(IsGoal), state, () => space.IsGoal(state));
+    public bool IsGoal(GuardedState<TState> state) => Call(nameof(IsGoal), state, () => space.IsGoal(state.Value));
 
-    public ulong Fingerprint(TState state) => space.Fingerprint(state);
+    public bool IsValidEnd(GuardedState<TState> state) => Call(nameof(IsValidEnd), state, () => space.IsValidEnd(state.Value));
+
+    public ValueDigest DigestOf(GuardedState<TState> state) =>
+        _hasFingerprint ? ValueDigest.Of(space.Fingerprint(state.Value)) : state.Digest;
+
+    public bool HasStep(GuardedState<TState> state) => state.HasStep;
 
     public string LineOf(TStep step) => ValueText.Of(step);
 
-    public IEnumerable<string> Describe(TState state) => [ValueText.Of(state)];
+    public IEnumerable<string> Describe(GuardedState<TState> state) => [ValueText.Of(state.Value)];
 
     public void VerifyStates()
     {
-        // Each call has already verified its state.
+        // Each state is verified after its last step.
     }
 
-    private static T Twice<T>(string method, TState? state, Func<T> call)
+    private static bool IsImplemented(Delegate method) => method.Method.DeclaringType != typeof(IStateSpace<TState, TStep>);
+
+    private static void RequireUnchanged(string method, GuardedState<TState>? state)
     {
-        string before = ValueText.KeyOf(state);
-        T first = call();
-        if (ValueText.KeyOf(state) != before)
+        if (state is not null && ValueHasher.Of(state.Value) != state.Digest)
         {
             throw new ImpureStepException(
-                $"{method} has changed the state that it was given, to {ValueText.Of(state)}. Copy a collection before you change it.");
+                $"{method} has changed the state that it was given, to {ValueText.Of(state.Value)}. "
+                    + "Copy a collection before you change it.");
+        }
+    }
+
+    private T Call<T>(string method, GuardedState<TState>? state, Func<T> call)
+    {
+        _ = state?.Digest;
+        T first = guard.Returned(call());
+
+        // A fixed interval could always meet the same step.
+        if (!guard.IsReplay && ++_calls > FirstCalls && StableHash.Mix(_calls) % CallsPerSample != 0)
+        {
+            return first;
         }
 
-        string key = ValueText.KeyOf(first);
-        T second = call();
-        return ValueText.KeyOf(second) == key
+        RequireUnchanged(method, state);
+        ValueDigest digest = ValueHasher.Of(first);
+        T second = guard.Returned(call());
+        return ValueHasher.Of(second) == digest
             ? first : throw ImpureStepException.OfDifference(method, ValueText.Of(first), ValueText.Of(second));
     }
 }

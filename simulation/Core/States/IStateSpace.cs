@@ -1,5 +1,3 @@
-using SimGraph.Simulation.Choices;
-
 namespace SimGraph.Simulation.States;
 
 /// <summary>
@@ -25,9 +23,12 @@ public interface IStateSpace<TState, TStep>
     /// <summary>Whether the system has done something useful. A search that reaches no such state is inconclusive.</summary>
     bool IsGoal(TState state);
 
+    /// <summary>Whether a state without a step is intended. If you implement this, any other such state is a deadlock.</summary>
+    bool IsValidEnd(TState state) => true;
+
     /// <summary>
     /// Of the states with one fingerprint, only the first is visited. The default covers all fields, and the items of collections. Replace
     /// it only to merge states that behave alike, such as those that differ in the names of the nodes.
     /// </summary>
-    ulong Fingerprint(TState state) => StableHash.Of(ValueText.KeyOf(state));
+    ulong Fingerprint(TState state) => ValueHasher.Of(state).Content;
 }

@@ -9,6 +9,15 @@ internal interface IUserSpace<TState, TStep> : IStateSpace<TState, TStep>
     /// <summary>What a complete search has covered, and what not.</summary>
     IEnumerable<string> Coverage { get; }
 
+    /// <summary>Whether the model says which states without a step are intended.</summary>
+    bool DeclaresEnds { get; }
+
+    /// <summary>Takes the place of the fingerprint.</summary>
+    ValueDigest DigestOf(TState state);
+
+    /// <summary>Whether anything but a fault can happen in a state whose steps have been listed, and in a search also taken.</summary>
+    bool HasStep(TState state);
+
     /// <summary>The line of a script.</summary>
     string LineOf(TStep step);
 

@@ -12,7 +12,7 @@ internal sealed record ModelVerdict(ViolationClass? Class, string Summary)
     public IReadOnlyList<string> Story { get; init; } = [];
 
     /// <summary>Whether <see cref="Story"/> is a script that replays a violation.</summary>
-    public bool HasScript => Class is ViolationClass.Safety or ViolationClass.Unhandled;
+    public bool HasScript => Class is ViolationClass.Safety or ViolationClass.Liveness or ViolationClass.Unhandled;
 
     public static string Count(int number, string one, string several) =>
         string.Create(CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? one : several)}");

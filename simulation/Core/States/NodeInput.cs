@@ -9,7 +9,7 @@ internal enum InputKind
 }
 
 /// <summary>Something that happens to one node. Equal inputs are one object, so it also stands for a message in transit.</summary>
-internal sealed class NodeInput(int id, InputKind kind, int node, int from, object? content, string key)
+internal sealed class NodeInput(int id, InputKind kind, int node, int from, object? content, ValueDigest key)
 {
     public int Id => id;
 
@@ -23,7 +23,7 @@ internal sealed class NodeInput(int id, InputKind kind, int node, int from, obje
     /// <summary>The message, or the name of the timer.</summary>
     public object? Content { get; } = content;
 
-    public string Key => key;
+    public ValueDigest Key => key;
 
     /// <summary>The content as it was when the input was made.</summary>
     public required string Text { get; init; }

@@ -6,10 +6,10 @@
 
 namespace SimGraph.Simulation.States;
 
-internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> protocol, int nodes)
+internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> protocol, int nodes, ModelGuard guard)
 {
-    private readonly Dictionary<(int Node, string Key, string Timers), NodeState> _stateByKey = [];
-    private readonly Dictionary<(InputKind Kind, int Node, int From, string Key), NodeInput> _inputByKey = [];
+    private readonly Dictionary<(int Node, ValueDigest Key), NodeState> _stateByKey = [];
+    private readonly Dictionary<(InputKind Kind, int Node, int From, ValueDigest Key), NodeInput> _inputByKey = [];
 
     public List<NodeState> States { get; } = [];
 
@@ -17,7 +17,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
 
     public NodeInput InputOf(InputKind kind, int node, int from = 0, object? content = null)
     {
-        string key = ValueText.KeyOf(content);
+        ValueDigest key = ValueHasher.Of(content);
         if (!_inputByKey.TryGetValue((kind, node, from, key), out NodeInput? input))
         {
             // Two enums may have a member of the same name, and a script must tell them apart.
@@ -45,7 +45,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
     /// <exception cref="ImpureStepException">A stored state has changed.</exception>
     public void VerifyStates()
     {
-        if (States.Find(static state => ValueText.KeyOfMutable(state.Value) != state.Key) is { } changed)
+        if (States.Find(static state => KeyOf(state.Value, state.TimersText) != state.Key) is { } changed)
         {
             throw new ImpureStepException(
                 $"a state has changed after its step, to {ValueText.Of(changed.Value)}. Check and IsGoal must only read their argument, "
@@ -53,12 +53,11 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
         }
     }
 
-    private static (string Value, string Timers) KeyOf(TState value, ProtocolNode<TMessage> node) =>
-        (ValueText.KeyOfMutable(value), ValueText.Of(node.Timers));
+    private static ValueDigest KeyOf(object? value, string timers) => ValueHasher.OfMutable(value).Then(ValueDigest.Of(timers));
 
     private static void RequireUnchanged(NodeInput input, object? message)
     {
-        if (input.Kind == InputKind.Message && ValueText.KeyOf(message) != input.Key)
+        if (input.Kind == InputKind.Message && ValueHasher.Of(message) != input.Key)
         {
             throw new ImpureStepException(
                 $"a handler has changed a message after it was sent, from {input.Text} to {ValueText.Of(message)}. "
@@ -87,8 +86,8 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
         }
 
         var node = new ProtocolNode<TMessage>(input.Node, nodes);
-        TState value = earlier.Aggregate(default(TState)!, (state, past) => Handle(node, state, past));
-        if (before is not null && KeyOf(value, node) != (before.Key, before.TimersKey))
+        TState value = earlier.Aggregate(default(TState)!, (state, past) => guard.Returned(Handle(node, state, past)));
+        if (before is not null && KeyOf(value, ValueText.Of(node.Timers)) != before.Key)
         {
             throw ImpureStepException.OfDifference(
                 $"the step '{before.Cause.LineOf()}'", before.Text, StateOf(value, node, before.Before, before.Cause).Text);
@@ -96,7 +95,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
 
         List<(NodeInput Known, TMessage Message)> sent = [];
         node.OnSend = (to, message) => sent.Add((InputOf(InputKind.Message, to, node.Id, message), message));
-        value = Handle(node, value, input);
+        value = guard.Returned(Handle(node, value, input));
         node.OnSend = null;
         foreach (NodeInput received in earlier.Append(input))
         {
@@ -126,13 +125,14 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
 
     private NodeState StateOf(TState value, ProtocolNode<TMessage> node, NodeState? before, NodeInput cause)
     {
-        (string key, string timersKey) = KeyOf(value, node);
-        if (!_stateByKey.TryGetValue((node.Id, key, timersKey), out NodeState? state))
+        string timers = ValueText.Of(node.Timers);
+        ValueDigest key = KeyOf(value, timers);
+        if (!_stateByKey.TryGetValue((node.Id, key), out NodeState? state))
         {
-            _stateByKey[(node.Id, key, timersKey)] = state = new NodeState(States.Count, value, key, before, cause)
+            _stateByKey[(node.Id, key)] = state = new NodeState(States.Count, value, key, before, cause)
             {
                 Timers = [.. node.Timers.Select(timer => InputOf(InputKind.Timer, node.Id, content: timer))],
-                TimersKey = timersKey,
+                TimersText = timers,
             };
             States.Add(state);
         }

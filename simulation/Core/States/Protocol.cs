@@ -7,7 +7,7 @@ namespace SimGraph.Simulation.States;
 /// <remarks>
 /// States and messages are compared by their fields, and collections by their items, so they need no equality of their own. A handler
 /// returns the next state, which may be the object that it has received and changed. It must depend only on its arguments, and change
-/// neither a message nor the protocol. An exception is a violation.
+/// neither a message nor anything outside its state. An exception is a violation.
 /// </remarks>
 /// <typeparam name="TState">The state of one node. Nodes with different roles derive from a common record.</typeparam>
 /// <typeparam name="TMessage">A message, or the common record of all messages.</typeparam>
@@ -45,6 +45,13 @@ public abstract class Protocol<TState, TMessage>
     /// <summary>Whether the nodes have done something useful, such as a commit. A search that never sees that is inconclusive.</summary>
     /// <param name="nodes">The state of each node, by its id.</param>
     public abstract bool IsGoal(IReadOnlyList<TState> nodes);
+
+    /// <summary>
+    /// Whether the nodes may stay like this, with every message delivered and no timer set. If you override this, any other such state is a
+    /// deadlock.
+    /// </summary>
+    /// <param name="nodes">The state of each node, by its id.</param>
+    public virtual bool IsValidEnd(IReadOnlyList<TState> nodes) => true;
 
     private static int Bound(int value, string name)
     {

@@ -6,8 +6,7 @@
 //
 // Loss needs no step, because an invariant sees only the nodes, and a lost message looks to them like one that is never delivered. For the
 // same reason, an input that neither changes its node nor sends anything is skipped: whatever can follow it can also happen without it.
-
-using SimGraph.Simulation.Choices;
+// Only a deadlock can depend on a message that has arrived too early, so its delivery counts if the protocol declares its ends.
 
 namespace SimGraph.Simulation.States;
 
@@ -25,12 +24,14 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
 
     private readonly Protocol<TState, TMessage> _protocol;
     private readonly ProtocolBounds? _bounds;
+    private readonly ModelGuard _guard;
     private readonly NodeTable<TState, TMessage> _table;
     private readonly NodeInput[] _crashes;
 
     /// <param name="protocol">The user's protocol.</param>
     /// <param name="bounds">Null for the replay of a script, which may have any steps.</param>
-    public ProtocolSpace(Protocol<TState, TMessage> protocol, ProtocolBounds? bounds)
+    /// <param name="guard">Watches the calls of the protocol.</param>
+    public ProtocolSpace(Protocol<TState, TMessage> protocol, ProtocolBounds? bounds, ModelGuard guard)
     {
         int nodes = NodesOf(protocol);
         if (nodes is < 1 or > NodesMax)
@@ -38,7 +39,8 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
             throw new UsageException($"Nodes is {nodes}, and must be from 1 to {NodesMax}");
         }
 
-        (_protocol, _bounds, _table) = (protocol, bounds, new NodeTable<TState, TMessage>(protocol, nodes));
+        (_protocol, _bounds, _guard, _table) = (protocol, bounds, guard, new NodeTable<TState, TMessage>(protocol, nodes, guard));
+        DeclaresEnds = new Predicate<IReadOnlyList<TState>>(protocol.IsValidEnd).Method.DeclaringType != typeof(Protocol<TState, TMessage>);
         _crashes = [.. Enumerable.Range(0, nodes).Select(node => _table.InputOf(InputKind.Crash, node))];
     }
 
@@ -48,8 +50,10 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
     public IEnumerable<string> Coverage =>
     [
         $"Covered: {ModelVerdict.Count(Nodes, "node", "nodes")}, every order and loss of messages, and in one execution at most {_bounds}.",
-        "Not covered: larger bounds, a crash within a handler, and liveness.",
+        "Not covered: larger bounds, a crash within a handler, endless cycles, and waiting for a lost message.",
     ];
+
+    public bool DeclaresEnds { get; }
 
     private int Nodes => _crashes.Length;
 
@@ -90,14 +94,15 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
         NodeInput input = step.Input;
         NodeState before = NodeOf(state, input.Node);
         NodeResult result = _table.After(before, input);
-        if (_bounds is not null && result.State == before && result.Sent is [])
+        bool isDelivery = input.Kind == InputKind.Message && !step.IsDuplicate;
+        if (_bounds is not null && IsIgnored(before, result) && !(isDelivery && DeclaresEnds))
         {
             return state;
         }
 
         int[] next = [.. state, .. result.Sent];
         next[FirstNode + input.Node] = result.State.Id;
-        if (input.Kind == InputKind.Message && !step.IsDuplicate)
+        if (isDelivery)
         {
             next[Array.IndexOf(next, input.Id, FirstMessage)] = ~input.Id;
         }
@@ -109,19 +114,56 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
         return Normalize(next);
     }
 
-    public void Check(int[] state) => _protocol.Check(ValuesOf(state));
-
-    public bool IsGoal(int[] state) => _protocol.IsGoal(ValuesOf(state));
-
-    public ulong Fingerprint(int[] state)
+    public void Check(int[] state)
     {
-        ulong hash = 0;
-        foreach (int number in state)
+        _protocol.Check(ValuesOf(state));
+        _guard.Returned();
+    }
+
+    public bool IsGoal(int[] state) => _guard.Returned(_protocol.IsGoal(ValuesOf(state)));
+
+    public bool IsValidEnd(int[] state) => _guard.Returned(_protocol.IsValidEnd(ValuesOf(state)));
+
+    // A timer counts even if the bound forbids it to fire.
+    public bool HasStep(int[] state)
+    {
+        for (int node = 0; node < Nodes; node++)
         {
-            hash = StableHash.Combine(hash, (ulong)number);
+            if (NodeOf(state, node).Timers.Length > 0)
+            {
+                return true;
+            }
         }
 
-        return hash;
+        for (int i = state.Length - 1; i >= FirstMessage && state[i] >= 0; i--)
+        {
+            NodeInput message = _table.Inputs[state[i]];
+            NodeState receiver = NodeOf(state, message.Node);
+            if (DeclaresEnds || !IsIgnored(receiver, _table.After(receiver, message)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    public ValueDigest DigestOf(int[] state)
+    {
+        ValueDigest digest = ValueDigest.Of(state[Timeouts]).Then(ValueDigest.Of(state[Crashes])).Then(ValueDigest.Of(state[Duplicates]));
+        for (int node = 0; node < Nodes; node++)
+        {
+            digest = digest.Then(NodeOf(state, node).Key);
+        }
+
+        foreach (int number in state.AsSpan(FirstMessage))
+        {
+            NodeInput message = _table.Inputs[Math.Max(number, ~number)];
+            int route = (message.From * NodesMax) + message.Node;
+            digest = digest.Plus(message.Key.Then(ValueDigest.Of(number < 0 ? ~route : route)));
+        }
+
+        return digest;
     }
 
     public string LineOf(ProtocolStep step) => step.Input.LineOf(step.IsDuplicate);
@@ -129,6 +171,8 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
     public IEnumerable<string> Describe(int[] state) => Enumerable.Range(0, Nodes).Select(node => $"n{node}: {NodeOf(state, node).Text}");
 
     public void VerifyStates() => _table.VerifyStates();
+
+    private static bool IsIgnored(NodeState before, NodeResult result) => result.State == before && result.Sent is [];
 
     private static int NodesOf(Protocol<TState, TMessage> protocol)
     {

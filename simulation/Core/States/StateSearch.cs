@@ -12,31 +12,28 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
     // The set of fingerprints needs room to double.
     private const double MemoryShareMax = 0.6;
 
-    private readonly HashSet<ulong> _seen = [];
+    private readonly IUserSpace<TState, TStep>? _user = space as IUserSpace<TState, TStep>;
+    private readonly SeenStates _seen = new(options.TriesAllOrders);
     private readonly LinkedList<Visit> _open = [];
     private Path? _path;
     private int _depth;
     private bool _hasReachedGoal;
+    private int _ends;
+    private Visit? _shownEnd;
+    private bool _hasEndAfterGoal;
 
     /// <summary>The steps to the state at which the search is, or has failed.</summary>
-    public IReadOnlyList<TStep> CurrentSteps()
-    {
-        Path? last = _path;
-        var steps = new TStep[last?.Length ?? 0];
-        for (Path? path = last; path is not null; path = path.Before)
-        {
-            steps[path.Length - 1] = path.Last;
-        }
+    public IReadOnlyList<TStep> CurrentSteps() => StepsOf(_path);
 
-        return steps;
-    }
+    /// <summary>The first state without a step; if possible, one that is reached without a goal.</summary>
+    public (TState State, IReadOnlyList<TStep> Steps)? ShownEnd() => _shownEnd is { } end ? (end.State, StepsOf(end.Path)) : null;
 
     public StateSearchResult Run(CancellationToken cancellation)
     {
         StateSearchResult result;
         try
         {
-            Enter(space.Initial());
+            Enter(space.Initial(), from: null);
             result = Result(Search(cancellation));
         }
         catch (OutOfMemoryException)
@@ -54,6 +51,17 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
         _open.Clear();
         options.Progress?.Invoke(result.States, result.Depth);
         return result;
+    }
+
+    private static TStep[] StepsOf(Path? last)
+    {
+        var steps = new TStep[last?.Length ?? 0];
+        for (Path? path = last; path is not null; path = path.Before)
+        {
+            steps[path.Length - 1] = path.Last;
+        }
+
+        return steps;
     }
 
     private static bool IsMemoryShort()
@@ -86,11 +94,24 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
             {
                 visit.Steps.Dispose();
                 _open.RemoveFirst();
+                if (IsDeadlock(visit))
+                {
+                    return SearchEnd.Deadlock;
+                }
+
                 continue;
             }
 
             _path = new Path(_path, visit.Steps.Current, depth + 1);
-            if (Enter(space.Next(visit.State, _path.Last)) && _seen.Count % StatesPerReport == 0)
+            Novelty novelty = Enter(space.Next(visit.State, _path.Last), visit);
+
+            // The same state with another order came first, and has not led here.
+            if (novelty == Novelty.New && visit.IsReordered && !options.TriesAllOrders)
+            {
+                return SearchEnd.OrderMatters;
+            }
+
+            if (novelty != Novelty.None && _seen.Visits % StatesPerReport == 0)
             {
                 options.Progress?.Invoke(_seen.Count, _depth);
                 if (IsMemoryShort())
@@ -103,26 +124,50 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
         return SearchEnd.Complete;
     }
 
-    /// <summary>Returns whether the state is new.</summary>
-    private bool Enter(TState state)
+    private Novelty Enter(TState state, Visit? from)
     {
-        if (!_seen.Add(space.Fingerprint(state)))
+        Novelty novelty = _seen.Add(_user?.DigestOf(state) ?? ValueDigest.Of(space.Fingerprint(state)));
+        if (novelty == Novelty.None)
+        {
+            return novelty;
+        }
+
+        space.Check(state);
+        bool isAfterGoal = from?.IsAfterGoal == true || (_user is null && _hasReachedGoal) || space.IsGoal(state);
+        _hasReachedGoal |= isAfterGoal;
+        var visit = new Visit(state, _path, isAfterGoal, novelty == Novelty.Reordered);
+        _ = options.IsDepthFirst ? _open.AddFirst(visit) : _open.AddLast(visit);
+        return novelty;
+    }
+
+    /// <summary>Also counts the state, if it has no step.</summary>
+    private bool IsDeadlock(Visit visit)
+    {
+        if (_user is null || _user.HasStep(visit.State))
         {
             return false;
         }
 
-        space.Check(state);
-        _hasReachedGoal = _hasReachedGoal || space.IsGoal(state);
-        var visit = new Visit(state, _path);
-        _ = options.IsDepthFirst ? _open.AddFirst(visit) : _open.AddLast(visit);
-        return true;
+        _ends += visit.IsReordered ? 0 : 1;
+        _hasEndAfterGoal |= visit.IsAfterGoal;
+        if (_shownEnd is null || (_shownEnd.IsAfterGoal && !visit.IsAfterGoal))
+        {
+            _shownEnd = visit;
+        }
+
+        return !_user.IsValidEnd(visit.State);
     }
 
-    private StateSearchResult Result(SearchEnd end) => new(_seen.Count, _depth, end, _hasReachedGoal);
+    private StateSearchResult Result(SearchEnd end) => new(_seen.Count, _depth, end, _hasReachedGoal)
+    {
+        Ends = _ends,
+        HasEndAfterGoal = _hasEndAfterGoal,
+        HasSkippedOrders = _seen.HasSkippedOrders,
+    };
 
     private sealed record Path(Path? Before, TStep Last, int Length);
 
-    private sealed record Visit(TState State, Path? Path)
+    private sealed record Visit(TState State, Path? Path, bool IsAfterGoal, bool IsReordered)
     {
         public IEnumerator<TStep>? Steps { get; set; }
     }

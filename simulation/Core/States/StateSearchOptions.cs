@@ -9,6 +9,9 @@ internal sealed record StateSearchOptions
 
     public bool IsDepthFirst { get; init; }
 
+    /// <summary>Whether a state is visited with each order of its sets, and not only with some.</summary>
+    public bool TriesAllOrders { get; init; }
+
     /// <summary>Gets the number of states and the depth, from time to time and at the end.</summary>
     public Action<int, int>? Progress { get; init; }
 }

@@ -9,6 +9,12 @@ internal enum SearchEnd
     States,
     Depth,
     Memory,
+
+    /// <summary>A step depends on the order of a set, so the search must begin again with all orders.</summary>
+    OrderMatters,
+
+    /// <summary>A state has no step, and is not a valid end.</summary>
+    Deadlock,
 }
 
 /// <summary>The result of a <see cref="StateSearch{TState, TStep}"/>.</summary>
@@ -19,4 +25,13 @@ internal enum SearchEnd
 internal sealed record StateSearchResult(int States, int Depth, SearchEnd End, bool HasReachedGoal)
 {
     public Exception? Failure { get; init; }
+
+    /// <summary>The number of states without a step. Only those of a user's model are counted.</summary>
+    public int Ends { get; init; }
+
+    /// <summary>Whether the execution that has led to one of the <see cref="Ends"/> has reached a goal.</summary>
+    public bool HasEndAfterGoal { get; init; }
+
+    /// <summary>Whether a state was skipped that differs from a visited one in the order of a set.</summary>
+    public bool HasSkippedOrders { get; init; }
 }

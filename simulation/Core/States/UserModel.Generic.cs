@@ -1,16 +1,17 @@
 // Turns the search of a user's code into a verdict that can be trusted. A violation counts only after its script has replayed on new
-// states. Neither a violation nor a pass counts if the code has changed the model's own fields or a stored state: the search moves between
+// states. Neither a violation nor a pass counts if the code has changed data outside the state, or a stored state: the search moves between
 // executions, so such a change carries facts from one into another.
 
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.States;
 
 /// <param name="model">The user's object.</param>
-/// <param name="createSpace">Its argument says whether the space serves a replay.</param>
-internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpace<TState, TStep>> createSpace) : UserModel
+/// <param name="createSpace">Makes the space for one search or replay.</param>
+internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IUserSpace<TState, TStep>> createSpace) : UserModel
 {
     private const int AlternativesMax = 12;
 
@@ -19,47 +20,85 @@ internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpa
 
     public override ModelVerdict Search(StateSearchOptions options, CancellationToken cancellation)
     {
-        IUserSpace<TState, TStep> space = createSpace(false);
-        var fields = new FieldSnapshot(model);
-        var search = new StateSearch<TState, TStep>(space, options with { DepthMax = space.DepthMax });
-        if (UserThread.Run(() => search.Run(cancellation), cancellation) is not { } result)
-        {
-            return Stuck with { Story = [.. search.CurrentSteps().Select(space.LineOf)] };
-        }
+        StrongBox<Func<string[]>> currentSteps = new(static () => []);
+        return UserThread.Run(() => Search(options, currentSteps, cancellation), cancellation)
+            ?? Stuck with { Story = currentSteps.Value!() };
+    }
 
-        string[] steps = result.Failure is null ? [] : [.. search.CurrentSteps().Select(space.LineOf)];
+    public override ModelVerdict Replay(IReadOnlyList<string> steps, CancellationToken cancellation) =>
+        UserThread.Run(() => Take(steps, new ModelSurroundings(model)), cancellation) ?? Stuck;
+
+    private ModelVerdict Search(StateSearchOptions options, StrongBox<Func<string[]>> currentSteps, CancellationToken cancellation)
+    {
+        var surroundings = new ModelSurroundings(model);
+        IUserSpace<TState, TStep> space;
+        StateSearch<TState, TStep> search;
+        StateSearchResult result;
         try
         {
+            HiddenEffects.Refuse(surroundings.Code);
+            do
+            {
+                using var guard = new ModelGuard(surroundings, isReplay: false);
+                space = createSpace(guard);
+                search = new StateSearch<TState, TStep>(space, options with { DepthMax = space.DepthMax });
+                currentSteps.Value = () => [.. search.CurrentSteps().Select(space.LineOf)];
+                result = search.Run(cancellation);
+                result = result with { Failure = result.Failure ?? guard.FindLateFailure() };
+                options = options with { TriesAllOrders = true };
+            }
+            while (result is { End: SearchEnd.OrderMatters, Failure: null });
+
             if (result.Failure is UsageException mistake)
             {
                 throw new UsageException(mistake.Message, mistake);
             }
 
-            fields.Verify();
-            if (result is { Failure: not ImpureStepException, End: not SearchEnd.Memory })
+            if (result.Failure is ImpureStepException impure)
+            {
+                return Impure(impure) with { Story = currentSteps.Value() };
+            }
+
+            surroundings.Verify();
+            if (result.End != SearchEnd.Memory)
             {
                 space.VerifyStates();
             }
-
-            return result.Failure switch
-            {
-                null => Judge(result, space),
-                ImpureStepException impure => Impure(impure) with { Story = steps },
-                var failure => Confirm(failure, steps),
-            };
         }
         catch (ImpureStepException impure)
         {
             return Impure(impure);
         }
+
+        if (result.Failure is not null || result.End == SearchEnd.Deadlock)
+        {
+            return Confirm(result.Failure?.Message ?? "a deadlock", currentSteps.Value(), surroundings);
+        }
+
+        ModelVerdict verdict = SearchVerdict.Of(result, space.DeclaresEnds, space.Coverage, surroundings);
+        return result.End == SearchEnd.Complete && search.ShownEnd() is { } end
+            ? WithEnd(verdict, result, space, end, surroundings) : verdict;
     }
 
-    public override ModelVerdict Replay(IReadOnlyList<string> steps, CancellationToken cancellation) =>
-        UserThread.Run(() => Take(steps), cancellation) ?? Stuck;
-
-    private ModelVerdict Take(IReadOnlyList<string> steps)
+    private ModelVerdict WithEnd(
+        ModelVerdict verdict, StateSearchResult result, IUserSpace<TState, TStep> space, (TState State, IReadOnlyList<TStep> Steps) end,
+        ModelSurroundings surroundings)
     {
-        IUserSpace<TState, TStep> space = createSpace(true);
+        string count = ModelVerdict.Count(result.Ends, "state", "states");
+        string judgement = space.DeclaresEnds ? "each a valid end" : "each a deadlock unless it is intended; IsValidEnd can say which are";
+        return verdict with
+        {
+            Summary = $"{verdict.Summary}\n  {count} without a step, {judgement}. For example, after {StepCount(end.Steps.Count)}:",
+            Story = result.HasEndAfterGoal || space.DeclaresEnds
+                ? [.. space.Describe(end.State).Select(static part => $"#   {part}")]
+                : Take([.. end.Steps.Select(space.LineOf)], surroundings).Story,
+        };
+    }
+
+    private ModelVerdict Take(IReadOnlyList<string> steps, ModelSurroundings surroundings)
+    {
+        using var guard = new ModelGuard(surroundings, isReplay: true);
+        IUserSpace<TState, TStep> space = createSpace(guard);
         List<string> story = [];
         bool isChecking = false;
         try
@@ -78,7 +117,11 @@ internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpa
                 TStep[] possible = [.. space.Steps(state)];
                 if (taken == steps.Count)
                 {
-                    return new ModelVerdict(null, $"no violation in the script's {StepCount(taken)}.") { Story = story };
+                    bool isDeadlock = space.DeclaresEnds && !space.HasStep(state) && !space.IsValidEnd(state);
+                    return (isDeadlock ? Deadlock(taken) : new(null, $"no violation in the script's {StepCount(taken)}.")) with
+                    {
+                        Story = story,
+                    };
                 }
 
                 int index = Array.FindIndex(possible, step => space.LineOf(step) == steps[taken]);
@@ -99,23 +142,8 @@ internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpa
 
     private static string StepCount(int steps) => ModelVerdict.Count(steps, "step", "steps");
 
-    private static ModelVerdict Judge(StateSearchResult result, IUserSpace<TState, TStep> space)
-    {
-        string size = $"{ModelVerdict.Count(result.States, "state", "states")}, depth {result.Depth}";
-        string? obstacle = result switch
-        {
-            { End: SearchEnd.Cancelled } => "the time is up or the search was interrupted, and states are left",
-            { End: SearchEnd.States } => "the limit of states is reached; raise --limit, or lower the bounds",
-            { End: SearchEnd.Memory } => "memory is running out; lower the bounds",
-            { End: SearchEnd.Depth } => "the executions seem to be endless; bound each counter and each exchange of messages",
-            { States: 1 } => "nothing happens, because no step changes the first state",
-            { HasReachedGoal: false } => "IsGoal holds in no state, so the invariants may hold only because nothing is achieved",
-            _ => null,
-        };
-        return obstacle is null
-            ? new ModelVerdict(null, string.Join("\n  ", [$"no violation in all {size}.", .. space.Coverage]))
-            : new ModelVerdict(ViolationClass.Harness, $"inconclusive after {size}: {obstacle}.");
-    }
+    private static ModelVerdict Deadlock(int steps) =>
+        new(ViolationClass.Liveness, $"deadlock after {StepCount(steps)}: no step is possible, and IsValidEnd does not hold.");
 
     private static ModelVerdict Impure(ImpureStepException failure) =>
         new(ViolationClass.Nondeterminism, $"no verdict, because {failure.Message}");
@@ -150,11 +178,11 @@ internal sealed class UserModel<TState, TStep>(object model, Func<bool, IUserSpa
         .Where(frame => frame.GetMethod()?.Module.Assembly == model.GetType().Assembly && frame.GetFileName() is not null)
         .Select(static frame => FormattableString.Invariant($"{frame.GetFileName()}:line {frame.GetFileLineNumber()}")).FirstOrDefault();
 
-    private ModelVerdict Confirm(Exception failure, string[] steps) =>
-        Take(steps) is { Class: not (null or ViolationClass.Harness) } confirmed
+    private ModelVerdict Confirm(string failure, string[] steps, ModelSurroundings surroundings) =>
+        Take(steps, surroundings) is { Class: not (null or ViolationClass.Harness) } confirmed
             ? confirmed
             : Impure(new ImpureStepException(
-                $"these steps have failed in the search, but not when they were repeated: {failure.Message}\n  "
+                $"these steps have failed in the search, but not when they were repeated: {failure}\n  "
                     + "The code must not use a clock, random numbers, or data outside the state, "
                     + "and different steps must not have the same text.")) with { Story = steps };
 }

@@ -22,12 +22,12 @@ internal abstract class UserModel
     {
         bounds = new(bounds.Timeouts ?? protocol.Timeouts, bounds.Crashes ?? protocol.Crashes, bounds.Duplicates ?? protocol.Duplicates);
         return new UserModel<int[], ProtocolStep>(
-            protocol, isReplay => new ProtocolSpace<TState, TMessage>(protocol, isReplay ? null : bounds));
+            protocol, guard => new ProtocolSpace<TState, TMessage>(protocol, guard.IsReplay ? null : bounds, guard));
     }
 
     public static UserModel OfSpace<TState, TStep>(IStateSpace<TState, TStep> space, ProtocolBounds bounds) =>
         bounds == new ProtocolBounds()
-            ? new UserModel<TState, TStep>(space, _ => new GuardedSpace<TState, TStep>(space))
+            ? new UserModel<GuardedState<TState>, TStep>(space, guard => new GuardedSpace<TState, TStep>(space, guard))
             : throw new UsageException("an IStateSpace has its own bounds; --timeouts, --crashes and --duplicates apply to a Protocol");
 
     /// <summary>Visits every state. A cancellation counts as the end of the time.</summary>

@@ -1,12 +1,4 @@
-// Writes a user's state or message by its content. The search compares these texts in place of Equals, which compares the lists and arrays
-// in a record by reference, and which may ignore a field.
-//
-// When in doubt, two values differ: that costs time, whereas merging them could hide a violation. So the order of a HashSet or a Dictionary
-// counts, because a step can observe it. Only collections whose order follows from hash codes are sorted, as those differ between
-// processes.
-
 using System.Collections;
-using System.Collections.Concurrent;
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
@@ -15,41 +7,23 @@ using System.Text;
 
 namespace SimGraph.Simulation.States;
 
+/// <summary>
+/// Writes a user's state or message by its content, for people and scripts. Only collections whose order follows from hash codes are
+/// sorted, as those differ between processes.
+/// </summary>
 internal sealed class ValueText
 {
-    private const int DepthMax = 600;
     private const int LengthMax = 1 << 22;
-
-    private static readonly ConcurrentDictionary<Type, Shape> Shapes = [];
 
     private readonly StringBuilder _text = new();
     private readonly List<object> _owners = [];
-    private readonly bool _namesAllTypes;
 
-    /// <summary>Numbers the mutable objects in the order of their first occurrence; null if sharing does not matter.</summary>
-    private Dictionary<object, int>? _mutables;
+    /// <summary>One line, such as <c>Promise { Ballot = 1, Votes = [0, 2] }</c>.</summary>
+    /// <exception cref="UsageException">The value is too large.</exception>
+    public static string Of(object? value) => new ValueText().Write(value)._text.ToString();
 
-    private ValueText(bool namesAllTypes) => _namesAllTypes = namesAllTypes;
-
-    /// <summary>One line for people and scripts, such as <c>Promise { Ballot = 1, Votes = [0, 2] }</c>.</summary>
-    /// <exception cref="UsageException">The value cannot be compared.</exception>
-    public static string Of(object? value) => new ValueText(namesAllTypes: false).Write(value)._text.ToString();
-
-    /// <summary>A text that is equal only for values of the same types and content. It is valid within this process.</summary>
-    /// <exception cref="UsageException">The value cannot be compared.</exception>
-    public static string KeyOf(object? value) => new ValueText(namesAllTypes: true).Write(value)._text.ToString();
-
-    /// <summary>
-    /// Like <see cref="KeyOf"/>, for a value that a handler may change. Two fields that share a list then behave differently from two
-    /// that have equal lists.
-    /// </summary>
-    public static string KeyOfMutable(object? value) =>
-        new ValueText(namesAllTypes: true) { _mutables = new(ReferenceEqualityComparer.Instance) }.Write(value)._text.ToString();
-
-    /// <summary>The name in the source, also for the field behind a property or a parameter of a primary constructor.</summary>
-    public static string NameOf(FieldInfo field) => field.Name.TrimStart('<').Split('>')[0];
-
-    private static string? ScalarOf(object value) => value switch
+    /// <summary>Returns null for a value that has parts.</summary>
+    public static string? ScalarOf(object value) => value switch
     {
         bool flag => flag ? "true" : "false",
         string or char or StringBuilder => Quote(value.ToString()!),
@@ -57,7 +31,8 @@ internal sealed class ValueText
 #pragma warning disable RS0030 // Formats a user's value, and reads no clock.
         DateTime or DateTimeOffset or TimeOnly => ((IFormattable)value).ToString("O", CultureInfo.InvariantCulture),
 #pragma warning restore RS0030
-        IFormattable simple when value is Enum || IsOfFramework(value.GetType()) => simple.ToString(null, CultureInfo.InvariantCulture),
+        IFormattable simple when value is Enum || ValueShape.IsOfFramework(value.GetType()) =>
+            simple.ToString(null, CultureInfo.InvariantCulture),
         _ => null,
     };
 
@@ -66,59 +41,17 @@ internal sealed class ValueText
         : letter is >= ' ' and <= '~' || char.IsLetter(letter) ? $"{letter}"
         : $"\\u{(int)letter:X4}")) + '"';
 
-    private static bool IsOfFramework(Type type) => type.Namespace?.Split('.')[0] == nameof(System);
-
-    private static Shape ShapeOf(Type type)
-    {
-        const BindingFlags Own = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
-        if (type.IsDefined(typeof(InlineArrayAttribute)) || type.IsDefined(typeof(UnsafeValueTypeAttribute)))
-        {
-            throw new UsageException($"the inline array {type.Name} cannot be compared; use an array");
-        }
-
-        // The fields of the framework's collections include spare capacity and counts of changes, so their items stand for them.
-        List<FieldInfo> fields = [];
-        bool hasItems = false;
-        Type? generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
-        for (Type? level = type; level is not null && generic != typeof(ProtocolNode<>) && !hasItems; level = level.BaseType)
-        {
-            hasItems = level.IsAssignableTo(typeof(IEnumerable))
-                && (level.IsArray || IsOfFramework(level) || level.IsDefined(typeof(CompilerGeneratedAttribute)));
-            fields.InsertRange(0, hasItems ? [] : level.GetFields(Own).OrderBy(static field => field.MetadataToken));
-        }
-
-        return new Shape(NameOf(type), [.. fields], hasItems)
-        {
-            Generic = generic,
-            IsMutable = !type.IsValueType && (fields.Exists(static field => !field.IsInitOnly)
-                || (hasItems && type.Namespace != typeof(ImmutableArray).Namespace)),
-            IsSorted = generic == typeof(ImmutableHashSet<>) || generic == typeof(ImmutableDictionary<,>)
-                || generic == typeof(ConcurrentDictionary<,>),
-            GroupKey = hasItems ? type.GetInterface(typeof(IGrouping<,>).Name)?.GetProperty(nameof(IGrouping<,>.Key)) : null,
-        };
-    }
-
-    private static string NameOf(Type type) =>
-        (type.DeclaringType is { } outer ? $"{NameOf(outer)}." : string.Empty) + type.Name.Split('`')[0];
-
     private ValueText Write(object? value)
     {
-        if (_owners.Count > DepthMax || _text.Length > LengthMax)
+        if (_owners.Count > ValueShape.DepthMax || _text.Length > LengthMax)
         {
-            IEnumerable<string> path = _owners.Select(static owner => NameOf(owner.GetType())).Distinct().Take(4);
-            throw new UsageException(
-                $"a value is too large to compare ({string.Join(" > ", path)}); a state or message must hold only the protocol's data");
+            throw ValueShape.Refusal("a value is too large to compare", _owners);
         }
 
         if (value is null)
         {
             _text.Append("null");
             return this;
-        }
-
-        if (_namesAllTypes && value is not (int or bool or string))
-        {
-            _text.Append(CultureInfo.InvariantCulture, $"<{value.GetType().TypeHandle.Value:x}>");
         }
 
         if (ScalarOf(value) is { } scalar)
@@ -129,33 +62,29 @@ internal sealed class ValueText
         {
             _text.Append('^').Append(_owners.Count - cycle);
         }
-        else if (EarlierNumberOf(value) is { } number)
-        {
-            _text.Append('@').Append(number);
-        }
         else
         {
             _owners.Add(value);
-            WriteParts(value, Shapes.GetOrAdd(value.GetType(), ShapeOf));
+            WriteParts(value, ValueShape.Of(value));
             _owners.RemoveAt(_owners.Count - 1);
         }
 
         return this;
     }
 
-    /// <summary>Returns null unless the value is a mutable object that has occurred before.</summary>
-    private int? EarlierNumberOf(object value) =>
-        _mutables is null || value is Array { Length: 0 } || !Shapes.GetOrAdd(value.GetType(), ShapeOf).IsMutable
-        || _mutables.TryAdd(value, _mutables.Count) ? null : _mutables[value];
-
-    private void WriteParts(object value, Shape shape)
+    private void WriteParts(object value, ValueShape shape)
     {
         object? Get(string property) => value.GetType().GetProperty(property)!.GetValue(value);
         if (value is Delegate callback)
         {
             WriteItems(callback.GetInvocationList().Select(static one => (one.Method.Name, one.Target)), isSorted: false);
         }
-        else if (value is ITuple tuple && IsOfFramework(value.GetType()))
+        else if (shape.Kind == ValueKind.LazySequence && shape.IsRunning(value))
+        {
+            _text.Append("iterator at ");
+            Write(((IEnumerator)value).Current);
+        }
+        else if (value is ITuple tuple && ValueShape.IsOfFramework(value.GetType()))
         {
             WriteItems(Enumerable.Range(0, tuple.Length).Select(index => tuple[index]), isSorted: false, "()");
         }
@@ -182,12 +111,12 @@ internal sealed class ValueText
         }
     }
 
-    private void WriteFieldsAndItems(object value, Shape shape)
+    private void WriteFieldsAndItems(object value, ValueShape shape)
     {
         _text.Append(shape is { HasItems: true, Fields: [] } ? null : shape.Name);
         for (int i = 0; i < shape.Fields.Length; i++)
         {
-            _text.Append(i == 0 ? " { " : ", ").Append(shape.FieldNames[i]).Append(" = ");
+            _text.Append(i == 0 ? " { " : ", ").Append(ValueShape.NameOf(shape.Fields[i])).Append(" = ");
             Write(shape.Fields[i].GetValue(value))._text.Append(i == shape.Fields.Length - 1 ? " }" : null);
         }
 
@@ -198,7 +127,7 @@ internal sealed class ValueText
 
         if (shape.HasItems)
         {
-            WriteItems((IEnumerable)value, shape.IsSorted);
+            WriteItems((IEnumerable)value, shape.Kind == ValueKind.HashOrderedSet);
         }
     }
 
@@ -218,18 +147,5 @@ internal sealed class ValueText
         }
 
         _text.AppendJoin(", ", toSort.Order(StringComparer.Ordinal)).Append(brackets[1]);
-    }
-
-    private sealed record Shape(string Name, FieldInfo[] Fields, bool HasItems)
-    {
-        public string[] FieldNames { get; } = Array.ConvertAll(Fields, NameOf);
-
-        public Type? Generic { get; init; }
-
-        public bool IsMutable { get; init; }
-
-        public bool IsSorted { get; init; }
-
-        public PropertyInfo? GroupKey { get; init; }
     }
 }

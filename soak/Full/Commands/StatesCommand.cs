@@ -20,8 +20,8 @@ internal static class StatesCommand
         Otherwise it visits every state of a small cluster of the database's consensus cores (docs/database/consensus.md).
         With --changes, it visits every order of whole rounds instead: elections, changes of the membership, and replication.
         With --terms and --entries, it covers any number of losses, copies, timeouts and crashes of three nodes within those bounds.
-        Exit codes: 0 all checks passed, 1 wrong usage, 2 one failed, 5 a step is not deterministic, 6 a step threw an exception,
-        7 inconclusive (a limit is reached, nothing is achieved, or an alarm is unconfirmed), 130 interrupted.
+        Exit codes: 0 all checks passed, 1 wrong usage, 2 one failed, 3 a deadlock, 5 a step is not deterministic or has side effects,
+        6 a step threw an exception, 7 inconclusive (such as at a limit, or if nothing is achieved), 130 interrupted.
         """;
 
     private static readonly TimeSpan TimerMax = TimeSpan.FromMilliseconds(uint.MaxValue - 1);

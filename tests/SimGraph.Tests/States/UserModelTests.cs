@@ -1,4 +1,3 @@
-using System.Collections.Immutable;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.States;
@@ -99,28 +98,6 @@ public sealed class UserModelTests
         Assert.StartsWith("no violation in all 9 states", Search(new Counters(isCopied: true)).Summary);
         Assert.Contains("Next has changed the state", Search(new Counters(isCopied: false)).Summary);
     }
-
-    [Fact]
-    public void Values_are_equal_only_if_their_content_is()
-    {
-        static object?[] Values() =>
-        [
-            null, "null", 1, 1L, "1", new[] { 1, 2 }, new[] { 2, 1 }, new List<int> { 1, 2 }, new[] { "a\", \"b" }, new[] { "a", "b" },
-            ImmutableArray.Create(1), ImmutableArray<int>.Empty, default(ImmutableArray<int>), ImmutableHashSet.Create(1, 2),
-            new HashSet<int> { 1, 2 }, new HashSet<int> { 2, 1 }, new Dictionary<int, int[]> { [1] = [2] },
-            new Dictionary<int, int[]> { [1] = [3] }, new ReadOnlyMemory<byte>([1]), new ReadOnlyMemory<byte>([2]), (1, 2), (2, 1),
-            new DateTimeOffset(1, TimeSpan.Zero), new DateTimeOffset(2, TimeSpan.Zero), new Log(1) { 1 }, new Log(2) { 1 }, new Log(1),
-            new Loop(1), new Loop(2), new PriorityQueue<int, int>([(1, 2)]), new PriorityQueue<int, int>([(1, 3)]),
-        ];
-
-        string[] keys = Array.ConvertAll(Values(), ValueText.KeyOf);
-        Assert.Distinct(keys);
-        Assert.Equal(keys, Values().Select(ValueText.KeyOf));
-    }
-
-    [Fact]
-    public void The_text_of_a_set_does_not_depend_on_the_process() =>
-        Assert.Equal("[\"a\", \"b\", \"c\", \"d\", \"e\"]", ValueText.Of(ImmutableHashSet.Create("e", "b", "a", "d", "c")));
 
     private static UserModel ModelOf(object model) => UserModel.Of(model, new ProtocolBounds());
 
@@ -277,19 +254,5 @@ public sealed class UserModelTests
         public void Check(int[] state) => Assert.InRange(state.Sum(), 0, 4);
 
         public bool IsGoal(int[] state) => state is [2, 2];
-    }
-
-    private sealed class Log(int term) : List<int>
-    {
-        public int Term => term;
-    }
-
-    private sealed class Loop
-    {
-        public Loop(int number) => (Number, Next) = (number, () => Number);
-
-        public int Number { get; }
-
-        public Func<int> Next { get; }
     }
 }

@@ -1,0 +1,36 @@
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.States;
+
+/// <summary>Decides whether a search that has found no violation is a pass.</summary>
+internal static class SearchVerdict
+{
+    public static ModelVerdict Of(StateSearchResult result, bool declaresEnds, IEnumerable<string> coverage, ModelSurroundings surroundings)
+    {
+        string size = $"{ModelVerdict.Count(result.States, "state", "states")}, depth {result.Depth}";
+        string? obstacle = result switch
+        {
+            { End: SearchEnd.Cancelled } => "the time is up or the search was interrupted, and states are left",
+            { End: SearchEnd.States } => "the limit of states is reached; raise --limit, or lower the bounds",
+            { End: SearchEnd.Memory } => "memory is running out; lower the bounds",
+            { End: SearchEnd.Depth } => "the executions seem to be endless; bound each counter and each exchange of messages",
+            { States: 1 } => "nothing happens, because no step changes the first state",
+            { HasReachedGoal: false } => "IsGoal holds in no state, so the invariants may hold only because nothing is achieved",
+            { Ends: > 0, HasEndAfterGoal: false } when !declaresEnds =>
+                "this looks like a deadlock, because the model can stop, and it stops only before its goal",
+            _ => null,
+        };
+        RemovedAssertions? removed = obstacle is null ? new RemovedAssertions(surroundings) : null;
+        obstacle ??= removed!.Obstacle;
+        if (obstacle is not null)
+        {
+            return new ModelVerdict(ViolationClass.Harness, $"inconclusive after {size}: {obstacle}.");
+        }
+
+        string[] assumed = result.HasSkippedOrders
+            ? ["Assumed: no step depends on the order of a set or a dictionary. None did with the other orders that were tried."]
+            : [];
+        return new ModelVerdict(
+            null, string.Join("\n  ", [$"no violation in all {size}.", .. coverage, .. removed!.Gaps, .. surroundings.Gaps, .. assumed]));
+    }
+}

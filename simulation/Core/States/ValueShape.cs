@@ -1,0 +1,183 @@
+// An object is compared by its fields, which hold all that it knows. The exceptions are the framework's collections, whose fields include
+// spare capacity and counts of changes, and the objects whose content is not in their fields.
+
+using System.Collections;
+using System.Collections.Concurrent;
+using System.Collections.Frozen;
+using System.Collections.Immutable;
+using System.Globalization;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text;
+using System.Text.RegularExpressions;
+
+namespace SimGraph.Simulation.States;
+
+/// <summary>What stands for a value when it is compared.</summary>
+internal enum ValueKind
+{
+    /// <summary>A number of at most 32 bits, which is its own hash code.</summary>
+    Small,
+
+    /// <summary>A value whose text is complete.</summary>
+    Scalar,
+
+    /// <summary>An object of the framework that never changes, apart from its caches.</summary>
+    Setting,
+
+    /// <summary>An object that has only its identity.</summary>
+    Token,
+    Fields,
+    Sequence,
+
+    /// <summary>A set or a dictionary whose order follows from its insertions.</summary>
+    Set,
+    HashOrderedSet,
+
+    /// <summary>A query or an iterator. It is a sequence until somebody walks through it.</summary>
+    LazySequence,
+
+    /// <summary>Its content is outside its fields.</summary>
+    Incomparable,
+}
+
+/// <summary>How the values of one type are compared and written.</summary>
+internal sealed class ValueShape
+{
+    public const int DepthMax = 600;
+
+    private const BindingFlags Own = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    private static readonly ConcurrentDictionary<Type, ValueShape> Shapes = [];
+
+    private readonly FieldInfo? _position;
+
+    private ValueShape(Type type)
+    {
+        Name = NameOf(type);
+        Seed = ValueDigest.Of(type.TypeHandle.Value).Then(default);
+        Generic = type.IsGenericType ? type.GetGenericTypeDefinition() : null;
+        Type? collection = LevelsOf(type).FirstOrDefault(static level => level.IsAssignableTo(typeof(IEnumerable))
+            && (level.IsArray || IsOfFramework(level) || level.IsDefined(typeof(CompilerGeneratedAttribute))));
+        HasItems = collection is not null;
+        Fields = Generic == typeof(ProtocolNode<>) ? [] : FieldsOf(LevelsOf(type).TakeWhile(level => level != collection));
+        Kind = KindOf(type, collection);
+        InnerFields = Kind is ValueKind.Fields or ValueKind.LazySequence
+            ? Array.FindAll(FieldsOf(LevelsOf(collection)), field => field.IsInitOnly || !IsView(collection!))
+            : [];
+        IsMutable = !type.IsValueType && (Array.Exists(Fields, static field => !field.IsInitOnly)
+            || (HasItems && type.Namespace != typeof(ImmutableArray).Namespace));
+        GroupKey = HasItems ? type.GetInterface(typeof(IGrouping<,>).Name)?.GetProperty(nameof(IGrouping<,>.Key)) : null;
+        Comparer = (Generic == typeof(PriorityQueue<,>) ? type : collection)?.GetProperties()
+            .FirstOrDefault(static property => property.Name is "Comparer" or "KeyComparer");
+        _position = Array.Find(InnerFields, static field => field.Name is "<>1__state" or "_state");
+    }
+
+    public string Name { get; }
+
+    /// <summary>Stands for the type, within this process.</summary>
+    public ValueDigest Seed { get; }
+
+    public Type? Generic { get; }
+
+    public ValueKind Kind { get; }
+
+    /// <summary>Whether it is a collection of the framework or of the compiler, or derives from one.</summary>
+    public bool HasItems { get; }
+
+    /// <summary>Without those of such a collection.</summary>
+    public FieldInfo[] Fields { get; }
+
+    /// <summary>The fields of such a collection, if its items do not tell all about it.</summary>
+    public FieldInfo[] InnerFields { get; }
+
+    public bool IsMutable { get; }
+
+    public PropertyInfo? GroupKey { get; }
+
+    public PropertyInfo? Comparer { get; }
+
+    public static ValueShape Of(object value) => Shapes.GetOrAdd(value.GetType(), static type => new ValueShape(type));
+
+    /// <summary>The name in the source, also for the field behind a property or a parameter of a primary constructor.</summary>
+    public static string NameOf(FieldInfo field) => field.Name.TrimStart('<').Split('>')[0];
+
+    public static bool IsOfFramework(Type type) => type.Namespace?.Split('.')[0] == nameof(System);
+
+    /// <summary>The type and its base classes.</summary>
+    public static IEnumerable<Type> LevelsOf(Type? type) => type is null ? [] : LevelsOf(type.BaseType).Prepend(type);
+
+    /// <summary>Leaves out the compiler's caches of delegates.</summary>
+    public static FieldInfo[] FieldsOf(IEnumerable<Type> levels) =>
+    [
+        .. levels.Reverse().SelectMany(static level => level.GetFields(Own).OrderBy(static field => field.MetadataToken))
+            .Where(static field => !field.Name.StartsWith("<>9", StringComparison.Ordinal)),
+    ];
+
+    /// <param name="problem">What is wrong with the value.</param>
+    /// <param name="owners">The objects that lead to it.</param>
+    public static UsageException Refusal(string problem, IEnumerable<object> owners) => new(
+        $"{problem} ({string.Join(" > ", owners.Select(static owner => Of(owner).Name).Distinct().Take(4))}); "
+            + "a state or message must hold only the protocol's data");
+
+    /// <summary>Whether a lazy sequence has a position. At rest, its state is negative, or also 0 in LINQ.</summary>
+    public bool IsRunning(object sequence) => sequence is IEnumerator
+        && (_position?.GetValue(sequence) is not int state || state >= (IsOfFramework(sequence.GetType()) ? 1 : 0));
+
+    private static string NameOf(Type type) =>
+        (type.DeclaringType is { } outer ? $"{NameOf(outer)}." : string.Empty) + type.Name.Split('`')[0];
+
+    private static ValueKind KindOf(Type type, Type? collection)
+    {
+        bool Is(params Type[] others) => Array.Exists(others, type.IsAssignableTo);
+#pragma warning disable RS0030 // Only names the types.
+        bool isElsewhere = Is(typeof(nint), typeof(nuint), typeof(Pointer), typeof(Thread), typeof(Timer)) || LevelsOf(type).Any(
+            static level => IsInstance(level, typeof(AsyncLocal<>), typeof(ThreadLocal<>), typeof(ConditionalWeakTable<,>)));
+#pragma warning restore RS0030
+        if (isElsewhere || type.IsDefined(typeof(InlineArrayAttribute)) || type.IsDefined(typeof(UnsafeValueTypeAttribute)))
+        {
+            return ValueKind.Incomparable;
+        }
+
+        bool isToken = type.IsClass && (type == typeof(object) || !IsOfFramework(type)) && FieldsOf(LevelsOf(type)) is []
+            && !type.IsDefined(typeof(CompilerGeneratedAttribute))
+            && type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType == typeof(object);
+        bool isScalar = Is(typeof(string), typeof(StringBuilder), typeof(Enum)) || (IsOfFramework(type) && Is(typeof(IFormattable)));
+        return Type.GetTypeCode(type) is >= TypeCode.Boolean and <= TypeCode.UInt32 ? ValueKind.Small
+            : isScalar ? ValueKind.Scalar
+            : IsOfFramework(type) && Is(typeof(MemberInfo), typeof(StringComparer), typeof(Regex), typeof(Encoding), typeof(CultureInfo))
+                ? ValueKind.Setting
+            : collection is not null ? KindOfCollection(collection)
+            : isToken ? ValueKind.Token : ValueKind.Fields;
+    }
+
+    private static ValueKind KindOfCollection(Type type)
+    {
+        if (type.Namespace == typeof(Enumerable).Namespace || type.IsAssignableTo(typeof(IEnumerator)))
+        {
+            return ValueKind.LazySequence;
+        }
+
+        if (type.IsArray || !IsOfFramework(type) || IsInstance(type, typeof(ArraySegment<>)))
+        {
+            return ValueKind.Sequence;
+        }
+
+        // Any other has more than its items, such as the values of a NameValueCollection, or the attributes of an XML element.
+        bool isPlain = type.Namespace is "System.Collections" or "System.Collections.Generic" or "System.Collections.Immutable"
+            or "System.Collections.Concurrent" or "System.Collections.Frozen";
+        bool isHashOrdered = type == typeof(Hashtable) || type.Namespace == typeof(FrozenSet).Namespace
+            || IsInstance(type, typeof(ImmutableHashSet<>), typeof(ImmutableDictionary<,>), typeof(ConcurrentDictionary<,>));
+        return !isPlain || IsView(type) || type.IsAssignableTo(typeof(IDisposable)) ? ValueKind.Fields
+            : isHashOrdered ? ValueKind.HashOrderedSet
+            : IsInstance(type, typeof(HashSet<>), typeof(Dictionary<,>), typeof(ConcurrentBag<>)) ? ValueKind.Set
+            : ValueKind.Sequence;
+    }
+
+    /// <summary>A view shows the collection in its read-only field. Its other fields are caches.</summary>
+    private static bool IsView(Type type) =>
+        type.Namespace == "System.Collections.ObjectModel" || type is { IsNested: true, Name: "KeyCollection" or "ValueCollection" };
+
+    private static bool IsInstance(Type type, params Type[] generics) =>
+        type.IsGenericType && Array.IndexOf(generics, type.GetGenericTypeDefinition()) >= 0;
+}

@@ -1,0 +1,162 @@
+using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.States;
+using Xunit;
+
+namespace SimGraph.Tests.States;
+
+/// <summary>Deadlocks, the order of sets, and the sample of the guard.</summary>
+public sealed class StateSpaceTests
+{
+    [Fact]
+    public void A_model_that_stops_only_before_its_goal_is_no_pass()
+    {
+        ModelVerdict verdict = Search(new OppositeLocks());
+
+        Assert.Equal(ViolationClass.Harness, verdict.Class);
+        Assert.Matches("(?s)looks like a deadlock.*1 state without a step", verdict.Summary);
+        Assert.Equal("#   (1, 1)", verdict.Story[^1]);
+    }
+
+    [Fact]
+    public void A_state_without_a_step_is_a_deadlock_unless_it_is_a_valid_end()
+    {
+        Assert.Null(Search(new DeclaredLocks((1, 1))).Class);
+
+        var model = UserModel.Of(new DeclaredLocks((0, 0)), new ProtocolBounds());
+        ModelVerdict verdict = model.Search(new StateSearchOptions(), TestContext.Current.CancellationToken);
+        Assert.StartsWith("deadlock after 2 steps", verdict.Summary);
+        Assert.True(verdict.HasScript);
+        string[] steps = [.. verdict.Story.Where(static line => line[0] != '#')];
+        Assert.Equal(ViolationClass.Liveness, model.Replay(steps, TestContext.Current.CancellationToken).Class);
+    }
+
+    [Fact]
+    public void A_message_that_comes_too_early_is_a_deadlock_unless_a_timer_repeats_it()
+    {
+        Assert.StartsWith("deadlock after 2 steps", Search(new Handshake(repeats: false) { Crashes = 0 }).Summary);
+        Assert.Null(Search(new Handshake(repeats: true) { Crashes = 0 }).Class);
+    }
+
+    [Fact]
+    public void The_orders_of_a_set_count_as_one_state()
+    {
+        Assert.StartsWith("no violation in all 17 states", Search(new Election(4)).Summary);
+        Assert.DoesNotContain("Assumed", Search(new Election(4)).Summary);
+        Assert.Matches("(?s)in all 513 states.*Assumed: no step depends on the order", Search(new Election(9)).Summary);
+    }
+
+    [Fact]
+    public void A_step_that_depends_on_the_order_of_a_set_gets_every_order() =>
+        Assert.StartsWith("violation after 5 steps", Search(new Election(4, forbidden: "3210")).Summary);
+
+    [Fact]
+    public void A_state_that_is_changed_outside_the_sample_is_noticed() =>
+        Assert.Contains("a method has changed the state", Search(new LongCount()).Summary);
+
+    [Fact]
+    public void Constants_without_fields_are_told_apart() => Assert.StartsWith("violation after 2 steps", Search(new Phases()).Summary);
+
+    private static ModelVerdict Search(object model) =>
+        UserModel.Of(model, new ProtocolBounds()).Search(new StateSearchOptions(), TestContext.Current.CancellationToken);
+
+    /// <summary>Two threads take two locks in opposite orders. Each number counts the locks that a thread holds.</summary>
+    private class OppositeLocks : IStateSpace<(int A, int B), char>
+    {
+        public (int A, int B) Initial() => (0, 0);
+
+        public IEnumerable<char> Steps((int A, int B) state) =>
+            "AB".Where(thread => (thread == 'A' ? state.A : state.B) == 2 || state.A + state.B < 2);
+
+        public (int A, int B) Next((int A, int B) state, char step) =>
+            step == 'A' ? ((state.A + 1) % 3, state.B) : (state.A, (state.B + 1) % 3);
+
+        public void Check((int A, int B) state) => Invariant.Check(state != (2, 2), "mutual exclusion");
+
+        public bool IsGoal((int A, int B) state) => state.A == 2;
+    }
+
+    private sealed class DeclaredLocks((int, int) end) : OppositeLocks, IStateSpace<(int A, int B), char>
+    {
+        public bool IsValidEnd((int A, int B) state) => state == end;
+    }
+
+    /// <summary>A node ignores the second message until it has the first.</summary>
+    private sealed class Handshake(bool repeats) : Protocol<int, int>
+    {
+        public override int Nodes => 1;
+
+        public override int OnStart(ProtocolNode<int> node)
+        {
+            node.Send(0, 1);
+            return OnTimer(node, 0, "repeat");
+        }
+
+        public override int OnTimer(ProtocolNode<int> node, int state, string timer)
+        {
+            node.Send(0, 2);
+            if (repeats && state < 2)
+            {
+                node.SetTimer(timer);
+            }
+
+            return state;
+        }
+
+        public override int OnMessage(ProtocolNode<int> node, int state, int from, int message) => message == state + 1 ? message : state;
+
+        public override int OnRestart(ProtocolNode<int> node, int state) => state;
+
+        public override void Check(IReadOnlyList<int> nodes) => Assert.InRange(nodes[0], 0, 2);
+
+        public override bool IsGoal(IReadOnlyList<int> nodes) => nodes[0] == 2;
+
+        public override bool IsValidEnd(IReadOnlyList<int> nodes) => IsGoal(nodes);
+    }
+
+    /// <summary>The votes arrive in any order, and a last step closes the election. With a forbidden order, it records theirs.</summary>
+    private sealed class Election(int voters, string? forbidden = null) : IStateSpace<(HashSet<int> Votes, string? Result), int>
+    {
+        public (HashSet<int> Votes, string? Result) Initial() => ([], null);
+
+        public IEnumerable<int> Steps((HashSet<int> Votes, string? Result) state) => state.Result is not null ? []
+            : state.Votes.Count == voters ? [-1] : Enumerable.Range(0, voters).Except(state.Votes);
+
+        public (HashSet<int> Votes, string? Result) Next((HashSet<int> Votes, string? Result) state, int step) =>
+            step >= 0 ? ([.. state.Votes, step], null) : ([], forbidden is null ? "closed" : string.Concat(state.Votes));
+
+        public void Check((HashSet<int> Votes, string? Result) state) => Assert.NotEqual(forbidden ?? "none", state.Result);
+
+        public bool IsGoal((HashSet<int> Votes, string? Result) state) => state.Result is not null;
+    }
+
+    private sealed class Phases : IStateSpace<object, int>
+    {
+        private static readonly object[] All = [new(), new(), new()];
+
+        public object Initial() => All[0];
+
+        public IEnumerable<int> Steps(object state) => [1];
+
+        public object Next(object state, int step) => All[Array.IndexOf(All, state) + step];
+
+        public void Check(object state) => Assert.NotSame(All[^1], state);
+
+        public bool IsGoal(object state) => true;
+    }
+
+    private sealed class LongCount : IStateSpace<int[], int>
+    {
+        private const int Last = 5000;
+
+        public int[] Initial() => [0];
+
+        public IEnumerable<int> Steps(int[] state) => state[0] < Last ? [1] : [];
+
+        public int[] Next(int[] state, int step) => [state[0] == Last - 1 ? ++state[0] : state[0] + 1];
+
+        public void Check(int[] state) => Assert.InRange(state[0], 0, Last);
+
+        public bool IsGoal(int[] state) => state[0] == Last;
+    }
+}
