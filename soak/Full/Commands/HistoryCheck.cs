@@ -18,6 +18,8 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
 
     private const string StandardInput = "-";
 
+    private const string NoMemory = "memory is running out; give the process more, or check a shorter history";
+
     /// <summary>The time spent on each explanation. A longer search seldom finds a smaller one.</summary>
     private static readonly TimeSpan ExplanationTimeout = TimeSpan.FromSeconds(1);
 
@@ -30,9 +32,16 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
         foreach (string file in files)
         {
             var time = Stopwatch.StartNew();
-            JudgedHistory judged = Judge(file, time);
-            _judged.Add((file, judged));
-            WriteLine(file.PadRight(width), judged.Verdict, time.Elapsed);
+            JudgedHistory? judged = Judge(file, time);
+            _judged.Add((file, judged ?? new JudgedHistory(new HistoryReport(Verdict.Unknown, 0, 0, 0, null, null))));
+            WriteLine(file.PadRight(width), _judged[^1].History.Verdict, time.Elapsed);
+            if (judged?.Verdict.Verdict is null or Verdict.Unknown)
+            {
+                string obstacle = judged is null ? NoMemory
+                    : time.Elapsed > timeout ? "the time is up; raise --time-limit"
+                    : "the limit of memory is reached; raise --memory, or check a shorter history";
+                terminal.Out.WriteLine($"  Inconclusive: {obstacle}.");
+            }
         }
 
         terminal.Out.WriteLine(
@@ -53,13 +62,18 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
         return count;
     }
 
-    private JudgedHistory Judge(string file, Stopwatch time)
+    /// <summary>Returns null if the process runs out of memory, as it can below the limit of the search.</summary>
+    private JudgedHistory? Judge(string file, Stopwatch time)
     {
         try
         {
             JudgedHistory judged = model.Judge(Path.GetFileName(file), LinesOf(file), Limits(time, timeout));
             terminal.Interrupted.ThrowIfCancellationRequested();
             return judged;
+        }
+        catch (OutOfMemoryException)
+        {
+            return null;
         }
         catch (HistoryFormatException exception)
         {
@@ -143,7 +157,7 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
                 continue;
             }
 
-            HistoryReport report = judged.Explain(Limits(Stopwatch.StartNew(), ExplanationTimeout), picture is not null && drawing is null);
+            HistoryReport report = Explain(judged, isDrawn: picture is not null && drawing is null);
             terminal.Interrupted.ThrowIfCancellationRequested();
             drawing ??= report.Picture;
             terminal.Out.WriteLine();
@@ -158,6 +172,18 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
         if (drawing is not null)
         {
             WritePicture(picture!, drawing);
+        }
+    }
+
+    private HistoryReport Explain(JudgedHistory judged, bool isDrawn)
+    {
+        try
+        {
+            return judged.Explain(Limits(Stopwatch.StartNew(), ExplanationTimeout), isDrawn);
+        }
+        catch (OutOfMemoryException)
+        {
+            return judged.Verdict with { Explanation = $"No explanation: {NoMemory}." };
         }
     }
 

@@ -1,4 +1,7 @@
 using SimGraph.Properties;
+using SimGraph.Simulation.Linearizability;
+using SimGraph.Soak;
+using SimGraph.Soak.Commands;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Soak;
 using Xunit;
@@ -64,6 +67,18 @@ public sealed class CheckCommandTests
 
         Assert.Equal((3, string.Empty), (run.ExitCode, run.Error));
         Assert.Contains("hard.log  unknown", run.Out, StringComparison.Ordinal);
+        Assert.Contains("raise --memory", run.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_process_that_runs_out_of_memory_has_an_unknown_verdict()
+    {
+        using var output = new StringWriter();
+        var terminal = Terminal.Of(output, output, isInteractive: false, CancellationToken.None);
+        var model = new HistoryModel("large", "needs all memory", static (_, _, _) => throw new InsufficientMemoryException());
+
+        Assert.Equal(3, new HistoryCheck(model, TimeSpan.MaxValue, long.MaxValue, terminal).Run([Good], picture: null));
+        Assert.Contains("Inconclusive: memory is running out", output.ToString(), StringComparison.Ordinal);
     }
 
     [Theory]
