@@ -12,17 +12,24 @@ namespace SimGraph.Coyote.Tests.Nodes;
 internal sealed class ClusterHistory(VisitedStates visited) : IProbes
 {
     private readonly MemberState[] _members = new MemberState[3];
-    private readonly SortedDictionary<ulong, int> _leaders = [];
-    private readonly SortedDictionary<ulong, UInt128> _digests = [];
+    private readonly SortedSet<string> _events = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, ElementId> _acknowledged = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _refused = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _reached = new(StringComparer.Ordinal);
     private int _writes;
 
-    /// <summary>The highest term that has had a leader.</summary>
-    internal ulong Term { get; private set; }
+    internal ClusterCheckers Checkers { get; } = new();
 
-    internal int Leader => _leaders[Term];
+    /// <summary>Whether a leader sends one entry at a time, as it does if they are large.</summary>
+    internal bool HasShortAppends { get; set; }
+
+    /// <summary>Called at each report of a node, before it sends what follows from it. It must contain no scheduling point.</summary>
+    internal Action? OnChanged { get; set; }
+
+    /// <summary>The highest term that has had a leader.</summary>
+    internal ulong Term => Checkers.Elections.NewestTerm;
+
+    internal int Leader => Checkers.Elections.NewestLeader!.Value.Value;
 
     internal int WritesInFlight { get; private set; }
 
@@ -42,14 +49,36 @@ internal sealed class ClusterHistory(VisitedStates visited) : IProbes
 
     public void Unreachable(string name) => Assert.Fail($"'{name}' must never be reached");
 
-    public bool Buggify(string site) => false;
+    public bool Buggify(string site) => HasShortAppends && site == "raft.short-append";
 
     internal bool HasReached(string name) => _reached.Contains(name);
+
+    /// <summary>Notes something that the report of a search counts.</summary>
+    internal void Note(string what)
+    {
+        _events.Add(what);
+        Reachable(what);
+    }
+
+    /// <summary>Call it after the last check of the schedule.</summary>
+    internal void End()
+    {
+        (string Probe, string What)[] notable =
+        [
+            ("raft.suffix-truncated", "a log whose conflicting entries are replaced"),
+            ("raft.election-timed-out-split-vote", "an election without a winner"),
+            ("repl.snapshot-installed", "an installed snapshot"),
+            ("session.duplicate-request", "a write that its client repeats"),
+        ];
+        _events.UnionWith(notable.Where(one => HasReached(one.Probe)).Select(static one => one.What));
+        visited.EndSchedule(_events);
+    }
 
     /// <summary>Counts the state of the cluster, which consists of those of its members.</summary>
     internal void Changed(int node, MemberState state)
     {
         _members[node - 1] = state;
+        OnChanged?.Invoke();
         ulong hash = 0;
         foreach (MemberState member in _members)
         {
@@ -58,15 +87,6 @@ internal sealed class ClusterHistory(VisitedStates visited) : IProbes
 
         visited.Add(hash);
     }
-
-    internal void Elected(int node, ulong term)
-    {
-        Assert.True(_leaders.TryAdd(term, node) || _leaders[term] == node, $"term {term} has two leaders");
-        Term = Math.Max(Term, term);
-    }
-
-    internal void CheckState(ulong index, UInt128 digest) =>
-        Assert.True(_digests.TryAdd(index, digest) || _digests[index] == digest, $"two states differ at index {index}");
 
     /// <summary>Returns the label for a new write.</summary>
     internal string BeginWrite()

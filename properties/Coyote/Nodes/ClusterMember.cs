@@ -2,8 +2,10 @@ using SimGraph.Cluster.Consensus;
 using SimGraph.Coyote.Platform;
 using SimGraph.Http.Changes;
 using SimGraph.Query;
+using SimGraph.Replication;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
+using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
@@ -12,8 +14,12 @@ using Xunit;
 
 namespace SimGraph.Coyote.Tests.Nodes;
 
-/// <summary>A machine that runs a real node, and reports its decisions to the history. It can start again on the same files.</summary>
-internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions options, ClusterHistory history) : ReplicaTap(inner: null)
+/// <summary>
+/// A machine that runs a real node, and reports its decisions to the checkers. It can start again on the same files. After a crash,
+/// another object takes its place.
+/// </summary>
+internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions options, ClusterHistory history, ClusterLinks? links)
+    : ReplicaTap(inner: null)
 {
     private const int GraphNodesMax = 100;
     private ReplicaNode? _node;
@@ -35,7 +41,10 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
         private set
         {
             field = value;
-            history.Changed(Id.Value, value);
+            if (!HasCrashed)
+            {
+                history.Changed(Id.Value, value);
+            }
         }
     }
 
@@ -45,34 +54,76 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
     /// <summary>Receives the changes of the graph from the next start on.</summary>
     internal IGraphChangeSink? Changes { get; set; }
 
+    internal CoyoteDisk Disk => machine.Files;
+
+    /// <summary>Whether the process counts as dead. Nothing that it still does may reach a checker, a disk or another machine.</summary>
+    internal bool HasCrashed { get; private set; }
+
+    private ClusterCheckers? Checkers => HasCrashed ? null : history.Checkers;
+
     public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
     {
+        Checkers?.Elections.Restarted(Id, hard);
+        Checkers?.Commits.Restarted(Id, last, state);
         MemberLife life = State.Life == MemberLife.Starting ? MemberLife.Running : State.Life;
         State = State with { Life = life, Term = hard.Term, Persisted = last.Index };
         Observe(state);
     }
 
-    public override void Applied(LogEntry entry, ReplicatedStateMachine state) => Observe(state);
+    public override void MembershipChanged(Membership membership, ulong index) => Checkers?.Memberships.Follow(Id, membership, index);
 
-    public override void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state) => Observe(state);
+    public override void Acknowledged(LogPosition position, WriteAcknowledgement acknowledgement) =>
+        Checkers?.Acknowledgements.Acknowledged(Id, position, acknowledgement);
 
-    public override void LogPersisted(LogPosition? start, IReadOnlyList<LogEntry> entries) =>
+    public override void Committed(LogEntry entry) => Checkers?.Commits.Committed(Id, entry);
+
+    public override void StateFlushed(LogPosition position) => Checkers?.Commits.StateFlushed(Id, position);
+
+    public override void Applied(LogEntry entry, ReplicatedStateMachine state)
+    {
+        Checkers?.Commits.Applied(Id, entry, state);
+        Observe(state);
+    }
+
+    public override void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state)
+    {
+        Checkers?.Commits.SnapshotInstalled(Id, position, state);
+        Observe(state);
+    }
+
+    public override void LogPersisted(LogPosition? start, IReadOnlyList<LogEntry> entries)
+    {
+        Checkers?.Logs.Persisted(Id, start, entries);
         State = State with { Persisted = entries.Count > 0 ? entries[^1].Index : LastPersisted };
+    }
 
     public override void RoleChanged(ConsensusRole role, ulong term, NodeId? leader)
     {
+        Checkers?.Elections.RoleChanged(Id, role, term, leader);
         State = State with { Role = role, Term = term, Leader = leader?.Value ?? 0 };
-        if (role == ConsensusRole.Leader)
-        {
-            history.Elected(Id.Value, term);
-        }
     }
 
     internal Task StartAsync()
     {
         State = State with { Life = MemberLife.Starting, Role = ConsensusRole.Follower, Leader = 0 };
-        _node = new ReplicaNode(machine, options, Changes is null ? this : new ChangeTap(Changes, this));
+        IPlatform platform = links is null ? machine : new FencedPlatform(machine, links, () => HasCrashed);
+        _node = new ReplicaNode(platform, options, Changes is null ? this : new ChangeTap(Changes, this));
         return _node.StartAsync(CancellationToken.None);
+    }
+
+    /// <summary>Cuts the power in a single step, and returns the member that takes over the files. The caller stops this one.</summary>
+    /// <param name="rebooted">The same machine, with an empty disk.</param>
+    /// <param name="keepsWrites">Decides for a file whether its unflushed writes survive.</param>
+    internal ClusterMember Crash(CoyotePlatform rebooted, Func<bool> keepsWrites)
+    {
+        State = State with { Life = MemberLife.Stopped, Role = ConsensusRole.Follower, Leader = 0 };
+        HasCrashed = true;
+        if (Disk.CopyAfterPowerLoss(rebooted.Files, keepsWrites))
+        {
+            history.Note(ClusterFaults.LostWrites);
+        }
+
+        return new ClusterMember(rebooted, options, history, links);
     }
 
     /// <summary>Checks for leftovers as soon as the stop returns, before a late task has time to end.</summary>
@@ -100,6 +151,5 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
         _state = state;
         LastApplied = state.Applied;
         State = State with { Applied = LastApplied.Index };
-        history.CheckState(LastApplied.Index, state.Digest);
     }
 }

@@ -19,21 +19,27 @@ internal sealed class ThreeNodes
     private readonly List<ClusterWriter> _writers = [];
     private readonly List<Task> _work = [];
 
-    internal ThreeNodes(int flushEntries, VisitedStates visited)
+    /// <param name="flushEntries">The entries between two flushes of a node's state.</param>
+    /// <param name="visited">Counts the states.</param>
+    /// <param name="hasFaults">Whether nodes can crash and links can be cut, which costs steps at each connection.</param>
+    internal ThreeNodes(int flushEntries, VisitedStates visited, bool hasFaults)
     {
+        Links = hasFaults ? new ClusterLinks() : null;
         History = new ClusterHistory(visited);
         Driver = new ScheduleDriver(_site);
         ImmutableSortedDictionary<NodeId, NetworkAddress> addresses = Enumerable.Range(1, 3)
             .ToImmutableSortedDictionary(id => new NodeId(id), id => new NetworkAddress($"node{id}", 1));
         Members = [.. addresses.Select(member => new ClusterMember(
-            AddMachine(member.Value.Host), OptionsOf(member.Key, addresses) with { FlushEntries = flushEntries }, History))];
+            AddMachine(member.Value.Host), OptionsOf(member.Key, addresses) with { FlushEntries = flushEntries }, History, Links))];
     }
 
     internal ScheduleDriver Driver { get; }
 
     internal ClusterHistory History { get; }
 
-    internal ImmutableArray<ClusterMember> Members { get; }
+    internal ImmutableArray<ClusterMember> Members { get; private set; }
+
+    internal ClusterLinks? Links { get; }
 
     internal ClusterMember Leader => Members[History.Leader - 1];
 
@@ -46,7 +52,21 @@ internal sealed class ThreeNodes
 
     internal CoyotePlatform AddMachine(string name) => _site.AddMachine(name, History);
 
-    internal void ResetConnections() => _site.ResetConnections();
+    internal void ResetConnections()
+    {
+        History.Note("a reset of all connections");
+        _site.ResetConnections();
+    }
+
+    /// <summary>Cuts the power of these members in the same step. The caller must stop their dead processes.</summary>
+    internal void Crash(ClusterMember[] members)
+    {
+        CoyotePlatform[] rebooted = Array.ConvertAll(members, member => AddMachine(member.Address.Host));
+        foreach ((ClusterMember member, CoyotePlatform machine) in members.Zip(rebooted))
+        {
+            Members = Members.Replace(member, member.Crash(machine, () => Driver.Choose(4) == 0));
+        }
+    }
 
     internal ClusterMember ChooseMember() => Members[Driver.Choose(Members.Length)];
 
@@ -55,6 +75,10 @@ internal sealed class ThreeNodes
 
     /// <summary>Starts all members, and returns before any has a leader.</summary>
     internal Task StartWithoutLeaderAsync() => Driver.WithoutPreemptionAsync(() => StartEachAsync(Members));
+
+    /// <summary>Starts the members that have crashed.</summary>
+    internal Task RestartAsync() =>
+        Driver.WithoutPreemptionAsync(() => StartEachAsync(Members.RemoveAll(static member => member.State.Life != MemberLife.Stopped)));
 
     /// <summary>Runs until the concurrent work has ended.</summary>
     internal Task FinishWorkAsync(string expected) => Driver.FinishAsync(expected, _work.ToArray());

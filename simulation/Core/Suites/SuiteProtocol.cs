@@ -46,9 +46,14 @@ internal sealed record SuiteReply(string Test, string Method)
 /// </summary>
 internal sealed record SuiteBatch(long Runs, TimeSpan VirtualTime, SuiteFailure? Failure)
 {
-    /// <summary>Hashes of the states that no earlier batch of this process has reached, if the test counts states.</summary>
-    public IReadOnlyList<ulong> States { get; init; } = [];
+    /// <summary>Its schedules, if the test describes them.</summary>
+    public IReadOnlyList<ScheduleContent> Schedules { get; init; } = [];
 }
+
+/// <summary>What has happened in one schedule under Coyote.</summary>
+/// <param name="NewStates">Hashes of the states that no earlier schedule of the test has reached in this process.</param>
+/// <param name="Events">Its faults and notable events, each in words and only once.</param>
+internal sealed record ScheduleContent(IReadOnlyList<ulong> NewStates, IReadOnlyList<string> Events);
 
 /// <summary>What ended a batch.</summary>
 /// <param name="Message">For the report.</param>

@@ -96,7 +96,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
         return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace))
         {
-            States = States?.TakeNew() ?? [],
+            Schedules = States?.TakeSchedules() ?? [],
         };
     }
 

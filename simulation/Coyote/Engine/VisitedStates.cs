@@ -1,3 +1,6 @@
+using System.Collections.Immutable;
+using SimGraph.Simulation.Suites;
+
 namespace SimGraph.Coyote.Engine;
 
 /// <summary>The hashes of the states that the schedules of one test have reached. Its members contain no scheduling point.</summary>
@@ -5,6 +8,7 @@ internal sealed class VisitedStates
 {
     private readonly SortedSet<ulong> _all = [];
     private readonly SortedSet<ulong> _new = [];
+    private ImmutableList<ScheduleContent> _schedules = [];
 
     internal int Count => _all.Count;
 
@@ -16,11 +20,18 @@ internal sealed class VisitedStates
         }
     }
 
-    /// <summary>Returns the states that were first reached since the previous call.</summary>
-    internal ulong[] TakeNew()
+    /// <summary>Records a schedule, with the states that it was the first to reach.</summary>
+    /// <param name="events">See <see cref="ScheduleContent.Events"/>.</param>
+    internal void EndSchedule(IEnumerable<string> events)
     {
-        ulong[] states = _new.ToArray();
+        _schedules = _schedules.Add(new ScheduleContent(_new.ToArray(), events.ToArray()));
         _new.Clear();
-        return states;
+    }
+
+    /// <summary>Returns the schedules that have ended since the previous call.</summary>
+    internal ImmutableList<ScheduleContent> TakeSchedules()
+    {
+        (ImmutableList<ScheduleContent> ended, _schedules) = (_schedules, []);
+        return ended;
     }
 }

@@ -1,5 +1,5 @@
-// Each call yields once before it takes effect, which lets Coyote schedule other tasks. Flush failures can be injected; power loss is
-// modelled only by the simulator's disk.
+// Each call yields once before it takes effect, which lets Coyote schedule other tasks. A flush can fail or be slow. A power loss keeps the
+// names of the last flush of each directory, and of each file either all its writes or the flushed ones. Only the simulator tears a write.
 
 using SimGraph.Runtime.Disk;
 
@@ -10,6 +10,7 @@ internal sealed class CoyoteDisk : IDisk
 {
     private readonly object _gate = new();
     private readonly SortedDictionary<string, Content> _files = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, Content> _flushedNames = new(StringComparer.Ordinal);
     private int _openFiles;
     private int _flushesUntilFailure = -1;
 
@@ -18,6 +19,27 @@ internal sealed class CoyoteDisk : IDisk
 
     /// <summary>Whether calls end without yielding. A yield costs a continuation in each async method that awaits the call.</summary>
     internal bool IsInstant { get; set; }
+
+    /// <summary>While it is set, the flush of a file waits for this task before it takes effect.</summary>
+    internal Task? FlushDelay { get; set; }
+
+    /// <summary>Gives an empty disk the files that a power loss would leave now. It contains no scheduling point.</summary>
+    /// <param name="target">The disk after the power loss.</param>
+    /// <param name="keepsWrites">Decides for a file whether its unflushed writes survive.</param>
+    /// <returns>Whether a write is lost.</returns>
+    internal bool CopyAfterPowerLoss(CoyoteDisk target, Func<bool> keepsWrites)
+    {
+        bool hasLoss = false;
+        foreach ((string path, Content content) in _flushedNames)
+        {
+            bool isLost = !content.Bytes.AsSpan().SequenceEqual(content.Flushed) && !keepsWrites();
+            byte[] bytes = isLost ? content.Flushed : content.Bytes;
+            target._files[path] = target._flushedNames[path] = new Content { Bytes = [.. bytes], Flushed = [.. bytes] };
+            hasLoss |= isLost;
+        }
+
+        return hasLoss;
+    }
 
     /// <summary>Makes one flush fail, after this many have succeeded.</summary>
     internal void FailFlushAfter(int flushes)
@@ -127,11 +149,23 @@ internal sealed class CoyoteDisk : IDisk
         {
             await Task.Yield();
         }
+
+        // Coyote does not switch threads at sorted collections, so this needs no lock, which would be a further step.
+        foreach (string path in _flushedNames.Keys.Union(_files.Keys).Where(path => DiskPath.DirectoryOf(path) == directory).ToArray())
+        {
+            _flushedNames.Remove(path);
+            if (_files.TryGetValue(path, out Content? content))
+            {
+                _flushedNames[path] = content;
+            }
+        }
     }
 
     private sealed class Content
     {
         internal byte[] Bytes { get; set; } = [];
+
+        internal byte[] Flushed { get; set; } = [];
     }
 
     private sealed class MemoryFile(CoyoteDisk disk, string path, Content content) : IFile
@@ -189,6 +223,11 @@ internal sealed class CoyoteDisk : IDisk
                 await Task.Yield();
             }
 
+            if (disk.FlushDelay is { } delay)
+            {
+                await delay;
+            }
+
             lock (disk._gate)
             {
                 CheckOpen();
@@ -196,6 +235,8 @@ internal sealed class CoyoteDisk : IDisk
                 {
                     throw new DiskException(DiskError.InputOutput, path, "the flush failed");
                 }
+
+                content.Flushed = [.. content.Bytes];
             }
         }
 

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
@@ -22,17 +23,8 @@ internal sealed class CoyoteClusterRun(SuiteProgram program, IReadOnlyList<Clust
     private int Report(ClusterSearch search)
     {
         terminal.Out.WriteLine();
-        WriteRow(string.Empty, "schedules", "distinct states", "CPU time", "tests");
-        foreach (ClusterSubject subject in subjects)
-        {
-            TurnResult result = search.ResultOf(subject);
-            WriteRow(
-                subject.Name, Quantity.Count(result.Runs), Quantity.Count(result.States.Count), Quantity.Time(result.CpuTime),
-                string.Join(", ", subject.Tests));
-        }
-
-        terminal.Out.WriteLine();
-        terminal.Out.WriteLine("A state is each node's role, term, known leader, flushed and applied index, and phase of start or stop.");
+        WriteStates(search);
+        WriteEvents([.. subjects.SelectMany(subject => search.ResultOf(subject).Schedules)]);
         terminal.Out.WriteLine(
             Launcher.AdaptMessage("The schedules are a sample: others may still fail. `simgraph states` is complete within bounds."));
         (string Test, RunSummaryViolation Violation)[] failures =
@@ -50,8 +42,47 @@ internal sealed class CoyoteClusterRun(SuiteProgram program, IReadOnlyList<Clust
         return CommandExit.CodeOf(failures.Select(static failure => failure.Violation.Class), isInterrupted);
     }
 
-    private void WriteRow(string subject, string schedules, string states, string cpuTime, string tests) =>
-        terminal.Out.WriteLine($"{subject,-12} {schedules,10} {states,16} {cpuTime,10}  {tests}");
+    private void WriteStates(ClusterSearch search)
+    {
+        static int StatesOf(IEnumerable<ScheduleContent> schedules) => schedules.SelectMany(static one => one.NewStates).Distinct().Count();
+        WriteRow(string.Empty, "schedules", "distinct states", "found late", "CPU time", "tests");
+        List<string> growing = [];
+        foreach (ClusterSubject subject in subjects)
+        {
+            TurnResult result = search.ResultOf(subject);
+            int states = StatesOf(result.Schedules);
+            int late = states - StatesOf(
+                subject.Tests.Select(test => search.ResultOf(test).Schedules).SelectMany(static all => all.Take(all.Count * 3 / 4)));
+            growing.AddRange(late > 0 ? [subject.Name] : []);
+            WriteRow(
+                subject.Name, Quantity.Count(result.Runs), Quantity.Count(states), Quantity.Count(late), Quantity.Time(result.CpuTime),
+                string.Join(", ", subject.Tests));
+        }
+
+        terminal.Out.WriteLine();
+        terminal.Out.WriteLine("A state is each node's role, term, known leader, flushed and applied index, and phase of start or stop.");
+        terminal.Out.WriteLine("It is found late if only the last quarter of a test's schedules has reached it.");
+        terminal.Out.WriteLine(growing is []
+            ? "No new states appear any more."
+            : $"New states still appear, so more time covers more: {string.Join(", ", growing)}.");
+    }
+
+    private void WriteEvents(ScheduleContent[] schedules)
+    {
+        terminal.Out.WriteLine();
+        terminal.Out.WriteLine($"Of {Quantity.Count(schedules.Length, "finished schedule")}, so many contained:");
+        foreach ((string what, int count) in schedules.SelectMany(static one => one.Events).CountBy(static what => what)
+            .OrderByDescending(static one => one.Value).ThenBy(static one => one.Key, StringComparer.Ordinal))
+        {
+            terminal.Out.WriteLine($"{Quantity.Count(count),10}  {what}");
+        }
+
+        terminal.Out.WriteLine("Not injected: torn writes, errors of disks, drifting clocks, and changes of the membership.");
+        terminal.Out.WriteLine();
+    }
+
+    private void WriteRow(string subject, string schedules, string states, string late, string cpuTime, string tests) =>
+        terminal.Out.WriteLine($"{subject,-12} {schedules,10} {states,16} {late,11} {cpuTime,10}  {tests}");
 
     private void WriteFailure(string test, RunSummaryViolation violation)
     {

@@ -9,7 +9,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Cluster.Checkers;
 
-internal sealed class AcknowledgementChecker(World world, CommitChecker commits, DurableLogs logs, FollowedMemberships memberships)
+internal sealed class AcknowledgementChecker(ICheckedWorld world, CommitChecker commits, DurableLogs logs, FollowedMemberships memberships)
 {
     /// <summary>Called for every write that a node acknowledges at the level <c>All</c>.</summary>
     public Action<LogPosition>? AcknowledgedByAll { get; set; }

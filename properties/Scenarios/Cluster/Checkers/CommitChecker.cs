@@ -12,7 +12,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Cluster.Checkers;
 
-internal sealed class CommitChecker(World world, DurableLogs logs, FollowedMemberships memberships)
+internal sealed class CommitChecker(ICheckedWorld world, DurableLogs logs, FollowedMemberships memberships)
 {
     private readonly List<CommittedEntry> _entries = [new CommittedEntry(0, 0)];
     private readonly SortedDictionary<NodeId, ulong> _committed = [];

@@ -8,7 +8,7 @@ namespace SimGraph.Properties.Cluster.Checkers;
 /// Checks that a term has at most one leader (Raft, section 5.2), that a node's term never decreases, and that a leader's term and vote
 /// survive its restart.
 /// </summary>
-internal sealed class ElectionChecker(World world, FollowedMemberships memberships)
+internal sealed class ElectionChecker(ICheckedWorld world, FollowedMemberships memberships)
 {
     private readonly SortedDictionary<ulong, NodeId> _leaders = [];
     private readonly List<(ulong Term, TimeSpan At)> _elections = [];

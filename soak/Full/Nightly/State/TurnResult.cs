@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.State;
@@ -20,9 +21,9 @@ internal sealed record TurnResult(
     /// <summary>See <see cref="CampaignReport.CountersAndFaults"/>. Only the <see cref="Premises"/> among them are stored.</summary>
     public IReadOnlyDictionary<string, long> Counters { get; init; } = new Dictionary<string, long>();
 
-    /// <summary>Hashes of the states that a test under Coyote has reached. They are neither stored nor sent by workers.</summary>
+    /// <summary>The schedules of a test under Coyote, in their order. They are neither stored nor sent by workers.</summary>
     [JsonIgnore]
-    public ImmutableHashSet<ulong> States { get; init; } = [];
+    public ImmutableList<ScheduleContent> Schedules { get; init; } = [];
 
     /// <param name="report">The campaign of the turn.</param>
     /// <param name="folder">Where the explanations of its failures save their recordings.</param>
@@ -46,7 +47,7 @@ internal sealed record TurnResult(
         [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)])
     {
         NovelSeeds = [.. NovelSeeds, .. next.NovelSeeds],
-        States = States.Union(next.States),
+        Schedules = Schedules.AddRange(next.Schedules),
         Counters = Premises.Sum(Counters.Concat(next.Counters)),
     };
 

@@ -7,8 +7,8 @@ internal sealed record ClusterSubject(string Name, IReadOnlyList<string> Tests)
 {
     public static IReadOnlyList<ClusterSubject> All { get; } =
     [
-        new("election", ["cluster-election", "cluster-leader-change"]),
-        new("replication", ["cluster-replication", "cluster-snapshot"]),
+        new("election", ["cluster-election", "cluster-leader-change", "cluster-short-terms"]),
+        new("replication", ["cluster-replication", "cluster-snapshot", "cluster-crashes"]),
         new("shutdown", ["cluster-clients", "cluster-backup", "cluster-http"]),
     ];
 }

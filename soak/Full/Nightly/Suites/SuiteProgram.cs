@@ -118,7 +118,7 @@ internal sealed class SuiteProgram
             Runs = batch.Runs,
             VirtualTime = batch.VirtualTime,
             CpuTime = cpuTime,
-            States = [.. batch.States],
+            Schedules = [.. batch.Schedules],
             Violations = batch.Failure is { } failure ? [ViolationOf(turn.Profile, turn.FromSeed + (ulong)result.Runs, failure)] : [],
         });
 

@@ -93,8 +93,10 @@ public sealed class SuiteTests : IDisposable
     {
         string report = await RunAsync(0, "coyote", "--three-nodes", "--time", "1ms", "--jobs", "1");
 
-        // The time is over before the first schedule ends, so each of the seven tests runs only one.
-        Assert.Matches(@"(?m)^election +2 +\d{2,} .*\nreplication +2 +\d{2,} .*\nshutdown +3 +\d{2,} ", report);
+        // The time is over before the first schedule ends, so each of the nine tests runs only one.
+        Assert.Matches(@"(?m)^election +3 +\d{2,} .*\nreplication +3 +\d{2,} .*\nshutdown +3 +\d{2,} ", report);
+        Assert.Contains("New states still appear", report);
+        Assert.Matches(@"Of 9 finished schedules, so many contained:(\n.*)*\n +[12]  a crash\n", report);
         Assert.Contains("The schedules are a sample", report);
     }
 
