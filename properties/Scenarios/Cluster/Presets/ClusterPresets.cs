@@ -19,5 +19,9 @@ internal static class ClusterPresets
         new("divergent-logs", 12, DivergentLogs.Draw),
         new("turnover", 12, Turnover.Draw),
         new("slow-links", 20, SlowLinks.Draw) { ExcludesWorkloads = "Further writers would exceed the bandwidth that a follower needs." },
+        new("interrupted-snapshots", 12, InterruptedSnapshots.Draw),
+        new("deposed-leaders", 12, DeposedLeaders.Draw),
+        new("full-disks", 12, StorageUpkeep.OnFullDisks),
+        new("slow-reads", 12, StorageUpkeep.WithSlowReads),
     ];
 }

@@ -17,6 +17,9 @@ public sealed record BackupPlan
     /// <summary>Longest time between two crashes of the backup machine; zero for no crashes.</summary>
     public TimeSpan CrashPauseMax { get; init; }
 
+    /// <summary>Whether those crashes wait for one of the machine's first flushes, instead of a time.</summary>
+    public bool CrashesAtFlushes { get; init; }
+
     /// <summary>Longest pause between two backup calls.</summary>
     public TimeSpan PauseMax { get; init; } = TimeSpan.FromSeconds(2);
 

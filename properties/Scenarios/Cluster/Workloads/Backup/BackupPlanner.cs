@@ -55,6 +55,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             AttemptsMax = 5 - (2 * Draw("attempts", 3)),
             RestoresUnderFaults = Draw("restores-under-faults", 3),
             CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 6_000) : 0),
+            CrashesAtFlushes = Draw("crashes-at-flushes", 2) == 1,
             Disk = DiskFaultOptions.None with
             {
                 ReadErrorPartsPerMillion = _faults.Rate("read-error", 50_000),

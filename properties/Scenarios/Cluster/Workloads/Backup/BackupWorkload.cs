@@ -13,6 +13,9 @@ namespace SimGraph.Properties.Backup;
 
 internal sealed class BackupWorkload : Workload
 {
+    /// <summary>More than one backup call makes.</summary>
+    private const int FlushesBeforeCrashMax = 12;
+
     /// <summary>A zero pause completes immediately, so the machine would crash and restart forever within one step.</summary>
     private static readonly TimeSpan CrashPauseMin = TimeSpan.FromMilliseconds(1);
 
@@ -135,8 +138,7 @@ internal sealed class BackupWorkload : Workload
         Random random = Run.Platform.Random.Get("backup.crashes");
         while (true)
         {
-            TimeSpan pause = _plan.CrashPauseMax * random.NextDouble();
-            await Run.Platform.Clock.DelayAsync(pause < CrashPauseMin ? CrashPauseMin : pause, cancellationToken);
+            await WaitForCrashAsync(random, cancellationToken);
             if (World.Sweep.OmitsFaultsIn(World.Scheduler.Steps))
             {
                 return;
@@ -154,5 +156,17 @@ internal sealed class BackupWorkload : Workload
 
             _keeper.Boot();
         }
+    }
+
+    private async Task WaitForCrashAsync(Random random, CancellationToken cancellationToken)
+    {
+        if (_plan.CrashesAtFlushes)
+        {
+            await World.Trace.Triggers.WhenAsync("flush", random.Next(FlushesBeforeCrashMax), [_keeper.Machine], cancellationToken);
+            return;
+        }
+
+        TimeSpan pause = _plan.CrashPauseMax * random.NextDouble();
+        await Run.Platform.Clock.DelayAsync(pause < CrashPauseMin ? CrashPauseMin : pause, cancellationToken);
     }
 }

@@ -1,4 +1,6 @@
+using SimGraph.Properties.Cluster;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Http;
 
@@ -13,6 +15,7 @@ internal sealed class HttpCounter(World world, string name)
     public const string RequestKey = "request";
 
     private readonly List<long> _acknowledged = [];
+    private readonly HashSet<long> _refused = [];
 
     /// <summary>The client that increments it.</summary>
     public string Name => name;
@@ -47,7 +50,28 @@ internal sealed class HttpCounter(World world, string name)
         return ++Asked;
     }
 
-    public void NotApplied() => Possible--;
+    public void NotApplied(long request)
+    {
+        Possible--;
+        _refused.Add(request);
+    }
+
+    /// <summary>
+    /// Checks that no refused increment is committed. The value alone cannot show that once the outcome of another increment is unknown.
+    /// </summary>
+    public void CheckLog(ClusterUnderTest cluster)
+    {
+        for (ulong index = 1; index <= cluster.Commits.Newest; index++)
+        {
+            if (cluster.Model.ChangeAt(index)?.Command.Operations is [IncrementNodeProperty, SetNodeProperty { Key: RequestKey } mark]
+                && mark.Node.Resolve(index).ToString() == Node && _refused.Contains(mark.Value.AsInt64()))
+            {
+                world.Fail(
+                    ViolationClass.Safety, "http.refused-write-applied",
+                    $"{name}: increment {mark.Value.AsInt64()} was reported as not applied, but entry {index} has applied it");
+            }
+        }
+    }
 
     public void Incremented(long request, long value)
     {

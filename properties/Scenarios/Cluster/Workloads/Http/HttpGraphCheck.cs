@@ -17,6 +17,8 @@ internal sealed class HttpGraphCheck(
     World world, CommittedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply?>> askMember,
     Func<HttpRequest, CancellationToken, Task<HttpReply?>> askAny)
 {
+    private const int PagesMax = 12;
+
     public Task CountAsync(CancellationToken stop) => CompareAsync(
         askMember, new("GET", "/count"), static reply => $"{reply.Json.GetProperty("nodes")}", static state => $"{state.Nodes.Count}",
         stop);
@@ -91,14 +93,24 @@ internal sealed class HttpGraphCheck(
             .Select(static label => $"{label.Key}={label.Value}")),
         stop);
 
-    /// <summary>Reads a page near the end, where imports add their records. A page extends to the id after which the next begins.</summary>
-    private Task ListAsync(Random random, CancellationToken stop)
+    /// <summary>Reads the pages near the end, where imports add their hidden records. A small page may hold nothing else.</summary>
+    private async Task ListAsync(Random random, CancellationToken stop)
     {
         ulong after = graph.Current.Nodes.Keys.SkipLast(random.Next(12)).LastOrDefault();
+        int limit = 1 << random.Next(5);
+        for (int page = 0; page < PagesMax && after != ulong.MaxValue; page++)
+        {
+            after = await ComparePageAsync(after, limit, stop);
+        }
+    }
+
+    /// <summary>A page extends to the id after which the next begins. Returns that id, or the largest number if there is none.</summary>
+    private async Task<ulong> ComparePageAsync(ulong after, int limit, CancellationToken stop)
+    {
         ulong end = ulong.MaxValue;
-        return CompareAsync(
+        await CompareAsync(
             askMember,
-            new("GET", $"/nodes?after={after}&limit={random.Next(1, 16)}"),
+            new("GET", $"/nodes?after={after}&limit={limit}"),
             reply =>
             {
                 end = reply.Json.TryGetProperty("next", out JsonElement next)
@@ -107,6 +119,7 @@ internal sealed class HttpGraphCheck(
             },
             state => string.Join(' ', state.Nodes.Keys.Where(id => id > after && id <= end)),
             stop);
+        return end;
     }
 
     private async Task CompareAsync(

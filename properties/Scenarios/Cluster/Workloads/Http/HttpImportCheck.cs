@@ -8,7 +8,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Http;
 
 /// <summary>Imports a graph and compares exports and searches with it. Survives reboots of its client.</summary>
-internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
+internal sealed class HttpImportCheck(
+    World world, HttpPlan plan, ImportedGraph graph, CommittedGraph committed, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
     private readonly HttpValueCheck _values = new(world, ask);
     private HttpQueryCheck? _queries;
@@ -31,7 +32,8 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
     };
 
     // Faults alone rarely hit the short time in which an import writes.
-    private static TimeSpan? DrawPatience(Random random) => random.Next(4) == 0 ? null : TimeSpan.FromMilliseconds(random.Next(5, 300));
+    private TimeSpan? DrawPatience(Random random) =>
+        plan.WaitsForImports || random.Next(4) == 0 ? null : TimeSpan.FromMilliseconds(random.Next(5, 300));
 
     private async Task ImportAsync(TimeSpan? patience, CancellationToken stop)
     {
@@ -41,6 +43,9 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         if (reply is not { IsComplete: true, Status: 200, Lines: [var summary] })
         {
             _possibleImports -= reply.MayBeApplied ? 0 : 1;
+            Require(
+                _possibleImports > 0 || !committed.Current.Nodes.Values.Any(labels => labels.Contains(graph.Name)),
+                "http.refused-import-applied", "every import was reported as not applied, but the members have applied some of its nodes");
             await (_possibleImports == 0 ? ExportAsync(stop) : Task.CompletedTask);
             return;
         }
@@ -136,7 +141,7 @@ internal sealed class HttpImportCheck(World world, ImportedGraph graph, Func<Htt
         string to = ImportedGraph.Numbers[random.Next(first + 2, ImportedGraph.Numbers.Length)];
         string query = $$"""{"nodes":{"label":"{{graph.Name}}","where":{"{{graph.Name}}":{"from":{{from}},"to":{{to}} } } } }""";
         HttpRequest request = _hasIndex && random.Next(2) == 0
-            ? new HttpRequest("GET", $"/nodes?property={graph.Name}&from={from}&to={to}&limit={random.Next(1, 8)}")
+            ? new HttpRequest("GET", $"/nodes?property={graph.Name}&from={from}&to={to}&limit={1 << random.Next(4)}")
             : new HttpRequest("POST", $"/query?at-least={_importedAt}", query);
         int? count = request.Method == "GET" ? (await ReadPagesAsync(request.Target, "nodes", stop))?.Count
             : await AskAsync(request, stop) is [.. var nodes, var last] && last.TryGetProperty("end", out _) ? nodes.Length

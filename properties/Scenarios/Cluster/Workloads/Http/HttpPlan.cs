@@ -39,6 +39,9 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>True when clients also import, export and search small graphs.</summary>
     public bool Imports { get; init; }
 
+    /// <summary>True when clients wait for an import as long as for other requests. Otherwise they mostly leave while it writes.</summary>
+    public bool WaitsForImports { get; init; }
+
     /// <summary>True when an import writes two elements per command, with consecutive ids, instead of one.</summary>
     public bool ImportsPairs { get; init; }
 
@@ -112,6 +115,9 @@ public sealed record HttpPlan : IScriptedPlan
     public int AuditFileBytes { get; init; } = 1 << 20;
 
     public TimeSpan RequestLimit { get; init; } = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a member tries to pass one command or query on to the cluster.</summary>
+    public TimeSpan ClusterLimit { get; init; } = TimeSpan.FromSeconds(5);
 
     public TimeSpan DrainLimit { get; init; } = TimeSpan.FromSeconds(2);
 

@@ -32,7 +32,9 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile)
     public HttpPlan Draw()
     {
         HttpPlan shape = Complete(DrawShape());
-        return profile == Profiles.Performance ? shape : AddStalls(BreakStreams(AddFaults(shape)));
+        return profile == Profiles.Performance ? shape
+            : Draw("interrupted-requests", 4) == 1 ? InterruptedRequests.Draw(shape, Draw)
+            : AddStalls(BreakStreams(AddFaults(shape)));
     }
 
     /// <summary>

@@ -112,7 +112,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Ran
         }
         else if (node is not null && !reply.MayBeApplied)
         {
-            _counter.NotApplied();
+            _counter.NotApplied(request);
         }
     }
 

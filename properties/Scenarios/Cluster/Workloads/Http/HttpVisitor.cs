@@ -13,7 +13,7 @@ namespace SimGraph.Properties.Http;
 /// <summary>The program of a client's machine.</summary>
 internal sealed class HttpVisitor(
     World world, Machine machine, HttpPlan plan, Func<Random, NetworkAddress> chooseMember, HttpCounter counter,
-    IReadOnlyList<HttpCounter> all)
+    IReadOnlyList<HttpCounter> all, CommittedGraph committed)
     : IMachineProgram
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -38,7 +38,8 @@ internal sealed class HttpVisitor(
         _caller = new HttpCaller(world, platform, plan);
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
-        _imports ??= plan.Imports ? new HttpImportCheck(world, new ImportedGraph(machine.Name, _random), SendAsync) : null;
+        _imports ??= plan.Imports
+            ? new HttpImportCheck(world, plan, new ImportedGraph(machine.Name, _random), committed, SendAsync) : null;
         _files ??= plan.Files ? new HttpFileCheck(world, machine.Name, plan.LargeElements && counter == all[0], _random, SendAsync) : null;
         _deletes ??= plan.Deletes ? new HttpDeleteCheck(world, machine.Name, SendAsync) : null;
         _routes ??= plan.AllRoutes ? new HttpRouteCheck(world, machine.Name, SendAsync) : null;
@@ -111,7 +112,7 @@ internal sealed class HttpVisitor(
         }
         else if (!reply.MayBeApplied)
         {
-            counter.NotApplied();
+            counter.NotApplied(request);
         }
     }
 

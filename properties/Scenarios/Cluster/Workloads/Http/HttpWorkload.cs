@@ -23,6 +23,7 @@ internal sealed class HttpWorkload : Workload
     private readonly HttpPlan _plan;
     private readonly AuditOptions _auditOptions;
     private readonly HttpAuditCheck _audit;
+    private readonly CommittedGraph _graph;
     private readonly List<HttpMember> _members;
     private readonly HttpMonitor _monitor;
     private readonly HttpReplica? _replica;
@@ -37,11 +38,12 @@ internal sealed class HttpWorkload : Workload
         _plan = run.Plan.Http! with { SafetyTime = run.Plan.SafetyTime };
         _auditOptions = new AuditOptions { FileBytesMax = _plan.AuditFileBytes };
         _audit = new HttpAuditCheck(World, _auditOptions, _plan.NeedsTokens);
+        _graph = new CommittedGraph(Cluster);
         string[] clients = [.. Enumerable.Range(1, _plan.Clients).Select(static number => $"h{number}")];
         string tokens = HttpTokens.FileOf([.. clients, HttpInspector.Name]);
         HttpOptions http = ServiceOptions(_plan);
-        _members = [.. Cluster.Nodes.Select(node =>
-            new HttpMember(node, _plan, http with { Cluster = Cluster.ClientOfServer }, tokens, _auditOptions))];
+        HttpOptions ofMembers = http with { Cluster = Cluster.ClientOfServer with { OperationLimit = _plan.ClusterLimit } };
+        _members = [.. Cluster.Nodes.Select(node => new HttpMember(node, _plan, ofMembers, tokens, _auditOptions))];
         WorkloadPrograms programs = run.Programs;
         _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _plan, _members));
         _replica = !_plan.ReadReplica ? null : programs.Add(
@@ -49,8 +51,7 @@ internal sealed class HttpWorkload : Workload
         Array.ForEach(clients, AddClient);
         if (_plan.Inspects)
         {
-            var graph = new CommittedGraph(Cluster);
-            var inspector = new HttpInspector(programs.AddMachine(HttpInspector.Name), _plan, graph, _members, _replica);
+            var inspector = new HttpInspector(programs.AddMachine(HttpInspector.Name), _plan, _graph, _members, _replica);
             _clients.Add(programs.Add(inspector).Machine);
         }
 
@@ -137,6 +138,7 @@ internal sealed class HttpWorkload : Workload
             await _audit.ReadAsync(member.Machine);
         }
 
+        _counters.ForEach(counter => counter.CheckLog(Cluster));
         _counters.ForEach(_audit.Check);
         if (!Exemptions.UnansweredChangeNotAudited.AppliesIf(!_members.TrueForAll(static member => member.HasAlwaysStopped), World))
         {
@@ -159,7 +161,7 @@ internal sealed class HttpWorkload : Workload
         if (_replica is null)
         {
             _counters.Add(new HttpCounter(World, name));
-            Run.Programs.Add(new HttpVisitor(World, machine, _plan, CreateChooser(), _counters[^1], _counters));
+            Run.Programs.Add(new HttpVisitor(World, machine, _plan, CreateChooser(), _counters[^1], _counters, _graph));
         }
         else
         {

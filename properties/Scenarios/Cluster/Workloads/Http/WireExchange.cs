@@ -19,6 +19,8 @@ internal sealed class WireExchange(
     private ReadOnlyMemory<byte>? _upload;
     private bool _hasBegun;
     private bool _isStreaming;
+    private bool _hasEnded;
+    private long? _bytesLeft;
 
     public string Method => method;
 
@@ -82,6 +84,7 @@ internal sealed class WireExchange(
         cancellationToken.ThrowIfCancellationRequested();
         Invariant.Check(!_hasBegun, "an answer begins once");
         _hasBegun = true;
+        _bytesLeft = method == "HEAD" ? null : head.Length;
         if (head is { Status: 200, Length: null } && method != "HEAD")
         {
             _isStreaming = true;
@@ -90,7 +93,7 @@ internal sealed class WireExchange(
 
         try
         {
-            await WriteAsync(Encoding.UTF8.GetBytes($"{head.Status}"), cancellationToken);
+            await SendAsync(Encoding.UTF8.GetBytes($"{head.Status}"), cancellationToken);
         }
         catch (OperationCanceledException)
         {
@@ -101,7 +104,36 @@ internal sealed class WireExchange(
         }
     }
 
+    /// <summary>A response with a length is complete with its last byte, whatever the service still does afterwards.</summary>
     public async ValueTask WriteAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    {
+        await SendAsync(bytes, cancellationToken);
+        _bytesLeft -= bytes.Length;
+        if (_bytesLeft == 0 && !_hasEnded)
+        {
+            _hasEnded = true;
+            await SendAsync(HttpCaller.EndOfAnswer, cancellationToken);
+        }
+    }
+
+    /// <summary>Completes the response after the service has returned.</summary>
+    public async Task EndAsync(CancellationToken cancellationToken)
+    {
+        if (!_hasEnded)
+        {
+            await messages.SendAsync(HttpCaller.EndOfAnswer, cancellationToken);
+        }
+
+        connection.CompleteWrites();
+    }
+
+    public void Cut()
+    {
+        IsCut = true;
+        connection.Abort();
+    }
+
+    private async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
     {
         try
         {
@@ -113,11 +145,5 @@ internal sealed class WireExchange(
             Cut();
             throw new OperationCanceledException("the client is gone", exception);
         }
-    }
-
-    public void Cut()
-    {
-        IsCut = true;
-        connection.Abort();
     }
 }

@@ -81,8 +81,7 @@ internal sealed class WireFront(IPlatform platform, HttpService service, Network
             await service.ServeAsync(exchange);
             if (!exchange.IsCut)
             {
-                await messages.SendAsync(HttpCaller.EndOfAnswer, cancellation);
-                connection.CompleteWrites();
+                await exchange.EndAsync(cancellation);
             }
 
             // Closing immediately might overtake the response.

@@ -52,6 +52,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
                 ManeuverKind.FormerLeaderReturns => await FormerLeaderReturnsAsync(leader, maneuver.Duration, cancellationToken),
                 ManeuverKind.LeadersAlternate => await LeadersAlternateAsync(leader, maneuver.Duration, cancellationToken),
                 ManeuverKind.SlowLeaderStays => await SlowLeaderStaysAsync(leader, maneuver.Duration, cancellationToken),
+                ManeuverKind.LeaderMissesTwoTerms => await LeaderMissesTwoTermsAsync(leader, maneuver.Duration, cancellationToken),
                 ManeuverKind.FollowerStopsWhileItWrites =>
                     await FollowerStopsWhileItWritesAsync(leader, maneuver.Duration, cancellationToken),
                 ManeuverKind.StateStalls or ManeuverKind.LeaderStopsWhileStateStalls =>
@@ -167,6 +168,22 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
             former.ClockCrawls = false;
             faults.HealPeerLinks(former);
         }
+    }
+
+    private async Task<bool> LeaderMissesTwoTermsAsync(ClusterNode first, TimeSpan duration, CancellationToken cancellationToken)
+    {
+        ulong term = cluster.Elections.NewestTerm;
+        await faults.PlayAsync(faults.Translate(MachineFaultKind.DiskStall, first.Machine, duration), cancellationToken);
+        bool hasSuccessor = await HappensAsync(
+            () => cluster.Commits.At(cluster.Commits.Newest).Term > term, static () => { }, duration, cancellationToken);
+        if (!hasSuccessor || cluster.Leader is not { } second || second == first)
+        {
+            return false;
+        }
+
+        await faults.HoldAndStopAsync(second.Machine);
+        await faults.RecoverAsync([second.Machine], duration, cancellationToken);
+        return true;
     }
 
     private async Task<bool> FollowerStopsWhileItWritesAsync(ClusterNode leader, TimeSpan duration, CancellationToken cancellationToken)

@@ -38,4 +38,10 @@ public enum ManeuverKind
 
     /// <summary>Like <see cref="LeaderStops"/>, but the follower with the longest log loses its power at the same moment.</summary>
     LeaderStopsAsFollowerFails,
+
+    /// <summary>
+    /// Stall the leader's disk, and stop its successor gracefully once that has committed an entry. The first leader then finds the writes
+    /// of its clients and the messages of two later terms in its queue, and handles them all in one turn.
+    /// </summary>
+    LeaderMissesTwoTerms,
 }

@@ -26,6 +26,9 @@ public sealed record FanoutLimits
 
     public int OperationsMax { get; init; } = 1024;
 
+    /// <summary>How long a publisher tries to submit a forwarded write. If that is short, the sender still waits for the reply.</summary>
+    public TimeSpan SubmitLimit { get; init; } = TimeSpan.FromSeconds(5);
+
     /// <summary>Changes each option in a quarter of the runs.</summary>
     internal static FanoutLimits Draw(Func<string, int, int> draw)
     {
@@ -43,6 +46,7 @@ public sealed record FanoutLimits
             RequestedBytes = Either("requested-bytes", usual.RequestedBytes, 200),
             OperationLimit = Either("operation", usual.OperationLimit, TimeSpan.FromMilliseconds(500)),
             OperationsMax = Either("operations", usual.OperationsMax, 1),
+            SubmitLimit = Either("submit", usual.SubmitLimit, TimeSpan.FromMilliseconds(500)),
         };
 
         T Either<T>(string name, T common, T rare) => draw($"limits.{name}", 4) == 1 ? rare : common;

@@ -296,6 +296,7 @@ internal sealed class ReplicaWorkload : Workload
             RequestsMax = _plan.Limits.RequestsMax,
             ForwardersMax = _plan.Limits.ForwardersMax,
             ForwardsMax = _plan.Limits.ForwardsMax,
+            Cluster = Cluster.ClientOfServer with { OperationLimit = _plan.Limits.SubmitLimit },
         };
     }
 

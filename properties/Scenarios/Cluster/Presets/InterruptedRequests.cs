@@ -1,0 +1,58 @@
+using System.Collections.Immutable;
+using SimGraph.Properties.Http;
+using SimGraph.Simulation.Faults;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
+
+namespace SimGraph.Properties.Cluster.Presets;
+
+/// <summary>
+/// Short plans of the scenario <c>http</c> in which a member gives up in the middle of a request, and must say what it has done. Its limits
+/// are short and the clients are patient, because the response to a client that has left is never judged.
+/// </summary>
+internal static class InterruptedRequests
+{
+    private const int Interruptions = 12;
+
+    private static readonly TimeSpan SafetyTime = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan Outage = TimeSpan.FromMilliseconds(900);
+
+    private static readonly ImmutableArray<(string Event, MachineFaultKind Kind)> Faults =
+    [
+        ("http.delete.step", CutFromPeers), ("http.delete.step", Stop),
+        ("http.import.step", CutFromPeers), ("http.import.step", Stop),
+        ("http.index.step", Stop),
+        (WireExchange.StreamProbeOf("scan"), StopOnHungDisk), (WireExchange.StreamProbeOf("query"), StopOnHungDisk),
+        ("flush", SlowDiskCall), ("flush", Stop), ("flush", PowerLoss),
+    ];
+
+    public static HttpPlan Draw(HttpPlan shape, Func<string, int, int> draw) => new()
+    {
+        Members = shape.Members,
+        Clients = 3,
+        SafetyTime = SafetyTime,
+        ThinkTimeMax = TimeSpan.FromMilliseconds(150),
+        Companions = 10,
+        Imports = true,
+        WaitsForImports = true,
+        Deletes = true,
+        StepSize = 2,
+        ReadsFromDisk = true,
+        FlushEntries = 20,
+        FlushTime = shape.FlushTime,
+        ClusterClients = shape.ClusterClients,
+        RequestLimit = TimeSpan.FromMilliseconds(800),
+        ClusterLimit = TimeSpan.FromMilliseconds(400 << draw("interrupted-requests.cluster-limit", 3)),
+        DrainLimit = TimeSpan.FromMilliseconds(1 << (2 * draw("interrupted-requests.drain-limit", 5))),
+        Network = shape.Network,
+        Triggers = [.. Enumerable.Range(0, Interruptions).Select(_ => DrawInterruption(draw))],
+    };
+
+    private static TriggeredFault<MachineFaultKind> DrawInterruption(Func<string, int, int> draw)
+    {
+        (string name, MachineFaultKind kind) = Faults[draw("interrupted-requests.kind", Faults.Length)];
+
+        // Each client imports only once, at the start.
+        TimeSpan from = name == "http.import.step" ? TimeSpan.Zero : SafetyTime * draw("interrupted-requests.from", 100) / 100;
+        return new(from, name, draw("interrupted-requests.skip", 6), Machine: 0, kind, (int)Outage.TotalMilliseconds, Outage);
+    }
+}
