@@ -100,6 +100,13 @@ public sealed partial class ConsensusCore
         return false;
     }
 
+    /// <summary>
+    /// A change may come before the tick that records the folders, so it records them itself. Otherwise the log could name a sole voter
+    /// without its folder, and a replacement of that member would elect itself when it has caught up to that entry.
+    /// </summary>
+    private Membership WithKnownFolders(Membership changed) =>
+        changed.WithIdentities(changed.Cluster, id => SlotOf(id) is >= 0 and var slot ? IncarnationOf(_progress[slot]) : 0);
+
     private Membership WithKnownIdentities(bool isOriginal)
     {
         ClusterUid drawn = _options.NewClusterUid == 0 ? default : new ClusterUid(_options.NewClusterUid, isOriginal);
