@@ -13,6 +13,7 @@ public sealed class LogManeuverTests
     [InlineData(ManeuverKind.FormerLeaderReturns, 3)]
     [InlineData(ManeuverKind.FormerLeaderReturns, 5)]
     [InlineData(ManeuverKind.SlowLeaderStays, 3)]
+    [InlineData(ManeuverKind.LeaderMissesTwoTerms, 3)]
     [InlineData(ManeuverKind.LeadersAlternate, 3)]
     [InlineData(ManeuverKind.LeadersAlternate, 5)]
     [InlineData(ManeuverKind.FollowerStopsWhileItWrites, 3)]
