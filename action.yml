@@ -6,6 +6,11 @@ inputs:
       The arguments of simgraph, beginning with test, host or soak. Quotes group words, and nothing is expanded.
       With "test --faults --fail-on witnessed", only witnessed errors fail the job, and the others are annotated as warnings.
     default: test --faults
+  build:
+    description: >-
+      A shell command that runs before simgraph, such as "dotnet build -c Release" for --assembly.
+      It gets SimGraph's packages from the action, whichever version the projects name.
+    default: ""
   packages:
     description: The apt packages of the servers that the tests use, such as postgresql and redis-server, separated by spaces.
     default: ""
@@ -44,10 +49,10 @@ runs:
       shell: bash
       env: { PACKAGES: "${{ inputs.packages }}" }
     - id: run
-      run: '"$GITHUB_ACTION_PATH/.ci/action" run "$ARGUMENTS"'
+      run: '"$GITHUB_ACTION_PATH/.ci/action" run "$ARGUMENTS" "$BUILD"'
       shell: bash
       working-directory: ${{ inputs.working-directory }}
-      env: { ARGUMENTS: "${{ inputs.arguments }}" }
+      env: { ARGUMENTS: "${{ inputs.arguments }}", BUILD: "${{ inputs.build }}" }
     # actions/cache alone saves nothing after a finding has failed the job. A failed build has not filled the cache yet.
     - uses: actions/cache/save@v5
       if: always() && steps.run.outputs.finished == 'true' && steps.cache.outputs.cache-hit != 'true'
