@@ -1,3 +1,4 @@
+using Microsoft.Coyote.Runtime;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Coyote.Platform;
 using SimGraph.Http.Changes;
@@ -59,47 +60,46 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
     /// <summary>Whether the process counts as dead. Nothing that it still does may reach a checker, a disk or another machine.</summary>
     internal bool HasCrashed { get; private set; }
 
-    private ClusterCheckers? Checkers => HasCrashed ? null : history.Checkers;
-
     public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
     {
-        Checkers?.Elections.Restarted(Id, hard);
-        Checkers?.Commits.Restarted(Id, last, state);
+        Report(checkers => checkers.Elections.Restarted(Id, hard));
+        Report(checkers => checkers.Commits.Restarted(Id, last, state));
         MemberLife life = State.Life == MemberLife.Starting ? MemberLife.Running : State.Life;
         State = State with { Life = life, Term = hard.Term, Persisted = last.Index };
         Observe(state);
     }
 
-    public override void MembershipChanged(Membership membership, ulong index) => Checkers?.Memberships.Follow(Id, membership, index);
+    public override void MembershipChanged(Membership membership, ulong index) =>
+        Report(checkers => checkers.Memberships.Follow(Id, membership, index));
 
     public override void Acknowledged(LogPosition position, WriteAcknowledgement acknowledgement) =>
-        Checkers?.Acknowledgements.Acknowledged(Id, position, acknowledgement);
+        Report(checkers => checkers.Acknowledgements.Acknowledged(Id, position, acknowledgement));
 
-    public override void Committed(LogEntry entry) => Checkers?.Commits.Committed(Id, entry);
+    public override void Committed(LogEntry entry) => Report(checkers => checkers.Commits.Committed(Id, entry));
 
-    public override void StateFlushed(LogPosition position) => Checkers?.Commits.StateFlushed(Id, position);
+    public override void StateFlushed(LogPosition position) => Report(checkers => checkers.Commits.StateFlushed(Id, position));
 
     public override void Applied(LogEntry entry, ReplicatedStateMachine state)
     {
-        Checkers?.Commits.Applied(Id, entry, state);
+        Report(checkers => checkers.Commits.Applied(Id, entry, state));
         Observe(state);
     }
 
     public override void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state)
     {
-        Checkers?.Commits.SnapshotInstalled(Id, position, state);
+        Report(checkers => checkers.Commits.SnapshotInstalled(Id, position, state));
         Observe(state);
     }
 
     public override void LogPersisted(LogPosition? start, IReadOnlyList<LogEntry> entries)
     {
-        Checkers?.Logs.Persisted(Id, start, entries);
+        Report(checkers => checkers.Logs.Persisted(Id, start, entries));
         State = State with { Persisted = entries.Count > 0 ? entries[^1].Index : LastPersisted };
     }
 
     public override void RoleChanged(ConsensusRole role, ulong term, NodeId? leader)
     {
-        Checkers?.Elections.RoleChanged(Id, role, term, leader);
+        Report(checkers => checkers.Elections.RoleChanged(Id, role, term, leader));
         State = State with { Role = role, Term = term, Leader = leader?.Value ?? 0 };
     }
 
@@ -144,6 +144,17 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
         using LsmSnapshot at = graph.TakeSnapshot();
         NodePage page = await graph.ListNodesAsync(default, new ElementId(ulong.MaxValue), GraphNodesMax, at, CancellationToken.None);
         history.CheckWrites(page.Nodes);
+    }
+
+    // A checker expects to run alone, and calls code of the database that has scheduling points.
+    private void Report(Action<ClusterCheckers> report)
+    {
+        if (!HasCrashed)
+        {
+            SchedulingPoint.Suppress();
+            report(history.Checkers);
+            SchedulingPoint.Resume();
+        }
     }
 
     private void Observe(ReplicatedStateMachine state)
