@@ -26,6 +26,10 @@ public sealed class QuickStopProperties
     {
         Assert.SkipWhen(SuiteExploration.Current is not null, "a soak session explores each component through its slow test");
         StopSubject subject = Subjects.Single(one => one.Name == component);
+        if (StopReport.TryReplay(subject))
+        {
+            return;
+        }
 
         SuiteBatch batch = StopProperties.Explore(subject, StopProperties.TakeSeed(), Plans, met: []);
 

@@ -30,6 +30,11 @@ internal static class StopProperties
             return;
         }
 
+        if (StopReport.TryReplay(subject))
+        {
+            return;
+        }
+
         SuiteBatch batch = Explore(subject, TakeSeed(), StopsEach * NightlySettings.Read("SIMGRAPH_STOPS_FACTOR", 1), met);
         Assert.True(batch.Failure is null, $"{component}: {batch.Failure?.Message}");
         TestContext.Current.TestOutputHelper?.WriteLine(
@@ -63,7 +68,7 @@ internal static class StopProperties
             return batch;
         }
 
-        string message = $"{violation.Message}\nThe plan, shrunk by FsCheck: {smallest}";
+        string message = StopReport.Of(subject, smallest, violation);
         return batch with { Failure = new SuiteFailure(message, (int)violation.Class, ViolationSignature.Of(violation)) };
     }
 }

@@ -178,7 +178,7 @@ test('other faults are described in words, and only the spans of HTTP repeat mes
 });
 
 test('a failure opens at its deciding event, and a click shows details, causes and a command', () => inPage(lostAnswer, async page => {
-    assert.equal(await page.getAttribute('#story .deciding', 'aria-current'), 'true');
+    assert.equal(await page.getAttribute('#story .start.deciding', 'aria-current'), 'true');
     await assertLabelsAreApart(page, '#timeline');
     const labels = await labelsOf(page, '#timeline');
     assert.ok(labels.some(({ text }) => text.includes('(lost)')));

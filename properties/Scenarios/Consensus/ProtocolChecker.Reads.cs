@@ -21,7 +21,8 @@ internal sealed partial class ProtocolChecker
         {
             Fail(
                 "a lease outlives the election of another leader",
-                $"n{node.Id} reads by lease, although n{_leaders[_newestLeaderTerm]} is the leader of term {_newestLeaderTerm}");
+                $"n{node.Id} reads by lease, although n{_leaders[_newestLeaderTerm]} is the leader of term {_newestLeaderTerm}",
+                "a lease ends before another leader can be elected, even if the clocks drift apart as far as their bound allows.");
         }
 
         if (node.Evidence.HasSentTimeoutNow)

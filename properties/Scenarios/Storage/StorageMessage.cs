@@ -26,6 +26,7 @@ internal sealed record StorageMessage(string When, IStorageWorkload Workload, Su
         "refused-to-open" =>
             "data is flushed before it is acknowledged or another file depends on it, and a recovery drops an incomplete write.",
         "impossible-content" => "a recovery returns what was written, in order: nothing damaged, half applied or removed earlier.",
+        "wrong-scan" => "a read shows the newest write of each key, and no deleted key, whatever flushes and compactions have done.",
         "accepts-after-failure" => "after a failed write or flush, the file's content is unknown, so nothing more is acknowledged.",
         _ => null,
     };

@@ -5,6 +5,8 @@
 using System.Diagnostics;
 using SimGraph.Runtime;
 
+using SimGraph.Simulation.Kernel.Tasks;
+
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>The live resources of one process.</summary>
@@ -50,7 +52,11 @@ public sealed class Ledger
     internal (string Task, string? Stack) CurrentCreator()
     {
         bool keepsStack = _world.Options.CaptureStacks && _world.Scheduler.Steps >= _world.Options.StacksFromStep;
-        return (_world.Scheduler.Current?.Path ?? "the harness", keepsStack ? CallSites.Capture() : null);
+        SimulatedTask? task = _world.Scheduler.Current;
+
+        // A file is opened after the disk's latency, when the real stack no longer has the caller.
+        string? stack = !keepsStack ? null : CallSites.Capture() is [_, ..] real ? real : WaitChains.StackOf(task);
+        return (task?.Path ?? "the harness", stack);
     }
 
     internal LedgerEntry Add(LedgerKind kind, string name, (string Task, string? Stack) creator)
@@ -79,7 +85,7 @@ public sealed class Ledger
         entry.Previous!.Next = entry.Next;
         entry.Next!.Previous = entry.Previous;
         entry.Previous = null;
-        entry.Body = null;
+        (entry.Body, entry.Task) = (null, null);
         entry.Timer = null;
         entry.Stopping = CancellationToken.None;
         entry.Next = _free;

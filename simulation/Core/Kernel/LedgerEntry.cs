@@ -10,6 +10,9 @@ public sealed class LedgerEntry
     /// <summary>The body of a task; null for other kinds.</summary>
     internal object? Body { get; set; }
 
+    /// <summary>The task; null for other kinds.</summary>
+    internal SimulatedTask? Task { get; set; }
+
     /// <summary>The timer; null for other kinds.</summary>
     internal SimulatedTimer? Timer { get; set; }
 

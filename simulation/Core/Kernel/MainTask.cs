@@ -13,7 +13,9 @@ internal sealed class MainTask(
         Exception? failure = null;
         try
         {
-            await program(platform, task.Incarnation.StopRequest.Token);
+            entry.Task = task;
+            task.Body = program(platform, task.Incarnation.StopRequest.Token);
+            await task.Body;
         }
 #pragma warning disable CA1031 // The machine decides what the exception means.
         catch (Exception exception)
@@ -21,6 +23,9 @@ internal sealed class MainTask(
         {
             failure = exception;
         }
+
+        // A failed task would keep its exception and all that it refers to.
+        task.Body = null;
 
         // The exit gives cancelled work its last steps, and then judges it.
         (task.HasEnded, task.MayBeOutlived) = (true, task.MayBeOutlived || !machine.IsStrict);

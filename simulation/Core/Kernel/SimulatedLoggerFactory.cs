@@ -36,7 +36,7 @@ internal sealed class SimulatedLoggerFactory(Incarnation process) : ILoggerFacto
             if (process.World.Trace.IsRecording)
             {
                 string text = formatter(state, exception);
-                process.World.Trace.Note(process.Machine, category, exception is null ? text : $"{text}: {exception.Message}");
+                process.World.Trace.Log(process.Machine, logLevel, category, exception is null ? text : $"{text}: {exception.Message}");
             }
         }
     }

@@ -42,6 +42,12 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>Like <see cref="LastAction"/>, but only since triggers have begun to count sites.</summary>
     internal ulong LastCountedAction { get; set; }
 
+    /// <summary>The .NET task of its outermost method, once that has begun to wait.</summary>
+    internal Task? Body { get; set; }
+
+    /// <summary>The number of its steps, the time of the last one, and the longest time between two, in ticks.</summary>
+    internal (long Count, long LastAt, long LongestWait) Steps { get; private set; }
+
     internal uint ContinuationCount { get; set; }
 
     /// <summary>The stack of the hosted program whose system call this task executes, if events carry stacks.</summary>
@@ -70,6 +76,9 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
 
     /// <inheritdoc/>
     public override SynchronizationContext CreateCopy() => this;
+
+    internal void CountStep(long now) =>
+        Steps = (Steps.Count + 1, now, Steps.Count == 0 ? 0 : Math.Max(Steps.LongestWait, now - Steps.LastAt));
 
     /// <summary>Makes this the running task, within the current step, until the result is disposed.</summary>
     internal Interruption Enter()

@@ -29,7 +29,7 @@ internal sealed class SimulatedTaskHost(Incarnation process) : ITaskHost
             _body = body;
             _task = process.CreateTask(task.Path, task.Stopping);
             _entry = process.Ledger.Add(LedgerKind.Task, task.Path);
-            _entry.Body = body;
+            (_entry.Body, _entry.Task) = (body, _task);
             _entry.Stopping = task.Stopping;
             if (process.World.Options.HostsPrograms)
             {
@@ -50,8 +50,9 @@ internal sealed class SimulatedTaskHost(Incarnation process) : ITaskHost
 
         private async Task RunAsync()
         {
-            await _body();
-            _task.HasEnded = true;
+            _task.Body = _body();
+            await _task.Body;
+            (_task.HasEnded, _task.Body) = (true, null);
             if (_task.Incarnation.IsAlive)
             {
                 _task.Incarnation.Ledger.Remove(_entry);

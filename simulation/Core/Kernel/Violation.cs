@@ -47,6 +47,9 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
     /// <summary>The conflicting operations of a history that is not linearizable, if the run had a trace listener.</summary>
     internal HistoryConflict? Conflict { get; init; }
 
+    /// <summary>Where the tasks of a machine that hangs or leaks wait, if the run had a trace listener. It is not recorded.</summary>
+    internal IReadOnlyList<string> Waits { get; init; } = [];
+
     /// <summary>The events of the faults that have lately made calls of the failing hosted program fail. It is not recorded.</summary>
     internal IReadOnlyList<long> FaultEvents { get; init; } = [];
 
@@ -67,6 +70,10 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
             Machine = machine,
             Detail = exception is InvariantViolationException ? ViolationSignature.DetailOfInvariant(exception.Message) : null,
         }.WithException(exception);
+
+    /// <summary>Whether a machine has failed the check. Without <see cref="Machine"/>, the first clause of the message decides.</summary>
+    internal bool IsOf(string machine) => Machine is not null ? Machine == machine
+        : Message.Split(["; ", "\n"], 2, StringSplitOptions.None)[0].Split(' ', ',', ':', '(', ')', '\'').Contains(machine);
 
     internal Violation WithSubject(string subject) => this with { Sections = [new(SectionKind.Subject, subject), .. Sections] };
 

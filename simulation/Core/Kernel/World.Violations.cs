@@ -8,7 +8,7 @@ public sealed partial class World
 {
     private (Violation Violation, long Cause)? _lesser;
 
-    /// <summary>Returns lines about the state of the system for the message of a violation. It must change nothing.</summary>
+    /// <summary>Returns lines such as <c>n1 n2: follower</c> for the message of a violation. It must change nothing.</summary>
     internal Func<IEnumerable<string>>? DescribeState { get; set; }
 
     /// <summary>Reports a violation and ends the run. Only the first violation is kept.</summary>
@@ -21,8 +21,7 @@ public sealed partial class World
         {
             violation = violation with { Step = Scheduler.Steps, At = Now, Sections = [.. violation.Sections.Select(WithLineFeeds)] };
 
-            // The message of a hang has its own account of the state, and a leak does not depend on it.
-            Violation = violation.Class is ViolationClass.Liveness or ViolationClass.Leak ? violation
+            Violation = violation.Class is ViolationClass.Liveness or ViolationClass.Leak ? WithWaits(violation)
                 : violation.With(SectionKind.State, DescribeState?.Invoke() ?? []);
             string? text = Trace.IsRecording
                 ? $"{violation.Name}: {violation.Without(SectionKind.Context, SectionKind.State).Message}" : null;
@@ -128,6 +127,20 @@ public sealed partial class World
     // The text of an exception has the platform's line ends, and reports split messages at line feeds.
     private static ViolationSection WithLineFeeds(ViolationSection section) =>
         OperatingSystem.IsWindows() ? section with { Text = section.Text.Replace("\r\n", "\n", StringComparison.Ordinal) } : section;
+
+    /// <summary>Adds where the named machines wait, and for a hang their state. If the violation names none, all count.</summary>
+    private Violation WithWaits(Violation violation)
+    {
+        string[] state = violation.Class == ViolationClass.Liveness ? [.. DescribeState?.Invoke() ?? []] : [];
+        string[] own = Array.FindAll(state, line => line.Split(':')[0].Split(' ').Any(violation.IsOf));
+        Machine[] named = [.. _machines.Where(machine => violation.IsOf(machine.Name))];
+        bool showsWaits = Trace.IsRecording && !Options.HostsPrograms && TrackingGap.Reason is null;
+        IEnumerable<Machine> waiting = !showsWaits ? [] : named is [] ? _machines : named;
+        return violation.With(SectionKind.State, own is [] ? state : own) with
+        {
+            Waits = [.. WaitChains.Of(waiting.Select(static machine => machine.Process).OfType<Incarnation>())],
+        };
+    }
 
     private void Fail(SimulatedTask task, ViolationClass violationClass, string name, string message) =>
         Fail(new Violation(violationClass, name, message) { Machine = task.Incarnation.Machine.Name, Task = task.Path });

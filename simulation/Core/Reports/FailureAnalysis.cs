@@ -71,7 +71,8 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
             return null;
         }
 
-        return shown.With("original", found.Commands.Repeat).WithOrigin(report);
+        return shown.With("original", found.Commands.Repeat).WithOrigin(report)
+            .With("shrinking", report.IsFinished ? null : "has ended at its time limit, so a simpler run may exist");
     });
 
     public ShownFailure ShowOriginal(FoundFailure found)
@@ -94,9 +95,11 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
         found.Case ?? FailingCase.Of(found.Seed, ((IPlannedScenario)scenario).Plan(RequestOf(found.Seed)));
 
     /// <summary>Searches for a smaller case of a scenario with plans. Returns null if the case does not fail.</summary>
-    public ShrinkReport? Shrink(FailingCase failing)
+    /// <param name="failing">The case.</param>
+    /// <param name="includesReport">Whether <see cref="ShrinkTime"/> also covers the later call of <see cref="Record"/>.</param>
+    public ShrinkReport? Shrink(FailingCase failing, bool includesReport = false)
     {
-        var options = new ShrinkOptions { Time = ShrinkTime, Jobs = Jobs };
+        var options = new ShrinkOptions { Time = ShrinkTime, Jobs = Jobs, IncludesReport = includesReport };
         return new Shrinker((IPlannedScenario)scenario, failing, options) { Progress = Progress }.Run(StopShrinking);
     }
 

@@ -16,7 +16,7 @@ internal sealed class FailureReport(RecordedRun run)
         return finding with
         {
             Heading = StoryText.Printable(finding.Heading, int.MaxValue),
-            Story = [.. ViolationLines.Of(run), .. faults, .. StoryLines()],
+            Story = [.. ViolationLines.Of(run), .. faults, .. StoryLines(), .. WaitLines()],
             Command = run.Repeat,
             Notes = More,
         };
@@ -31,4 +31,7 @@ internal sealed class FailureReport(RecordedRun run)
         .Prepend("What happened:");
 
     public override string ToString() => string.Join('\n', Lines());
+
+    private IEnumerable<string> WaitLines() => run.Violation!.Waits is [] ? []
+        : run.Violation.Waits.Select(static chain => $"  {StoryText.Printable(chain, int.MaxValue)}").Prepend("What waits, and where:");
 }

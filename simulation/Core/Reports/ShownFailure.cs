@@ -24,14 +24,14 @@ internal sealed record ShownFailure(RecordedRun Run)
     /// <summary>Named lines that follow the command in the report.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Notes { get; init; } = [];
 
-    public ShownFailure With(string name, string text) => this with { Notes = [.. Notes, new(name, text)] };
+    /// <summary>Adds a note, unless its text is null.</summary>
+    public ShownFailure With(string name, string? text) => text is null ? this : this with { Notes = [.. Notes, new(name, text)] };
 
     /// <summary>Warns if shrinking has replaced the run by an unrelated one.</summary>
-    public ShownFailure WithOrigin(ShrinkReport report) =>
-        report.IsOfOtherSchedule ? With("note", ShrinkReport.OtherScheduleWarning) : this;
+    public ShownFailure WithOrigin(ShrinkReport report) => With("note", report.IsOfOtherSchedule ? ShrinkReport.OtherScheduleWarning : null);
 
     /// <summary>Establishes whether the failure needs its faults, by running variants of it.</summary>
-    /// <param name="repeat">See <see cref="VariantRuns"/>.</param>
+    /// <param name="repeat">See <see cref="SimilarRunSearch"/>.</param>
     /// <param name="findsSimilar">Whether to search for the most similar passing run too, which the page shows.</param>
     /// <param name="cancellation">Ends the variants.</param>
     public ShownFailure WithVariants(Func<ScenarioRequest, ScenarioOutcome> repeat, bool findsSimilar, CancellationToken cancellation)
@@ -41,10 +41,10 @@ internal sealed record ShownFailure(RecordedRun Run)
             return this;
         }
 
-        Run.Need = Run.Need == FaultNeed.Unknown ? new VariantRuns(Run, repeat).FindNeed(cancellation) : Run.Need;
-        Run.Similar = findsSimilar ? new SimilarRunSearch(Run, repeat).Find(cancellation) : null;
-        string? difference = Run.Similar?.Difference ?? (Run.Need == FaultNeed.Needed ? "without faults" : null);
-        return difference is null ? this : With("passes", difference);
+        var search = new SimilarRunSearch(Run, repeat, cancellation);
+        Run.Need = Run.Need == FaultNeed.Unknown ? search.FindNeed() : Run.Need;
+        Run.Similar = findsSimilar ? search.Find() : null;
+        return With("passes", Run.Similar?.Difference ?? (Run.Need == FaultNeed.Needed ? "without faults" : null));
     }
 
     /// <summary>Writes the page. A file that cannot be written becomes a note, because it must not hide the failure.</summary>

@@ -14,4 +14,7 @@ internal sealed record SimilarRun(RecordedRun Passing, string Difference, long F
 {
     /// <summary>The number of the event of the fault that <see cref="Difference"/> names; 0 for none.</summary>
     public long OmittedFault { get; init; }
+
+    /// <summary>Whether that fault is the only one that the passing run omits.</summary>
+    public bool IsDeciding { get; init; }
 }

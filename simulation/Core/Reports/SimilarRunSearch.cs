@@ -1,56 +1,73 @@
-// A variant repeats the failing run up to one step (see RunVariation), so the search needs no plan and serves every kind of run. A variant
-// without one fault explains most, so it comes first. Otherwise, bisection finds a late step from which the failure is avoided without
-// faults, or else by other choices.
+// A variant repeats the failing run up to one step (see RunVariation), so this needs no plan and serves every kind of run. FaultSearch
+// selects the faults to omit. If no such variant passes, bisection finds a late step from which other choices avoid the failure.
 //
-// The search is skipped if the time for shrinking is zero, and for a single run of a HostedWorld.
+// The limits are mostly counts of steps and runs, so that a slow machine still makes the decisive trials.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Reports;
 
-/// <summary>Searches for the passing run that is most similar to a failing one, with about 30 runs at most. It runs only once.</summary>
-/// <param name="failing">The failing run.</param>
-/// <param name="run">Repeats the failing run, as for <see cref="VariantRuns"/>.</param>
-internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest, ScenarioOutcome> run)
+/// <summary>Runs variants of a failing run for its report: does it need its faults, and which similar run passes?</summary>
+/// <param name="failing">The failing run, with its events.</param>
+/// <param name="run">
+/// Repeats the failing run. It supplies the seed, the profile, the plan and the choices, and keeps the other properties of the request.
+/// </param>
+/// <param name="cancellation">Ends the variants.</param>
+internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest, ScenarioOutcome> run, CancellationToken cancellation)
 {
-    private const int VariantsMin = 5;
-    private const int SingleFaultsMax = 2;
-    private const int LastFaultsRunsMax = 8;
+    private const int VariantsMin = 6;
+    private const int VariantsWithFewerFaultsMin = 12;
+    private const int StepsFactor = 3;
+    private const long StepsMin = 100_000;
     private const int ReseededRunsMax = 20;
     private const int SeedsPerStep = 2;
 
-    private readonly Stopwatch _clock = new();
-    private CancellationToken _cancellation;
-    private int _variants;
+    private static readonly TimeSpan RunTimeMax = TimeSpan.FromSeconds(30);
+    private static readonly RunVariation WithoutFaults = new(Step: 0) { OmitsLaterFaults = true };
+
+    private readonly Stopwatch _clock = Stopwatch.StartNew();
+    private readonly Dictionary<RunVariation, RunResult?> _results = [];
     private int _reseededRuns;
 
-    /// <summary>No variant begins after this time, except the first five.</summary>
+    /// <summary>No variant begins after this time, except the first few.</summary>
     public TimeSpan Time { get; init; } = TimeSpan.FromSeconds(3);
 
     /// <summary>The last event that can have caused the failure.</summary>
     private TraceRecord Last => failing.Conflict is { Event: > 0 } conflict ? failing.Events[(int)conflict.Event - 1] : failing.Events[^1];
 
-    private bool ShouldStop => (_variants >= VariantsMin && _clock.Elapsed > Time) || _cancellation.IsCancellationRequested;
+    /// <summary>All variants share the steps that one may take.</summary>
+    private long StepsLeft => SameFailure.StepsOfVariant(failing.Events[^1].Step) - _results.Values.Sum(static one => one?.Steps ?? 0);
 
-    /// <summary>Returns null if the run has not failed, or if no variant passes within the limits.</summary>
-    public SimilarRun? Find(CancellationToken cancellation)
+    /// <summary>Repeats the run without faults. A scenario that injects faults itself keeps them, and then nothing is known.</summary>
+    public FaultNeed FindNeed()
     {
-        if (failing is not { Violation.Class: not ViolationClass.Nondeterminism, Events.Count: > 0 })
+        TrialResult trial = Try(WithoutFaults);
+        if (trial is TrialResult.Unknown or TrialResult.FailsOtherwise || InjectedFaults.AreCountedIn(_results[WithoutFaults]!))
         {
-            return null;
+            return FaultNeed.Unknown;
         }
 
-        _cancellation = cancellation;
-        _clock.Start();
-        TraceRecord[] faults = failing.Need == FaultNeed.NotNeeded ? [] : Faults();
-        return WithoutOne(faults) ?? WithoutLast(faults) ?? (LatestReseeded() is { } reseeded ? Record(reseeded, DescribeReseeded) : null);
+        if (trial == TrialResult.Passes)
+        {
+            return FaultNeed.Needed;
+        }
+
+        // Only events reveal a fault that is not counted. They make a hosted run much slower, so the first run has none.
+        List<TraceRecord> events = [];
+        trial = Judge(Run(WithoutFaults, happened => events.AddRange(InjectedFaults.Needs(happened) ? [happened] : [])));
+        return trial == TrialResult.FailsAlike && InjectedFaults.In(events) is [] ? FaultNeed.NotNeeded : FaultNeed.Unknown;
     }
+
+    /// <summary>Returns null if no variant passes within the limits.</summary>
+    public SimilarRun? Find() => WithFewerFaults(failing.Need == FaultNeed.NotNeeded ? [] : Faults())
+        ?? (LatestReseeded() is { } reseeded ? Record(reseeded, DescribeReseeded) : null);
 
     private static string DescribeReseeded(TraceRecord first) => "in a rerun with other random values, delays and order of tasks"
         + (TimeOf(first) == StoryText.Seconds(TimeSpan.Zero) ? string.Empty : $" after {TimeOf(first)}");
@@ -59,12 +76,17 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
     private static string NameOf(TraceRecord fault) => fault.Kind != TraceKind.Fault
         ? $"the {FaultNouns.Of(fault.Kind.ToString())} of {fault.Machine}"
-        : $"the {FaultNouns.Of(fault.Text?.Split(' ').FirstOrDefault(IsName) ?? "fault")}";
+        : $"the {FaultNouns.Of(fault.Text?.Split(' ', '(').FirstOrDefault(IsName) ?? "fault")}";
 
     // The description of a planned fault may begin with its time.
     private static bool IsName(string word) => word is [var first, ..] && char.IsLetter(first);
 
     private static bool IsMinor(TraceRecord fault) => fault.Text is "network.partial-read" or "network.segmentation";
+
+    // One check or exception type can have several causes, which usually differ in their messages.
+    private static IEnumerable<string> WordingOf(Violation violation) => violation.Sections
+        .Where(static section => section.Kind is SectionKind.Statement or SectionKind.Evidence)
+        .Select(static section => StoryText.ShapeOf(StoryText.FirstLine(section.Text)));
 
     /// <summary>Returns one event for each step with a fault: its effect, if it has one, and not its announcement.</summary>
     private TraceRecord[] Faults() =>
@@ -74,41 +96,40 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
                 ?? step.FirstOrDefault(NetworkFaultItems.Includes) ?? step.First()),
     ];
 
-    /// <summary>Tries the deciding fault, and then the latest ones. Split reads and sends are frequent, and come last.</summary>
-    private SimilarRun? WithoutOne(TraceRecord[] faults)
+    private SimilarRun? WithFewerFaults(TraceRecord[] faults)
     {
-        long deciding = failing.Story.DecidingEvent is > 0 and var number ? failing.Events[(int)number - 1].Step : -1;
-        TraceRecord? omitted = faults
-            .OrderBy(fault => fault.Step == deciding ? 0 : IsMinor(fault) ? 2 : 1)
-            .ThenByDescending(static fault => fault.Number).Take(SingleFaultsMax)
-            .FirstOrDefault(fault => Passes(new RunVariation(fault.Step)));
-        return omitted is null ? null
-            : Record(new RunVariation(omitted.Step), _ => $"without {NameOf(omitted)} at {TimeOf(omitted)}", omitted.Number);
-    }
+        RunVariation Omitting(int first, bool omitsLater) => new(faults[first].Step) { OmitsLaterFaults = omitsLater };
+        RunVariation Keeping(IReadOnlyList<TraceRecord> kept) => kept is [] ? WithoutFaults
+            : kept.Zip(faults).TakeWhile(static pair => ReferenceEquals(pair.First, pair.Second)).Count() is var same && same == kept.Count
+                ? Omitting(same, omitsLater: kept.Count < faults.Length - 1) : Omitting(same, omitsLater: false);
 
-    /// <summary>Keeps as many of the first faults as possible. Several faults can each cause the failure.</summary>
-    private SimilarRun? WithoutLast(TraceRecord[] faults)
-    {
-        // The last fault alone has been tried, or is unimportant.
-        int passing = -1;
-        int failed = faults.Length - 1;
-        for (int runs = 0; runs < LastFaultsRunsMax && failed - passing > 1; runs++)
+        long told = failing.Story.StartEvent is > 0 and var number ? failing.Events[(int)number - 1].Step : -1;
+        var search = new FaultSearch<TraceRecord>(faults, kept => Try(Keeping(kept)), () => CanContinue(VariantsWithFewerFaultsMin))
         {
-            int middle = passing + ((failed - passing) / 2);
-            (passing, failed) = Passes(From(faults[middle])) ? (middle, failed) : (passing, middle);
+            IsMinor = IsMinor,
+        };
+        search.FindDeciding(Enumerable.Range(0, faults.Length).Reverse()
+            .OrderBy(index => faults[index].Step == told ? 0 : IsMinor(faults[index]) ? 2 : 1).FirstOrDefault());
+
+        // The trial without any fault also omits those that have no event, so the omission of a single one can still fail.
+        if (search.Deciding is { } deciding
+            && Record(Omitting(deciding, omitsLater: false), _ => Without(faults[deciding]), faults[deciding].Number) is { } without)
+        {
+            return without with { IsDeciding = true };
         }
 
-        if (passing < 0)
+        if (search.PassingPrefix is not { } count)
         {
             return null;
         }
 
         // A minor fault only marks the time, and its name would suggest that it matters.
-        TraceRecord first = faults[passing];
-        return IsMinor(first) ? Record(From(first), _ => $"without any faults from {TimeOf(first)} on")
-            : Record(From(first), _ => $"without {NameOf(first)} at {TimeOf(first)} and all later faults", first.Number);
+        TraceRecord first = faults[count];
+        return count == 0 ? Record(WithoutFaults, static _ => "without faults")
+            : IsMinor(first) ? Record(Omitting(count, omitsLater: true), _ => $"without any faults from {TimeOf(first)} on")
+            : Record(Omitting(count, omitsLater: true), _ => $"{Without(first)} and all later faults", first.Number);
 
-        static RunVariation From(TraceRecord fault) => new(fault.Step) { OmitsLaterFaults = true };
+        static string Without(TraceRecord fault) => $"without {NameOf(fault)} at {TimeOf(fault)}";
     }
 
     private RunVariation? LatestReseeded()
@@ -118,7 +139,8 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         long closed = Last.Step + 1;
 
         // The last runs are kept for a failure that only a different beginning avoids.
-        while (closed - open > 1 && _reseededRuns < ReseededRunsMax - ((latest is null ? 3 : 1) * SeedsPerStep) && !ShouldStop)
+        bool HasRuns() => _reseededRuns < ReseededRunsMax - ((latest is null ? 3 : 1) * SeedsPerStep) && CanContinue(VariantsMin);
+        while (closed - open > 1 && HasRuns())
         {
             long middle = open + ((closed - open) / 2);
             RunVariation? passing = Reseeded(middle, SeedsPerStep);
@@ -129,27 +151,56 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     }
 
     private RunVariation? Reseeded(long step, int seeds) => Enumerable.Range(0, seeds)
-        .Select(_ => new RunVariation(step, Seeds.Derive((ulong)step, (ulong)++_reseededRuns))).FirstOrDefault(Passes);
+        .Select(_ => new RunVariation(step, Seeds.Derive((ulong)step, (ulong)++_reseededRuns)))
+        .FirstOrDefault(variation => Try(variation) == TrialResult.Passes);
 
-    private bool Passes(RunVariation variation)
+    private bool CanContinue(int variantsMin) =>
+        (_results.Count < variantsMin || _clock.Elapsed <= Time) && StepsLeft > 0 && !cancellation.IsCancellationRequested;
+
+    private TrialResult Try(RunVariation variation)
     {
-        if (ShouldStop)
+        if (!_results.ContainsKey(variation) && CanContinue(variation.Seed is null ? VariantsWithFewerFaultsMin : VariantsMin))
         {
-            return false;
+            // A hang takes far more steps than a passing run, and a variant only has to show whether it passes.
+            long ofPassing = _results.GetValueOrDefault(WithoutFaults) is { Violation: null, Stopped: false } passed
+                ? variation.Step + Math.Max(StepsMin, StepsFactor * passed.Steps) : long.MaxValue;
+            _results[variation] = Run(variation, listener: null, Math.Min(StepsLeft, ofPassing));
         }
 
-        _variants++;
-        return Passes(variation, listener: null);
+        return Judge(_results.GetValueOrDefault(variation));
     }
 
-    private bool Passes(RunVariation variation, Action<TraceRecord>? listener) =>
-        new VariantRuns(failing, run) { IsLimited = Time <= VariantRuns.RunTimeMax }.Run(variation, listener, _cancellation)
-            is { Violation: null, Stopped: false };
+    private TrialResult Judge(RunResult? result) => SameFailure.Judge(result, failing.Violation!) switch
+    {
+        TrialResult.FailsAlike when !WordingOf(result!.Violation!).SequenceEqual(WordingOf(failing.Violation!)) =>
+            TrialResult.FailsOtherwise,
+        var same => same,
+    };
+
+    /// <summary>Returns null if the variant throws or does not end.</summary>
+    private RunResult? Run(RunVariation variation, Action<TraceRecord>? listener, long? stepsMax = null)
+    {
+        bool isLimited = Time <= RunTimeMax;
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        abort.CancelAfter(isLimited ? RunTimeMax : Timeout.InfiniteTimeSpan);
+        var request = new ScenarioRequest
+        {
+            Seed = 0,
+            Variation = variation,
+            TraceListener = listener,
+            StopAtStep = stepsMax ?? SameFailure.StepsOfVariant(failing.Events[^1].Step),
+            Abort = abort.Token,
+        };
+
+        // A variant can have a step that never ends, so it needs a thread that can be abandoned.
+        Func<RunResult?> variant = () => SameFailure.TryRun(() => run(request))?.Result;
+        return ParallelRunner.Run([variant], jobs: 1, isLimited ? RunTimeMax : TimeSpan.MaxValue, static (_, _) => null)[0];
+    }
 
     private SimilarRun? Record(RunVariation variation, Func<TraceRecord, string> describe, long omittedFault = 0)
     {
         List<TraceRecord> events = [];
-        if (!Passes(variation, events.Add) || events.Count == 0)
+        if (Judge(Run(variation, events.Add)) != TrialResult.Passes || events.Count == 0)
         {
             return null;
         }

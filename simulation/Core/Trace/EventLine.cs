@@ -64,6 +64,7 @@ public static class EventLine
 
     private static string NumbersOf(TraceRecord record) => record.Kind switch
     {
+        TraceKind.Note when record.Level is { } level => level.ToString().ToLowerInvariant(),
         TraceKind.Note or TraceKind.StopRequested or TraceKind.Pause or TraceKind.Resume or TraceKind.Wipe => string.Empty,
         TraceKind.Boot or TraceKind.Exit or TraceKind.Abort or TraceKind.Crash or TraceKind.PowerLoss =>
             Invariant($"process {record.First}"),

@@ -32,5 +32,9 @@ internal sealed record SourceFrame(string Method, string? File, int Line)
         return new SourceFrame(method, path[(path.LastIndexOfAny(['/', '\\']) + 1)..], line) { Path = path };
     }
 
+    /// <summary>Turns the text of a frame, such as <c>Shop.Orders.Cart.Add (Cart.cs:12)</c>, into <c>Cart.Add (Cart.cs:12)</c>.</summary>
+    public static string WithoutNamespace(string frame) => frame.Split(' ', 2) is [var method, .. var place]
+        ? string.Join(' ', [string.Join('.', method.Split('.').TakeLast(2)), .. place]) : frame;
+
     public override string ToString() => Place is null ? Method : $"{Method} ({Place})";
 }

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+
 namespace SimGraph.Simulation.Trace;
 
 /// <summary>One recorded event.</summary>
@@ -22,6 +24,9 @@ public sealed record TraceRecord(
 
     /// <summary>The stack frames of the tested code, one on each line, if they were captured.</summary>
     internal string? Stack { get; init; }
+
+    /// <summary>The level of a note that a logger has written; otherwise null.</summary>
+    internal LogLevel? Level { get; init; }
 
     /// <summary>Null unless the scenario writes its own story.</summary>
     internal Headline? Headline { get; init; }

@@ -5,6 +5,7 @@
 // their text, the mark `lost`, or the kinds `note`, `span`, `role` and `encrypt`.
 
 using System.Text;
+using Microsoft.Extensions.Logging;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Trace;
@@ -52,6 +53,10 @@ public sealed class TraceRecorder
 
     /// <summary>Adds free text, which is not part of the hash. Call it only if <see cref="IsRecording"/>.</summary>
     public void Note(Machine? machine, string topic, string text) => Publish(TraceKind.Note, machine, 0, 0, $"{topic}: {text}");
+
+    /// <summary>Adds a log line as a note. Warnings and errors are rare, so they get a stack at any step.</summary>
+    internal void Log(Machine machine, LogLevel level, string category, string text) => Publish(
+        TraceKind.Note, machine, 0, 0, $"{category}: {text}", stack: level >= LogLevel.Warning ? Stacks?.Invoke() : null, level: level);
 
     /// <summary>Records a send, with its bytes if there is a listener.</summary>
     internal void EmitSend(Machine machine, long connection, bool isFromServer, ReadOnlySpan<byte> bytes, bool isPrivate)
@@ -123,7 +128,7 @@ public sealed class TraceRecorder
 
     private void Publish(
         TraceKind kind, Machine? machine, long first, long second, string? text, string? payload = null, bool isFromServer = false,
-        string? stack = null)
+        string? stack = null, LogLevel? level = null)
     {
         if (Stacks is not null && kind is TraceKind.Connect or TraceKind.Send or TraceKind.File or TraceKind.Output or TraceKind.Span)
         {
@@ -135,7 +140,7 @@ public sealed class TraceRecorder
         long number = ++_number;
         _listener?.Invoke(new TraceRecord(
             number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,
-            second, text) { Payload = payload, IsFromServer = isFromServer, Stack = stack });
+            second, text) { Payload = payload, IsFromServer = isFromServer, Stack = stack, Level = level });
         scheduler.CurrentCause = number;
     }
 }

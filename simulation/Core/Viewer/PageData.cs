@@ -84,7 +84,8 @@ internal sealed class PageData(Utf8JsonWriter json)
         Text("break", run.Break);
         json.WriteBoolean("failed", run.Violation is not null);
         Story story = run.Violation is null ? new([], 0) : run.Story;
-        json.WriteNumber("deciding", story.DecidingEvent);
+        json.WriteNumber("start", story.StartEvent);
+        json.WriteBoolean("isDeciding", story.IsDeciding);
         Table(
             "story", story.Lines, ("event", static line => line.Event), ("at", static line => line.At.Ticks),
             ("text", line => _strings.Add(line.Text)));

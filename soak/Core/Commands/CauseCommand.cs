@@ -15,8 +15,7 @@ internal static class CauseCommand
         """
         Varies a failed run to find its cause: the faults and options without which no tried run fails, and the random choice
         after which no tried run avoids the failure. It ends with one sentence that says what to check.
-        Use `shrink` first: each fault of the run is tried. Exit codes: 0 searched, 1 wrong usage, or the run does not fail, 130
-        interrupted.
+        A shrunk run gets an answer sooner. Exit codes: 0 searched, 1 wrong usage, or the run does not fail, 130 interrupted.
         """;
 
     public static Example[] Examples { get; } =

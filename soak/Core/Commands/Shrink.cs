@@ -113,7 +113,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
                 $"{Quantity.Count(candidates)} tried, {Quantity.Count(accepted)} kept; it fails after "
                     + $"{Quantity.Count(outcome.Result.Steps)} steps"),
         };
-        ShrinkReport report = analysis.Shrink(target.Case) ?? throw (terminal.Interrupted.IsCancellationRequested
+        ShrinkReport report = analysis.Shrink(target.Case, includesReport: true) ?? throw (terminal.Interrupted.IsCancellationRequested
             ? new OperationCanceledException(terminal.Interrupted)
             : new UsageException("that run does not fail in this build; nothing to shrink"));
         string subject = TestResults.Of(report.Last.Result) is { Test: { } failing } ? FindingFiles.NameOf(failing) : scenario.Name;

@@ -81,7 +81,7 @@ public sealed class ConsensusScriptTests
 
         Assert.Contains(story.Lines, static line => line.Text == "n2 votes for n1 in term 1");
         Assert.Contains(story.Lines, static line => line.Text == "n2 commits up to entry 2");
-        Assert.Equal("n1 leads term 1 with the votes of n1 n2", story.Lines.Single(line => line.Event == story.DecidingEvent).Text);
+        Assert.Equal("n1 leads term 1 with the votes of n1 n2", story.Lines.Single(line => line.Event == story.StartEvent).Text);
     }
 
     [Fact]

@@ -42,7 +42,7 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
         Assert.StartsWith("wrote `count` at Threads.cs:", Assert.Single(plan.Scheduling.SwitchPlaces!), StringComparison.Ordinal);
         Assert.Matches(
             "^SWITCH on m: thread .* pauses before it writes `count` at Threads.cs:[0-9]+, and meanwhile thread .* `count` at Threads.cs",
-            story.Lines.First(line => line.Event == story.DecidingEvent).Text);
+            story.Lines.First(line => line.Event == story.StartEvent).Text);
     }
 
     [Fact]

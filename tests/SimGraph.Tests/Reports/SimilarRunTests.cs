@@ -30,6 +30,8 @@ public sealed class SimilarRunTests
         Assert.Equal(2, similar.Passing.Events.Count(static happened => happened.Kind == TraceKind.Pause));
         Assert.Null(similar.Passing.Violation);
         Assert.Equal(similar.FailingEvent, similar.OmittedFault);
+        failing.Similar = similar;
+        Assert.Equal((similar.OmittedFault, true), (failing.Story.StartEvent, failing.Story.IsDeciding));
     }
 
     [Theory]
@@ -67,6 +69,7 @@ public sealed class SimilarRunTests
         (_, SimilarRun? similar) = Search(new Played(static (world, harness) => PlayAsync(world, harness, Pause, Crash, Pause, Crash)).Run);
 
         Assert.Matches("^without the crash of store at 3.0.. s and all later faults$", similar!.Difference);
+        Assert.False(similar.IsDeciding);
         Assert.Single(similar.Passing.Events, static happened => happened.Kind == TraceKind.Pause);
     }
 
@@ -184,15 +187,13 @@ public sealed class SimilarRunTests
         List<TraceRecord> events = [];
         var failing = new RecordedRun("run", events, run(new ScenarioRequest { Seed = 0, TraceListener = events.Add }).Result.Violation);
         Assert.NotNull(failing.Violation);
-        var search = new SimilarRunSearch(failing, request =>
+        ScenarioOutcome Count(ScenarioRequest request)
         {
             _runs++;
             return run(request);
-        })
-        {
-            Time = TimeSpan.MaxValue,
-        };
-        return (failing, search.Find(TestContext.Current.CancellationToken));
+        }
+
+        return (failing, new SimilarRunSearch(failing, Count, TestContext.Current.CancellationToken) { Time = TimeSpan.MaxValue }.Find());
     }
 
     private sealed class Played(Func<World, IPlatform, Task> play) : IScenario

@@ -21,7 +21,7 @@ public sealed class StoryCauseTests
         _trace.Add("db", TraceKind.Boot, 2);
         Story story = Fail().Story;
         Assert.Equal("FAULT db is asked to stop; db restarts at 0.002 s", story.Lines[0].Text);
-        Assert.Equal(stop, story.DecidingEvent);
+        Assert.Equal(stop, story.StartEvent);
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class StoryCauseTests
         Assert.StartsWith("The story omits ", run.Story.Faults, StringComparison.Ordinal);
 
         run.Similar = new SimilarRun(run, "without it", 2, 2) { OmittedFault = 2 };
-        Assert.Equal((2, 2), (run.Story.Lines[0].Event, run.Story.DecidingEvent));
+        Assert.Equal((2, 2), (run.Story.Lines[0].Event, run.Story.StartEvent));
     }
 
     [Fact]

@@ -38,7 +38,7 @@ public sealed class StoryTests
                 "me → store GET /all ⇒ 200",
             ],
             TextsOf(run));
-        Assert.Equal(fault, run.Story.DecidingEvent);
+        Assert.Equal(fault, run.Story.StartEvent);
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public sealed class StoryTests
         long fault = _trace.Add("web", TraceKind.Fault, (long)NetworkFault.Silence, connection, "network.silence");
         RecordedRun run = _trace.Fail("no progress", ViolationClass.Liveness);
         Assert.Contains("me → web GET /file (no answer until the end of the run)", TextsOf(run));
-        Assert.Equal(fault, run.Story.DecidingEvent);
+        Assert.Equal(fault, run.Story.StartEvent);
     }
 
     [Fact]

@@ -1,9 +1,11 @@
+using System.Text.RegularExpressions;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Stops;
 using Xunit;
@@ -80,6 +82,22 @@ public sealed class StopControlTests
         var subject = new Subject(Promise.TasksEnd);
         string? failure = Record.Exception(() => StopProperties.Check([subject], subject.Name))?.Message;
         Assert.Matches("(?s)still alive.*shrunk by FsCheck.*Variant = 0.*Stops = 1", failure);
+    }
+
+    [Fact]
+    public void A_failed_stop_has_a_page_and_a_recording_that_repeats_it()
+    {
+        var subject = new Subject(Promise.FilesAreClosed);
+        string failure = Record.Exception(() => StopProperties.Check([subject], subject.Name))!.Message;
+        string page = Regex.Match(failure, @"page +(.*\.html)").Groups[1].Value;
+        var recording = RunArtifact.Load(Path.ChangeExtension(page, RunArtifact.Extension));
+        var other = new StopPlan(Seed: 1, Variant: 0, TimeSpan.Zero, StopFault.None, TimeSpan.Zero, TimeSpan.Zero, Stops: 1, TimeSpan.Zero);
+
+        RunResult again = Replay.Run(new StopScenario(subject, other), recording, new ScenarioRequest { Seed = 0 }).Outcome.Result;
+
+        Assert.True(File.Exists(page));
+        Assert.Contains("SIMGRAPH_REPLAY", failure, StringComparison.Ordinal);
+        Assert.Equal((recording.Hash, recording.Violation!.Name), (again.Hash, again.Violation?.Name));
     }
 
     private enum Promise

@@ -16,13 +16,11 @@ internal sealed class IdleClusterChecks(ClusterRun run)
     /// <summary>Every member must have the newest entry, its full vote, and a sound state that agrees with the model.</summary>
     public async Task RequireConvergenceAsync()
     {
-        await run.WaitUntilAsync(
-            () => Cluster.Members.All(
-                node => node is { Machine.IsOn: true, State: { } state } && state.AppliedIndex >= Cluster.Commits.Newest),
-            "liveness.no-convergence",
-            () => $"entry {Cluster.Commits.Newest} is committed, and not applied everywhere");
-        await run.WaitUntilAsync(
-            () => !Cluster.Members.Any(static node => node.IsUncertain), "liveness.vote-stays-uncertain",
+        await run.WaitForAllAsync(
+            MembersWithout(node => node is { Machine.IsOn: true, State: { } state } && state.AppliedIndex >= Cluster.Commits.Newest),
+            "liveness.no-convergence", () => $"entry {Cluster.Commits.Newest} is committed, but not applied there");
+        await run.WaitForAllAsync(
+            MembersWithout(static node => !node.IsUncertain), "liveness.vote-stays-uncertain",
             static () => "a node has caught up after a cut of its log, but its vote still counts only in a unanimous election");
         ClusterNode[] members = [.. Cluster.Members];
         foreach (ClusterNode node in members)
@@ -51,8 +49,8 @@ internal sealed class IdleClusterChecks(ClusterRun run)
         await DeleteTablesAsync();
     }
 
-    public static Task WaitForInspectionsAsync(ClusterRun run, params ClusterNode[] nodes) => run.WaitUntilAsync(
-        () => nodes.All(static node => node.IsInspected), "liveness.no-inspection",
+    public static Task WaitForInspectionsAsync(ClusterRun run, params ClusterNode[] nodes) => run.WaitForAllAsync(
+        () => nodes.Where(static node => !node.IsInspected).Select(static node => node.Machine), "liveness.no-inspection",
         static () => "a node does not finish reading its own state");
 
     /// <summary>
@@ -61,8 +59,8 @@ internal sealed class IdleClusterChecks(ClusterRun run)
     private Task FlushStatesAsync()
     {
         ulong entriesMost = (2 * (ulong)run.Plan.FlushEntries) + FlushSlackEntries;
-        return run.WaitUntilAsync(
-            () => Cluster.Members.All(node => node.Replica?.Status is { WaitingRequests: 0 } status
+        return run.WaitForAllAsync(
+            MembersWithout(node => node.Replica?.Status is { WaitingRequests: 0 } status
                 && status.AppliedIndex >= Cluster.Commits.Newest && status.AppliedIndex <= status.Durable.Index + entriesMost),
             "liveness.never-flushed",
             () => $"a node has not applied everything, has requests that wait, or holds more than {entriesMost} entries that are not in "
@@ -88,12 +86,14 @@ internal sealed class IdleClusterChecks(ClusterRun run)
         // That takes longer than one wait may, so the first wait ends with its own time.
         TimeSpan graceEnd = World.Now + TimeSpan.FromTicks(Math.Min(
             run.Plan.LivenessLimit.Ticks, (LongLivedData.Timeout - run.Plan.LivenessLimit).Ticks));
-        await run.WaitUntilAsync(() => AreDeleted() || World.Now >= graceEnd, Check, static () => Problem);
-        await run.WaitUntilAsync(AreDeleted, Check, static () => Problem);
-
-        bool AreDeleted() =>
-            Cluster.Members.All(static node => node.State is not null && !StateChecks.HasOrphanTables(node.Machine, node.State));
+        Func<IEnumerable<Machine>> untidy =
+            MembersWithout(static node => node.State is not null && !StateChecks.HasOrphanTables(node.Machine, node.State));
+        await run.WaitUntilAsync(() => !untidy().Any() || World.Now >= graceEnd, Check, static () => Problem);
+        await run.WaitForAllAsync(untidy, Check, static () => Problem);
     }
+
+    private Func<IEnumerable<Machine>> MembersWithout(Func<ClusterNode, bool> property) =>
+        () => Cluster.Members.Where(node => !property(node)).Select(static node => node.Machine);
 
     private IEnumerable<LedgerEntry> ConnectionsOlderThan(TimeSpan age) => Cluster.Nodes
         .SelectMany(static node => node.Machine.Process?.Ledger.Snapshot() ?? [])

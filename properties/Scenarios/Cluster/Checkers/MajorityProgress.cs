@@ -96,7 +96,7 @@ internal sealed class MajorityProgress(ClusterRun run, HealthyMajority majority)
     {
         var watch = new ProgressWatch(
             Cluster.World, check, run.Plan.LivenessLimit + (run.Plan.ElectionTimeout * ElectionsMax),
-            () => $"{findProblem()}; {majority.Describe(Cluster.World)}; {run.DescribeAll()}");
+            () => $"{findProblem()}; {majority.Describe(Cluster.World)}");
         for (TimeSpan excused = TimeSpan.Zero; excused < run.Plan.ElectionTimeout * ExcusedElectionsMax;)
         {
             if (findProblem() is null)

@@ -10,6 +10,7 @@ internal sealed class StableLeader(World world, TimeProvider clock, ClusterUnder
     public async Task WatchAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
         ulong term = cluster.Elections.NewestTerm;
+        string leader = cluster.Leader?.Machine.Name ?? "the leader";
 
         // This task resumes late if the faults are held meanwhile.
         TimeSpan end = world.Now + duration;
@@ -19,7 +20,8 @@ internal sealed class StableLeader(World world, TimeProvider clock, ClusterUnder
         {
             world.Fail(
                 ViolationClass.Liveness, "election.while-state-stalls",
-                $"the leader's state lagged for {duration.TotalSeconds:0.0} s, and nothing else was wrong: term {term} ended");
+                $"the state of {leader} lagged for {duration.TotalSeconds:0.0} s, and nothing else was wrong, but term {term} ended\n"
+                    + "Rule: a leader sends its heartbeats without waiting for its state.");
         }
     }
 

@@ -135,7 +135,7 @@ internal sealed class FailoverRun
             {
                 _world.Fail(
                     ViolationClass.Liveness, "failover.not-served",
-                    $"{what} for {_plan.LivenessLimit.TotalSeconds:0} virtual seconds; {_cluster.Describe()}");
+                    $"{what} for {_plan.LivenessLimit.TotalSeconds:0} virtual seconds");
                 return;
             }
 

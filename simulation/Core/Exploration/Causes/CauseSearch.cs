@@ -1,19 +1,20 @@
-// Finds what a failure depends on and when it became inevitable, by running variants of it. To test a dependency, the run is repeated
-// without one fault or element of the plan, first with the same seed and then with others. To find the deciding choice, a variant keeps
-// the first n choices and takes the rest from another seed; bisection finds the largest n for which some variant avoids the failure. The
-// variants depend only on the case, so the result does not depend on the number of threads, unless the time runs out.
+// Finds what a failure depends on and when it became inevitable, by running variants of it. FaultSearch comes first, and finds few faults
+// that suffice. Then the run is repeated without each of those and each other element of the plan, first with the same seed and then with
+// others. To find the deciding choice, a variant keeps the first n choices and takes the rest from another seed; bisection finds the
+// largest n for which some variant avoids the failure. The variants depend only on the case, so the result does not depend on the number
+// of threads, unless the time runs out.
 //
 // Random faults are removed by their draws, because a changed rate would turn other draws into other faults. If the other seeds pass with
 // an item as well as without it, they prove nothing: a fault is then needed for this seed only, and an option counts as unclear. A script
 // of the consensus scenario has no random choices, so one run without each of its steps suffices.
 //
 // The other seeds are only a sample. The search for the deciding choice keeps the plan, so if every variant fails, the plan alone makes
-// the failure inevitable. Scripted faults are removed only one at a time. Schedules of explore are not varied, because their picks have no
-// keys.
+// the failure inevitable. Schedules of explore are not varied, because their picks have no keys.
 
 using System.Diagnostics;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -22,9 +23,6 @@ namespace SimGraph.Simulation.Exploration.Causes;
 /// <summary>Searches for the cause of one failure. An instance runs only once.</summary>
 public sealed class CauseSearch
 {
-    private const int StepsFactor = 4;
-    private const long StepsLeast = 50_000;
-    private const int HalvingRunsMax = 48;
     private const double ShrinkingShare = 0.75;
 
     private readonly IPlannedScenario _scenario;
@@ -34,8 +32,9 @@ public sealed class CauseSearch
     private readonly SortedList<long, CauseTrial> _trials = [];
     private FailingCase _case;
     private UnvariedFaults _unvaried = null!;
-    private SameFailure? _same;
+    private Violation _wanted = null!;
     private CancellationToken _cancellation;
+    private CancellationToken _abort;
     private long _stepsMax;
     private long _runs;
     private IReadOnlyList<RandomFault> _kept = [];
@@ -59,7 +58,7 @@ public sealed class CauseSearch
     /// <summary>Called on the calling thread before each trial, with its description and the number of runs so far.</summary>
     public Action<string, long>? Progress { get; init; }
 
-    private bool ShouldStop => _clock.Elapsed >= _options.Time || _cancellation.IsCancellationRequested;
+    private bool ShouldStop => _clock.Elapsed >= _options.Time || _abort.IsCancellationRequested;
 
     /// <summary>
     /// Searches, on the calling thread and others, until all variants are tried or the time is up. Cancellation returns the results so far.
@@ -73,7 +72,9 @@ public sealed class CauseSearch
         }
 
         _clock.Start();
-        _cancellation = cancellation;
+        using var abort = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        abort.CancelAfter(_options.Time < TimeSpan.FromDays(1) ? _options.Time : Timeout.InfiniteTimeSpan);
+        (_cancellation, _abort) = (cancellation, abort.Token);
         ShrinkReport? shrunk = ShrinkToScript();
         var log = new RunLog(_case.CreateChoices());
         ScenarioOutcome outcome = _scenario.Run(
@@ -84,8 +85,7 @@ public sealed class CauseSearch
         }
 
         var run = new RecordedRun(_scenario.Name, log.Events, wanted) { Protocols = IProtocolSource.Of(_scenario) };
-        _same = new SameFailure(_scenario, wanted, cancellation);
-        _stepsMax = Math.Max(StepsLeast, outcome.Result.Steps * StepsFactor);
+        (_wanted, _stepsMax) = (wanted, SameFailure.StepsOfVariant(outcome.Result.Steps));
         _unvaried = new UnvariedFaults(outcome.Result, log.Events);
         _failsWithoutFaults = outcome.Result.Faults.Count == 0;
         IEnumerable<PlanElement>? script =
@@ -93,12 +93,12 @@ public sealed class CauseSearch
         long? sealing = null;
         if (script is null)
         {
-            sealing = Vary([.. new PlanElements(_case.Plan, run, outcome.Result.Faults, log.RandomFaults).Occurred()], log);
+            sealing = Vary(plan => new PlanElements(plan, run, outcome.Result.Faults, log.RandomFaults).Occurred(), log);
         }
         else
         {
             _doOtherSeedsFail = false;
-            FindNeeds(script);
+            FindNeeds(script, _case.Plan);
         }
 
         bool isFinished = !ShouldStop;
@@ -131,92 +131,92 @@ public sealed class CauseSearch
     }
 
     /// <summary>Returns the number of the deciding choice, if there is one.</summary>
-    private long? Vary(PlanElement[] elements, RunLog log)
+    private long? Vary(Func<object, IEnumerable<PlanElement>> elementsOf, RunLog log)
     {
-        FindRandomFaults(log.RandomFaults);
-        FindNeeds(elements.Where(static element => element.Fault is not null));
+        object fewer = FindNeededFaults([.. elementsOf(_case.Plan).Where(static element => element.IsFaultLine)], log.RandomFaults);
         long? sealing = FindSealing(log.Choices);
-        FindNeeds(elements.Where(static element => element.Fault is null));
+        FindNeeds(elementsOf(fewer).Where(static element => !element.IsFaultLine), fewer);
 
         // Several elements may cause faults of one kind, so that only the removal of all removes it.
         if (_unvaried.Kinds is not [])
         {
-            Failing([Variant(_case.Seed, PlanEdits.Bare(_case.Plan), [])]);
+            Try(PlanEdits.Bare(_case.Plan), []);
         }
 
         return sealing;
     }
 
-    /// <summary>Removes random faults by their draws. Removing their rate instead would turn other draws into other faults.</summary>
-    private void FindRandomFaults(IReadOnlyList<RandomFault> all)
+    /// <summary>Returns the plan without the lines of faults that the failure does not need.</summary>
+    private object FindNeededFaults(PlanElement[] lines, IReadOnlyList<RandomFault> drawn)
     {
-        _kept = all;
-        Progress?.Invoke("without random faults", _runs);
-        _ = all.Count > 0 && Keeps([]);
-        foreach (string name in _kept.Select(static fault => fault.Name).Distinct().ToArray())
+        static OccurredFault FaultOf(object one) =>
+            one is RandomFault fault ? new OccurredFault(fault.Name, fault.Event, Count: 1) : ((PlanElement)one).Fault!;
+        object PlanWith(IEnumerable<object> kept) =>
+            PlanScripts.Without(_case.Plan, lines.Except(kept.OfType<PlanElement>()).Select(static line => line.Edit.Removed!));
+
+        Progress?.Invoke("with fewer faults", _runs);
+        object[] all = [.. lines.Concat<object>(drawn).OrderBy(static one => FaultOf(one).Event?.Number)];
+        var search = new FaultSearch<object>(all, kept => Try(PlanWith(kept), [.. kept.OfType<RandomFault>()]), () => !ShouldStop)
         {
-            _ = Keeps([.. _kept.Where(fault => fault.Name != name)]);
+            IsMinor = static one => one is RandomFault,
+        };
+        search.RemoveLate();
+        search.RemoveEarly(static one => FaultOf(one).Name);
+        IReadOnlyList<object> kept = search.Kept;
+        object plan = PlanWith(kept);
+        _kept = [.. kept.OfType<RandomFault>()];
+
+        // Each line of the plan is one element, and so are all random faults of one kind.
+        foreach (IGrouping<object, object> element in all.GroupBy(static one => (one as RandomFault)?.Name ?? one))
+        {
+            string name = (element.Key as PlanElement)?.Edit.Key ?? (string)element.Key;
+            object[] left = [.. element.Intersect(kept)];
+            CauseNeed? need = left is [] ? new CauseNeed(name, FailsAtOnce: true, 0, 0)
+                : Test(name, plan, PlanWith(kept.Except(left)), [.. _kept.Except(left.OfType<RandomFault>())])
+                    ?? (left.Any(search.IsNeeded) ? new CauseNeed(name, FailsAtOnce: false, 0, 0) : null);
+            object[] meant = need is { IsNeeded: true } ? left : [.. element];
+            _needs.AddRange(need is null ? [] : [need with { Fault = FaultOf(meant[^1]) with { Count = meant.Length } }]);
         }
 
-        long limit = _runs + HalvingRunsMax;
-        Halving.Reduce(_kept, fewer => Keeps(fewer) ? fewer : null, () => _runs < limit && !ShouldStop);
-        foreach (IGrouping<string, RandomFault> kind in all.GroupBy(static fault => fault.Name))
-        {
-            RandomFault[] left = [.. _kept.Where(fault => fault.Name == kind.Key)];
-            CauseNeed? need = left.Length == 0 ? new CauseNeed(kind.Key, FailsAtOnce: true, 0, 0)
-                : Test(kind.Key, _case.Plan, [.. _kept.Except(left)]);
-            if (need is not null)
-            {
-                RandomFault[] meant = need.IsNeeded ? left : [.. kind];
-                _needs.Add(need with { Fault = new OccurredFault(kind.Key, meant[^1].Event, meant.Length) });
-            }
-        }
-
-        bool Keeps(IReadOnlyList<RandomFault> fewer)
-        {
-            bool fails = Failing([Variant(_case.Seed, _case.Plan, fewer)]) == 1;
-            _kept = fails ? fewer : _kept;
-            return fails;
-        }
+        return plan;
     }
 
-    private void FindNeeds(IEnumerable<PlanElement> elements)
+    private void FindNeeds(IEnumerable<PlanElement> elements, object plan)
     {
         foreach (PlanElement element in elements)
         {
-            if (Test(element.Edit.Key, element.Edit.Plan, _kept) is { } need)
+            if (Test(element.Edit.Key, plan, element.Edit.Plan, _kept) is { } need)
             {
                 _needs.Add(need with { Fault = element.Fault, Subject = element.Subject });
             }
         }
     }
 
-    /// <summary>Returns null if the time ran out.</summary>
-    private CauseNeed? Test(string name, object plan, IReadOnlyList<RandomFault> faults)
+    /// <summary>Tests a plan and its random faults without an element. Returns null if the time ran out, or the run did not end.</summary>
+    private CauseNeed? Test(string name, object withElement, object plan, IReadOnlyList<RandomFault> faults)
     {
         Progress?.Invoke(name, _runs);
-        bool failsAtOnce = Failing([Variant(_case.Seed, plan, faults)]) == 1;
-
-        // If other seeds pass with the element too, it proves nothing that they pass without it.
-        bool usesOthers = !failsAtOnce && (_doOtherSeedsFail ??= FailingOthers(_case.Plan, _kept) > 0);
-        int failing = usesOthers ? FailingOthers(plan, faults) : 0;
-        return ShouldStop ? null : new CauseNeed(name, failsAtOnce, failing, usesOthers ? _options.Courses : 0);
-    }
-
-    private int FailingOthers(object plan, IReadOnlyList<RandomFault> faults) =>
-        Failing([.. OtherSeeds().Select(seed => Variant(seed, plan, faults))]);
-
-    private Func<ScenarioOutcome?> Variant(ulong seed, object plan, IReadOnlyList<RandomFault> faults) => () =>
-    {
-        var choices = new PinnedFaults((_case with { Seed = seed }).CreateChoices(), faults);
-        if (seed != _case.Seed)
+        TrialResult trial = Try(plan, faults);
+        if (trial is TrialResult.Unknown or TrialResult.FailsAlike)
         {
-            return _same!.Find(seed, choices, plan, _stepsMax);
+            return trial == TrialResult.Unknown ? null : new CauseNeed(name, FailsAtOnce: true, 0, 0);
         }
 
-        var request = new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = _stepsMax, Abort = _cancellation };
-        return _same!.IfSame(_unvaried.Observe(request, observed => SameFailure.TryRun(_scenario, observed, plan)));
-    };
+        // If other seeds pass with the element too, it proves nothing that they pass without it.
+        bool usesOthers = _doOtherSeedsFail ??= FailingOthers(withElement, _kept) > 0;
+        int failing = usesOthers ? FailingOthers(plan, faults) : 0;
+        return ShouldStop ? null : new CauseNeed(name, FailsAtOnce: false, failing, usesOthers ? _options.Courses : 0);
+    }
+
+    private TrialResult Try(object plan, IReadOnlyList<RandomFault> faults) => Execute([() => _unvaried.Observe(
+        RequestOf(_case.Seed, new PinnedFaults(_case.CreateChoices(), faults)),
+        observed => SameFailure.TryRun(_scenario, observed, plan))]).FirstOrDefault();
+
+    private int FailingOthers(object plan, IReadOnlyList<RandomFault> faults) =>
+        Failing(plan, seed => RequestOf(seed, new PinnedFaults((_case with { Seed = seed }).CreateChoices(), faults)));
+
+    private ScenarioRequest RequestOf(ulong seed, IChoiceSource choices) =>
+        new() { Seed = seed, Choices = choices, StopAtStep = _stepsMax, Abort = _abort };
 
     /// <summary>
     /// Finds the zero-based number of the deciding choice: before it some variant avoids the failure, after it none does.
@@ -255,8 +255,8 @@ public sealed class CauseSearch
     private CauseTrial? TryFrom(long choices)
     {
         Progress?.Invoke($"variants after choice {choices}", _runs);
-        int failing = Failing([.. OtherSeeds().Select(seed => (Func<ScenarioOutcome?>)(() => _same!.Find(
-            _case.Seed, new SwitchedChoices(_case.CreateChoices(), new SeededChoices(seed), choices), _case.Plan, _stepsMax)))]);
+        int failing = Failing(
+            _case.Plan, seed => RequestOf(_case.Seed, new SwitchedChoices(_case.CreateChoices(), new SeededChoices(seed), choices)));
         if (ShouldStop)
         {
             return null;
@@ -267,25 +267,28 @@ public sealed class CauseSearch
         return trial;
     }
 
-    private int Failing(Func<ScenarioOutcome?>[] variants)
+    /// <summary>Counts the other seeds that fail in the same way.</summary>
+    private int Failing(object plan, Func<ulong, ScenarioRequest> requestOf)
     {
-        int failing = 0;
-        foreach (Func<ScenarioOutcome?>[] batch in variants.Chunk(_options.Jobs))
-        {
-            if (ShouldStop)
-            {
-                break;
-            }
-
-            ScenarioOutcome?[] outcomes = ParallelRunner.Run(batch, _options.Jobs, _options.Time - _clock.Elapsed, static (_, _) => null);
-            failing += outcomes.Count(static outcome => outcome is not null);
-            _failsWithoutFaults |= outcomes.Any(static outcome => outcome is { Result.Faults.Count: 0 });
-            _runs += batch.Length;
-        }
-
-        return failing;
+        IEnumerable<ulong> seeds = Enumerable.Range(1, _options.Courses).Select(number => Seeds.Derive(_case.Seed, (ulong)number));
+        return Execute([.. seeds.Select(seed => (Func<ScenarioOutcome?>)(() => SameFailure.TryRun(_scenario, requestOf(seed), plan)))])
+            .Count(static trial => trial == TrialResult.FailsAlike);
     }
 
-    private IEnumerable<ulong> OtherSeeds() =>
-        Enumerable.Range(1, _options.Courses).Select(number => Seeds.Derive(_case.Seed, (ulong)number));
+    /// <summary>Returns the results of the variants that have begun in time.</summary>
+    private List<TrialResult> Execute(Func<ScenarioOutcome?>[] variants)
+    {
+        List<TrialResult> trials = [];
+        foreach (Func<ScenarioOutcome?>[] batch in variants.Chunk(_options.Jobs).TakeWhile(_ => !ShouldStop))
+        {
+            _runs += batch.Length;
+            foreach (ScenarioOutcome? outcome in ParallelRunner.Run(batch, _options.Jobs, _options.Time - _clock.Elapsed, (_, _) => null))
+            {
+                trials.Add(SameFailure.Judge(outcome?.Result, _wanted));
+                _failsWithoutFaults |= trials[^1] == TrialResult.FailsAlike && outcome!.Result.Faults.Count == 0;
+            }
+        }
+
+        return trials;
+    }
 }

@@ -140,7 +140,7 @@ public static class CauseText
             return ": list the faults in the scenario's plan to test that";
         }
 
-        long number = report.Sealed?.Event?.Number ?? (run.Story.DecidingEvent > 0 ? run.Story.DecidingEvent : run.Events.Count);
+        long number = report.Sealed?.Event?.Number ?? (run.Story.StartEvent > 0 ? run.Story.StartEvent : run.Events.Count);
         long end = run.Events.FirstOrDefault(static happened => happened.Kind == TraceKind.Violation)?.Number ?? long.MaxValue;
         string place = run.Story.Lines.LastOrDefault(line => line.Event <= number && line.Event < end) is { } near
             ? $"after \"{near.Text}\"" : $"before the check {run.Violation?.Name}";

@@ -44,7 +44,7 @@ internal static partial class FaultNouns
         "disk.misdirected-write" => "misdirected write",
         "disk.stall" => "disk stall",
         "disk.ignored-flush" => "ignored flush",
-        "machine.starvation" or "machine.starvation.reads" => "starved task",
+        "machine.starvation" or "machine.starvation.reads" or "Starve" => "starved task",
         "Stop" or "StopRequested" => "restart",
         "Suspend" => "suspension",
         "Wipe" => "lost disk",

@@ -7,6 +7,7 @@ using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
+using static SimGraph.Simulation.Exploration.Shrinking.PlanScripts;
 
 namespace SimGraph.Simulation.Exploration.Causes;
 
@@ -44,9 +45,6 @@ internal sealed class PlanElements
     private static bool IsFault(TraceRecord happened) => happened.Kind is TraceKind.Fault or TraceKind.Crash or TraceKind.PowerLoss
         or TraceKind.Pause or TraceKind.Wipe or TraceKind.StopRequested or TraceKind.ClockJump or TraceKind.ClockDrift;
 
-    private static object? Read(object? item, string property) =>
-        item is not null && PlanRecords.IsRecord(item.GetType()) ? item.GetType().GetProperty(property)?.GetValue(item) : null;
-
     private static bool IsScriptedFault(object? item) => Read(item, "Event") is string
         || item?.GetType().GetProperty("Kind")?.PropertyType is { } kind
             && (kind == typeof(MachineFaultKind) || kind == typeof(MachineFaultKind?));
@@ -72,7 +70,7 @@ internal sealed class PlanElements
     private PlanElement? OfItem(PlanEdit edit)
     {
         object? item = edit.Removed;
-        TimeSpan start = (Read(item, "At") ?? Read(item, "From")) as TimeSpan? ?? TimeSpan.Zero;
+        TimeSpan start = StartOf(item) ?? TimeSpan.Zero;
         if (start > _run.Violation!.At)
         {
             return null;
@@ -93,7 +91,7 @@ internal sealed class PlanElements
         }
 
         bool recurs = Read(item, "PauseMax") is TimeSpan { Ticks: > 0 };
-        TraceRecord meant = !recurs ? events[0] : Array.Find(events, one => one.Number == _run.Story.DecidingEvent) ?? events[^1];
+        TraceRecord meant = !recurs ? events[0] : Array.Find(events, one => one.Number == _run.Story.StartEvent) ?? events[^1];
         TraceRecord? reset = Array.Find(_faults, next => next.Number >= meant.Number && next.At == meant.At
             && next.Text?.Split(' ')[0] is "network.reset" or "network.lost-in-flight");
         return new PlanElement(edit, reset is null ? new(kind ?? NameAt(meant), meant, 1) : new("network.reset", reset, 1));

@@ -31,7 +31,7 @@ internal sealed class UnvariedFaults
     {
         HashSet<TraceKind> seen = [];
         ScenarioOutcome? outcome = run(HasUncounted ? request with { TraceListener = happened => seen.Add(happened.Kind) } : request);
-        if (outcome is not null)
+        if (outcome is { Result.Stopped: false })
         {
             _counted = Array.FindAll(_counted, outcome.Result.Faults.ContainsKey);
             _uncounted = Array.FindAll(_uncounted, seen.Contains);

@@ -1,9 +1,10 @@
 // A plan is edited by reflection, so a new option of a scenario needs no code here. Small worlds come first, each with several seeds,
-// because they cost little. Choices shrink by site: each site is tried with one fixed answer. Most edits keep the failure, because choices
-// are keyed by site, machine and ordinal. Runs are limited by steps and not by a clock, so the result is the same on every machine, unless
-// the time for shrinking runs out.
+// because they cost little. FaultSearch then removes most faults in a few runs. Choices shrink by site: each site is tried with one fixed
+// answer. Most edits keep the failure, because choices are keyed by site, machine and ordinal. Runs are limited by steps and not by a
+// clock, so the result is the same on every machine, unless the time for shrinking runs out.
 
 using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration.Causes;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
@@ -24,6 +25,7 @@ internal sealed class PlanPasses : IShrinkPasses
 
         // One run of the full plan takes as long as many of these.
         Repeat(plan => loop.WithSeeds(PlanEdits.ToFraction(plan), SeedsOfSmallPlans));
+        RemoveLateLines(loop);
         for (bool isSmaller = true; isSmaller;)
         {
             isSmaller = Repeat(plan => loop.With(PlanEdits.ToLess(plan)));
@@ -39,6 +41,19 @@ internal sealed class PlanPasses : IShrinkPasses
     }
 
     private static long FaultsOf(ScenarioOutcome outcome) => outcome.Result.Faults.Values.Sum();
+
+    /// <summary>Fewer faults are worth a longer run, so these trials may take more steps than the other candidates.</summary>
+    private static void RemoveLateLines(ShrinkLoop loop)
+    {
+        FailingCase first = loop.Smallest;
+        IReadOnlyList<object> lines = PlanScripts.LinesOf(first.Plan);
+        long stepsMax = SameFailure.StepsOfVariant(loop.First.Result.Steps);
+        TrialResult Run(IReadOnlyList<object> kept) => loop.TryWithin(
+            stepsMax, first with { Plan = PlanScripts.Without(first.Plan, lines.Except(kept, ReferenceEqualityComparer.Instance)!) });
+
+        object[] begun = [.. lines.Where(line => PlanScripts.StartOf(line) <= loop.First.Result.Violation!.At)];
+        new FaultSearch<object>(begun, Run, () => loop.CanContinue).RemoveLate();
+    }
 
     /// <summary>Fixes choice sites to constant answers: all remaining sites, then halves, and so on down to single sites.</summary>
     private static IEnumerable<ShrinkCandidate> WithFixedSites(ShrinkLoop loop)

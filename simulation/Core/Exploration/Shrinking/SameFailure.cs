@@ -1,32 +1,38 @@
-using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
-/// <summary>Runs variants of a failing run and detects those that fail with the same class and signature. Thread-safe.</summary>
-internal sealed class SameFailure(IPlannedScenario scenario, Violation wanted, CancellationToken abort)
+/// <summary>Runs variants of a failing run and detects those that fail with the same class and signature.</summary>
+internal static class SameFailure
 {
     /// <summary>Even a new process inlines methods in a long run. The signature can then name their caller.</summary>
     public static bool IsSame(Violation variant, Violation wanted) => ViolationSignature.AreSame(variant, wanted)
         || (HeadOf(variant) == HeadOf(wanted) && NamesMethod(wanted)
             && MethodsOf(variant) is { Count: > 0 } methods && methods.IsProperSubsetOf(MethodsOf(wanted)));
 
-    /// <summary>Returns the variant's outcome if it fails in the same way within the step limit; otherwise null.</summary>
-    public ScenarioOutcome? Find(FailingCase variant, long stepsMax) =>
-        Find(variant.Seed, variant.CreateChoices(), variant.Plan, stepsMax);
+    /// <summary>A failure ends its run early, so a variant with fewer faults may take far more steps.</summary>
+    public static long StepsOfVariant(long steps) => Math.Max(1_000_000, 4 * steps);
 
-    public ScenarioOutcome? Find(ulong seed, IChoiceSource choices, object plan, long stepsMax) =>
-        IfSame(TryRun(scenario, new ScenarioRequest { Seed = seed, Choices = choices, StopAtStep = stepsMax, Abort = abort }, plan));
-
-    public ScenarioOutcome? IfSame(ScenarioOutcome? outcome) =>
-        outcome is { Result.Violation: { } violation } && IsSame(violation, wanted) ? outcome : null;
+    /// <param name="variant">The result of a variant; null if it has thrown, or was abandoned.</param>
+    /// <param name="wanted">The violation of the failing run.</param>
+    public static TrialResult Judge(RunResult? variant, Violation wanted) => variant switch
+    {
+        { Violation: { } violation } => IsSame(violation, wanted) ? TrialResult.FailsAlike : TrialResult.FailsOtherwise,
+        { Stopped: false } => TrialResult.Passes,
+        _ => TrialResult.Unknown,
+    };
 
     /// <summary>Runs an edited plan. Returns null if the scenario throws.</summary>
-    public static ScenarioOutcome? TryRun(IPlannedScenario scenario, ScenarioRequest request, object plan)
+    public static ScenarioOutcome? TryRun(IPlannedScenario scenario, ScenarioRequest request, object plan) =>
+        TryRun(() => scenario.Run(request, plan));
+
+    /// <summary>Runs a variant. Returns null if the scenario throws.</summary>
+    public static ScenarioOutcome? TryRun(Func<ScenarioOutcome> variant)
     {
         try
         {
-            return scenario.Run(request, plan);
+            return variant();
         }
 #pragma warning disable CA1031 // An invalid plan can throw any exception; such a variant does not reproduce the failure.
         catch (Exception)

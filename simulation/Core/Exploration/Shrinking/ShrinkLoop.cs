@@ -3,6 +3,7 @@
 // in that order wins, whichever thread finishes first. The result therefore does not depend on the number of threads, unless the time runs
 // out.
 using System.Diagnostics;
+using SimGraph.Simulation.Exploration.Causes;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
@@ -13,6 +14,9 @@ namespace SimGraph.Simulation.Exploration.Shrinking;
 internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing, ShrinkOptions options)
 {
     private const int WarmUpFactor = 6;
+
+    /// <summary>The report repeats the result with its events, and varies it. That takes about as long as this many plain runs.</summary>
+    private const int RunsOfReport = 3;
 
     private static readonly TimeSpan TimeMax = TimeSpan.FromDays(1);
     private static readonly TimeSpan WarmUpMax = TimeSpan.FromSeconds(30);
@@ -25,6 +29,8 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     private IShrinkPasses _passes = null!;
     private CancellationToken _cancellation;
     private TimeSpan _deadline;
+    private TimeSpan _lastRunTime;
+    private TimeSpan _reportTime;
     private long _candidates;
     private long _accepted;
     private bool _isWarmingUp;
@@ -43,10 +49,12 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     /// <summary>The outcome of <see cref="Smallest"/>.</summary>
     public ScenarioOutcome Last { get; private set; } = null!;
 
-    /// <summary>The steps of the shortest failure so far.</summary>
+    /// <summary>The steps of the shortest failure since <see cref="TryWithin"/> has last accepted a case.</summary>
     public long FewestSteps { get; private set; } = long.MaxValue;
 
-    public bool CanContinue => _clock.Elapsed < _deadline && _candidates < RunsMax && !_cancellation.IsCancellationRequested;
+    public bool CanContinue => TimeLeft > TimeSpan.Zero && _candidates < RunsMax && !_cancellation.IsCancellationRequested;
+
+    private TimeSpan TimeLeft => _deadline - Min(_deadline, _clock.Elapsed + _reportTime);
 
     /// <summary>Returns null if the case does not fail. After a cancellation, it returns the smallest case so far.</summary>
     public ShrinkReport? Run(IShrinkPasses passes, CancellationToken cancellation)
@@ -90,6 +98,20 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     /// <summary>Accepts a case if it fails in the same way.</summary>
     public bool Try(FailingCase candidate) => TryFirst([new ShrinkCandidate(string.Empty, candidate)], []);
 
+    /// <summary>Accepts a case if it fails in the same way within a number of steps, even if its run is longer.</summary>
+    public TrialResult TryWithin(long stepsMax, FailingCase candidate)
+    {
+        ScenarioOutcome? outcome = Execute([(RequestOf(candidate), candidate.Plan)], stepsMax)[0];
+        TrialResult result = SameFailure.Judge(outcome?.Result, First.Result.Violation!);
+        if (result == TrialResult.FailsAlike)
+        {
+            FewestSteps = long.MaxValue;
+            Accept(candidate, outcome!);
+        }
+
+        return result;
+    }
+
     /// <summary>Accepts the first candidate that fails in the same way, and whose key is not in <paramref name="tried"/>.</summary>
     public bool TryFirst(
         IEnumerable<ShrinkCandidate> candidates, HashSet<string> tried, Func<FailingCase, ScenarioOutcome, bool>? accepts = null)
@@ -131,7 +153,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
         (object?, ScenarioOutcome?) Find() =>
             search(plan => CanContinue ? RunPlan(plan) : null) is { } best ? (best, RunPlan(best)) : default;
 
-        TimeSpan left = _deadline - Min(_deadline, _clock.Elapsed);
+        TimeSpan left = TimeLeft;
         if (ParallelRunner.Run<(object?, ScenarioOutcome?)>([Find], jobs: 1, left, static (_, _) => default)[0] is ({ } found, { } last))
         {
             Accept(Smallest with { Plan = found }, last);
@@ -165,17 +187,19 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     {
         Keep(smaller, outcome);
         _accepted++;
+        _reportTime = options.IncludesReport ? Min(_time / 2, _lastRunTime * RunsOfReport) : TimeSpan.Zero;
         Progress?.Invoke(outcome, _candidates, _accepted);
     }
 
     private void Keep(FailingCase smaller, ScenarioOutcome outcome) =>
         (Smallest, Last, FewestSteps) = (_passes.Settle(smaller, outcome), outcome, Math.Min(FewestSteps, outcome.Result.Steps));
 
-    private ScenarioOutcome?[] Execute((ScenarioRequest Request, object Plan)[] runs)
+    private ScenarioOutcome?[] Execute((ScenarioRequest Request, object Plan)[] runs, long? steps = null)
     {
-        long stepsMax = _passes.StepsMax(this);
+        long stepsMax = steps ?? _passes.StepsMax(this);
+        TimeSpan begun = _clock.Elapsed;
         TimeSpan grace = _passes.StartsProcesses ? Min(_time, GraceMax) : TimeSpan.Zero;
-        TimeSpan left = _deadline - Min(_deadline, _clock.Elapsed) + grace;
+        TimeSpan left = TimeLeft + grace;
         using var abort = CancellationTokenSource.CreateLinkedTokenSource(_cancellation);
         abort.CancelAfter(left);
         CancellationToken token = abort.Token;
@@ -184,6 +208,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
                 SameFailure.TryRun(scenario, run.Request with { StopAtStep = stepsMax, Abort = token }, run.Plan)))],
             options.Jobs, left, static (_, _) => null);
         _candidates += runs.Length;
+        _lastRunTime = _isWarmingUp ? TimeSpan.Zero : _clock.Elapsed - begun;
         if (_isWarmingUp)
         {
             (_deadline, _isWarmingUp) = (_clock.Elapsed + _time, false);

@@ -9,6 +9,9 @@ public sealed record ShrinkOptions
     /// <summary>The number of candidates that run concurrently, each on its own thread.</summary>
     public int Jobs { get; init; } = Environment.ProcessorCount;
 
+    /// <summary>Whether the search ends early enough that the report of its result fits the time limit too.</summary>
+    internal bool IncludesReport { get; init; }
+
     /// <exception cref="ArgumentOutOfRangeException">A value is out of range.</exception>
     public void Validate()
     {

@@ -8,6 +8,9 @@ internal enum Evidence
     /// <summary>An exception that a program has logged.</summary>
     Exception,
 
+    /// <summary>A log line with the level Error or Critical.</summary>
+    Error,
+
     /// <summary>A thread switch at a source line that shrinking has kept.</summary>
     Switch,
 

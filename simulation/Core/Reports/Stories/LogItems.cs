@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Logging;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Reports.Stories;
@@ -8,13 +9,14 @@ internal static partial class LogItems
 {
     private const string Harness = "world";
     private const int ComparedMax = 60;
+    private const int LoggedLengthMax = 300;
 
     /// <param name="events">The events up to the violation.</param>
     /// <param name="traffic">Their requests.</param>
     /// <param name="shown">The lines that the report shows as the violation, which need no repetition.</param>
     public static IEnumerable<StoryItem> Read(IReadOnlyList<TraceRecord> events, Traffic traffic, string shown) => events
         .Where(happened => !AnnouncesRole(happened, events))
-        .Select(happened => OfThreads(happened, traffic) ?? Describe(happened)).OfType<StoryItem>()
+        .Select(happened => OfLogger(happened) ?? OfThreads(happened, traffic) ?? Describe(happened)).OfType<StoryItem>()
         .Concat(PrintedEntry.Read(events).Where(entry => !IsShown(entry, shown)).Select(entry => Describe(entry, traffic)));
 
     private static bool IsShown(PrintedEntry entry, string shown) => shown.Contains(entry.Message, StringComparison.Ordinal)
@@ -33,6 +35,28 @@ internal static partial class LogItems
         return new StoryItem(entry.Source, line, isOfStart ? StoryWeights.Background : weight);
     }
 
+    private static StoryItem? OfLogger(TraceRecord note)
+    {
+        if (note.Level is not { } level)
+        {
+            return null;
+        }
+
+        string machine = note.Machine == Harness ? string.Empty : $"{note.Machine} ";
+        string text = StoryText.FirstLine(note.Text!).Trim();
+        if (level < LogLevel.Warning)
+        {
+            return new StoryItem(note, machine + text, note.Machine == Harness ? StoryWeights.Notable : StoryWeights.Detail);
+        }
+
+        // The innermost frames belong to the method that LoggerMessage has generated.
+        string? caller = note.Stack?.Split('\n').FirstOrDefault(static frame => !frame.Contains(".g.cs:", StringComparison.Ordinal));
+        string place = caller is null ? string.Empty : $"    {SourceFrame.WithoutNamespace(caller)}";
+        string line = $"{machine}{level.ToString().ToUpperInvariant()} {StoryText.Clip(text, LoggedLengthMax)}{place}";
+        return level == LogLevel.Warning ? new StoryItem(note, line, StoryWeights.Notable)
+            : new StoryItem(note, line, level == LogLevel.Error ? StoryWeights.Fault : StoryWeights.Severe) { Evidence = Evidence.Error };
+    }
+
     private static StoryItem? OfThreads(TraceRecord note, Traffic traffic) =>
         (note.Kind == TraceKind.Note ? note.Text?.Split(": ", 2) : null) switch
         {
@@ -48,8 +72,8 @@ internal static partial class LogItems
         };
 
     // A node usually logs the role that the next event states.
-    private static bool AnnouncesRole(TraceRecord happened, IReadOnlyList<TraceRecord> events) => happened.Kind == TraceKind.Note
-        && happened.Text?.Contains(": ", StringComparison.Ordinal) == true
+    private static bool AnnouncesRole(TraceRecord happened, IReadOnlyList<TraceRecord> events) =>
+        happened is { Kind: TraceKind.Note, Level: not >= LogLevel.Warning } && happened.Text?.Contains(": ", StringComparison.Ordinal) == true
         && events.ElementAtOrDefault((int)happened.Number) is { Kind: TraceKind.Role } role && role.Step == happened.Step
         && happened.Text.Contains(role.Text?.Split(',', '-')[0] ?? string.Empty, StringComparison.OrdinalIgnoreCase);
 
@@ -87,6 +111,7 @@ internal static partial class LogItems
 
     private static double WeightOf(string text) => Trouble().IsMatch(text) ? StoryWeights.Notable : StoryWeights.Detail;
 
+    // The output of a hosted program, a span and a scenario's own note have no level.
     [GeneratedRegex(@"\b(fail|crit|error|fatal|panic|corrupt|refus|(err|ftl)\b)|exception\b", RegexOptions.IgnoreCase)]
     private static partial Regex Trouble();
 }

@@ -11,20 +11,22 @@ internal sealed class StoryFaults
     private const int MinorKindsMax = 2;
 
     private readonly RecordedRun _run;
+    private readonly FailedPart _part;
     private readonly StoryItem[] _faults;
     private readonly StoryItem[] _major;
 
     /// <param name="run">The failing run.</param>
     /// <param name="items">Its scored items.</param>
-    public StoryFaults(RecordedRun run, IEnumerable<StoryItem> items)
+    /// <param name="part">The machines that have failed.</param>
+    public StoryFaults(RecordedRun run, IEnumerable<StoryItem> items, FailedPart part)
     {
-        _run = run;
+        (_run, _part) = (run, part);
         _faults = [.. items.Where(static item => item.IsFault).OrderByDescending(static item => item.Score)];
         _major = Array.FindAll(_faults, static fault => !fault.IsMinor);
     }
 
-    /// <summary>The fault without which the run passes. Omitting a minor one may only have shifted the others.</summary>
-    public StoryItem? Deciding => Omitted.FirstOrDefault(fault => !fault.IsMinor || _major is []);
+    /// <summary>The first fault that the passing run omits. Omitting a minor one may only have shifted the others.</summary>
+    public StoryItem? Suspect => Omitted.FirstOrDefault(fault => !fault.IsMinor || _major is []);
 
     private IEnumerable<StoryItem> Omitted => ItemsOf([_run.Similar?.OmittedFault ?? 0]).Take(1);
 
@@ -32,9 +34,10 @@ internal sealed class StoryFaults
     public IEnumerable<StoryItem> Required()
     {
         IEnumerable<StoryItem> linked = ItemsOf(_run.Violation?.FaultEvents ?? []).Where(fault => !fault.IsMinor || _major is []);
-        StoryItem[] minor = [.. _faults.Except(_major).DistinctBy(static fault => KindOf(fault.Source))];
+        IEnumerable<StoryItem> related = _faults.Except(_major).Where(fault => _major.Length <= AllMax || _part.Includes(fault));
+        StoryItem[] minor = [.. related.DistinctBy(static fault => KindOf(fault.Source))];
         return Omitted.Union(linked.Take(BestMax))
-            .Union(_major.Length <= AllMax ? _major : _major.Take(BestMax))
+            .Union(_major.Length <= AllMax ? _major : _major.Where(_part.Includes).Take(BestMax))
             .Union(_major is [] || minor.Length <= MinorKindsMax ? minor.Take(MinorKindsMax) : []);
     }
 

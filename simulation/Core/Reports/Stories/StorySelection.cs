@@ -32,21 +32,28 @@ internal static class StorySelection
 
         var traffic = new Traffic(events, run.Messages);
         List<StoryItem> items = Score(run, events, traffic);
-        var faults = new StoryFaults(run, items);
-        StoryItem[] required = [.. faults.Required(), .. new LockHolders(traffic).Link().TakeLast(1), .. EvidenceIn(items)];
+        var part = new FailedPart(run.Violation, events);
+        part.LowerOthers(items);
+        var faults = new StoryFaults(run, items, part);
+        StoryItem[] required =
+        [
+            .. faults.Required(), .. new LockHolders(traffic).Link().TakeLast(1),
+            .. EvidenceIn(items.FindAll(item => item.Evidence != Evidence.Error || part.Includes(item))), .. part.LastActions(items),
+        ];
         List<StoryItem> chosen = Choose(required, Best(items), traffic, linesMax - own.Length);
         List<StoryLine> lines = new StoryLayout(chosen, traffic, isCompact: false).Lines();
         lines = lines.Count + own.Length <= linesMax ? lines : new StoryLayout(chosen, traffic, isCompact: true).Lines();
-        long? deciding = faults.Deciding?.Event ?? (own is [.., { Event: > 0 } last] ? last.Event : Deciding(chosen, run.Need)?.Event);
+        long? start = faults.Suspect?.Event ?? (own is [.., { Event: > 0 } last] ? last.Event : Likeliest(chosen, run.Need)?.Event);
         return new Story(
             [.. lines.Concat(own).OrderBy(static line => line.At).ThenBy(static line => line.Event)],
-            deciding ?? (run.Violation is null ? 0 : events[^1].Number))
+            start ?? (run.Violation is null ? 0 : events[^1].Number))
         {
             Faults = faults.Describe(chosen),
+            IsDeciding = faults.Suspect is not null && run.Similar!.IsDeciding,
         };
     }
 
-    private static StoryItem? Deciding(List<StoryItem> chosen, FaultNeed need)
+    private static StoryItem? Likeliest(List<StoryItem> chosen, FaultNeed need)
     {
         List<StoryItem> best = [.. chosen.OrderByDescending(static item => item.Score)];
         return best.Find(static item => item is { IsFault: true, IsMinor: false })
@@ -61,7 +68,7 @@ internal static class StorySelection
     {
         ILookup<Evidence, StoryItem> kinds = items.OrderByDescending(static item => item.Score).ToLookup(static item => item.Evidence);
         Evidence threads = kinds.Contains(Evidence.Overlap) ? Evidence.Overlap : Evidence.Switch;
-        Evidence[] shown = [threads, Evidence.Exit, Evidence.Exception, Evidence.Lock, Evidence.Row];
+        Evidence[] shown = [threads, Evidence.Exit, Evidence.Exception, Evidence.Error, Evidence.Lock, Evidence.Row];
         return shown.SelectMany(kind => kinds[kind].DistinctBy(static item => item.Shape).Take(EvidenceMax));
     }
 
@@ -124,7 +131,7 @@ internal static class StorySelection
         double scoreMin = Math.Min(StoryWeights.Fault, ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max());
         return items.Where(item => item.Score > scoreMin && item.Evidence is not (Evidence.Switch or Evidence.Overlap))
             .OrderByDescending(static item => item.Score)
-            .DistinctBy(static item => item.Evidence == Evidence.Exception ? item.Text : (object)item).Take(CandidatesMax);
+            .DistinctBy(static item => item.Evidence is Evidence.Exception or Evidence.Error ? item.Text : (object)item).Take(CandidatesMax);
     }
 
     private static List<StoryItem> Choose(StoryItem[] required, IEnumerable<StoryItem> best, Traffic traffic, int linesMax)

@@ -6,7 +6,8 @@
  * @property {number} repeat
  * @property {number} break
  * @property {boolean} failed
- * @property {number} deciding
+ * @property {number} start The event at which a reader begins.
+ * @property {boolean} isDeciding Whether that event is a fault without which the run passes.
  * @property {Record<'event' | 'at' | 'text', number[]>} story
  * @property {Record<'at' | 'step' | 'cause' | 'machine' | 'kind' | 'text' | 'task' | 'stack' | 'lasted', number[]>} events
  *     `at` and `step` are differences to the previous row, and `cause` counts backwards.

@@ -31,7 +31,8 @@ export function showReport(page, run, select) {
         const button = jumpButton(
             () => select(event), element('span', 'number', `${i + 1}.`), element('span', 'time', seconds(at)),
             element('span', '', ...breakable(text)));
-        button.classList.toggle('deciding', event === run.deciding);
+        button.classList.toggle('start', event === run.start);
+        button.classList.toggle('deciding', run.deciding > 0 && event === run.deciding);
         return { event, button };
     });
     if (run.story.length === 0) {

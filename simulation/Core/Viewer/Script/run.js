@@ -59,7 +59,8 @@ export class Run {
 
         // A history is judged after the run, so that violation has no event.
         this.violation = data.events.kind.findIndex(kind => strings[kind] === 'VIOLATION') + 1 || (data.failed ? this.count : 0);
-        this.deciding = data.deciding || this.violation;
+        this.start = data.start || this.violation;
+        this.deciding = data.isDeciding ? this.start : 0;
         this.routine = new Uint8Array(this.count + 1).map((_, event) => Number(event > 0 && this.#isRoutine(event)));
         this.order = this.#orderAxis();
     }
@@ -111,7 +112,7 @@ export class Run {
 
     /** @param {number} event */
     #isRoutine(event) {
-        if (this.storyNumbers.has(event) || event === this.deciding) return false;
+        if (this.storyNumbers.has(event) || event === this.start) return false;
         switch (this.kind(event)) {
             case 'send': case 'deliver': return this.messages.length > 0 && this.messagesOf(event).every(message => message.isRoutine);
             case 'encrypt': case 'read': case 'connected': return true;

@@ -53,15 +53,15 @@ export class RunView {
         if (events.length > 0) this.jump(events[lowerBound(events, selected + 1) % events.length]);
     }
 
-    /** Shows the deciding event with the lines of the story that are near it, or the whole run if there is none. */
-    showDeciding() {
+    /** Shows the first event to look at, with the lines of the story that are near it, or the whole run if there is none. */
+    showStart() {
         const { run, timeline: { zoom } } = this;
-        if (!run.has(run.deciding)) return;
-        const centre = run.order.positionOf(run.deciding);
+        if (!run.has(run.start)) return;
+        const centre = run.order.positionOf(run.start);
         const near = run.story.map(({ event }) => run.order.positionOf(event)).filter(at => Math.abs(at - centre) < CLOSE_WIDTH * 0.75);
         const from = Math.min(centre, ...near), to = Math.max(centre, ...near);
         zoom.centre((from + to) / 2, Math.max(CLOSE_WIDTH, (to - from) * 1.2));
-        this.select(run.deciding);
+        this.select(run.start);
     }
 
     /** Marks the event at which this run parts from another, and moves there. 0 removes the mark. @param {number} event */

@@ -30,7 +30,8 @@ class Viewer {
         byId('extent').textContent = `${seconds(run.at(run.count))} s${this.overview.isToScale ? '' : ', not to scale'}`;
         byId('machine').append(...run.machines.map(name => new Option(name, name)));
         byId('kind').append(...run.kinds.map(name => new Option(name, name)));
-        byId('deciding').hidden = !run.deciding;
+        byId('deciding').hidden = !run.start;
+        byId('deciding').textContent = run.deciding ? 'Deciding fault' : 'Where to begin';
         byId('details').append(element('h2', 'quiet', 'Select an event to see its details.'));
         this.#offerComparisons();
         this.#listen();
@@ -39,8 +40,8 @@ class Viewer {
     open() {
         this.#showTab(this.page.conflict ? 'conflict' : 'events');
         this.draw();
-        this.main.showDeciding();
-        document.querySelector('#story .deciding')?.scrollIntoView({ block: 'nearest' });
+        this.main.showStart();
+        document.querySelector('#story .start')?.scrollIntoView({ block: 'nearest' });
         this.draw();
     }
 
@@ -123,7 +124,7 @@ class Viewer {
             byId(id).addEventListener('click', () => [this.main, this.passing].forEach(view => view && gesture(view.timeline.zoom)));
         }
 
-        byId('deciding').addEventListener('click', () => this.main.showDeciding());
+        byId('deciding').addEventListener('click', () => this.main.showStart());
         for (const tab of TABS) byId(`show-${tab}`).addEventListener('click', () => this.#showTab(tab));
         byId('controls').addEventListener('input', () => this.tab === 'conflict' ? this.#showTab('events') : this.#filter());
         byId('search').addEventListener('keydown', event => event.key === 'Enter' && this.main.selectNext());

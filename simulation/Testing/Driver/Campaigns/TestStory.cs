@@ -77,7 +77,7 @@ internal sealed class TestStory
         TraceRecord? deciding = Array.FindLast(chosen, static one => one.Kind == TraceKind.Fault)
             ?? Array.FindLast(InjectedFaults.In(others), fault => run.Story.Lines.Any(line => line.Event == fault.Number))
             ?? Array.Find(chosen, static one => one.Kind == TraceKind.Violation);
-        return run.Story with { DecidingEvent = deciding?.Number ?? 0 };
+        return run.Story with { StartEvent = deciding?.Number ?? 0 };
     }
 
     private TraceRecord[] Choose(int count)

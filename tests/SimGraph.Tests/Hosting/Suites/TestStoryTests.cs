@@ -28,7 +28,7 @@ public sealed class TestStoryTests
             ],
             run.Story.Lines.Select(static line => line.Text));
         Assert.Equal(["thread A", "thread B"], run.Events.Select(static one => one.Machine).Distinct());
-        Assert.Equal(run.Story.Lines[2].Event, run.Story.DecidingEvent);
+        Assert.Equal(run.Story.Lines[2].Event, run.Story.StartEvent);
     }
 
     [Fact]

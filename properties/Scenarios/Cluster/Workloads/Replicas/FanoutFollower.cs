@@ -40,7 +40,10 @@ internal sealed class FanoutFollower(
     /// <summary>The members' newest entry at the moment when the last state was installed.</summary>
     public ulong NewestAtInstall { get; private set; }
 
-    public string Describe() => machine.IsOn ? $"{machine.Name}: {Replica?.Status.ToString() ?? "starting"}" : $"{machine.Name}: off";
+    public string Describe() => !machine.IsOn ? $"{machine.Name}: down"
+        : Replica?.Status is not { } status ? $"{machine.Name}: starting"
+        : $"{machine.Name}: read replica of {status.Source}; applied up to {status.Applied.Index}, knows of entry {status.Known}; "
+            + $"its health is {status.Health}{((status.Obstacle ?? status.Conflict) is { } reason ? $": {reason}" : null)}";
 
     public void Boot()
     {

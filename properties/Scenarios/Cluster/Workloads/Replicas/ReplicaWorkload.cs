@@ -233,18 +233,16 @@ internal sealed class ReplicaWorkload : Workload
 
     public override async Task ConvergeAsync()
     {
-        await Run.WaitUntilAsync(
-            () => _followers.TrueForAll(follower => follower.AppliedIndex >= _checker.Newest), NoConvergence,
-            () => $"entry {_checker.Newest} is not applied everywhere");
-        await Run.WaitUntilAsync(
-            () => _followers.TrueForAll(follower => follower.Replica?.Status.Health == ReplicaHealth.Healthy),
-            "fanout.not-healthy",
-            () => "a read replica that has caught up is not healthy");
-        await Run.WaitUntilAsync(
-            () => _followers.TrueForAll(
-                follower => follower.Answers.Count == _histories.Count && follower.Answers.All(answer => answer.At >= _checker.Newest)),
-            "fanout.no-answer",
-            () => "a read replica does not answer from the newest entry");
+        Task RequireAsync(Func<FanoutFollower, bool> holds, string check, Func<string> problem) =>
+            Run.WaitForAllAsync(() => _followers.Where(one => !holds(one)).Select(static one => one.Machine), check, problem);
+
+        await RequireAsync(one => one.AppliedIndex >= _checker.Newest, NoConvergence, () => $"entry {_checker.Newest} is not applied");
+        await RequireAsync(
+            static one => one.Replica?.Status.Health == ReplicaHealth.Healthy, "fanout.not-healthy",
+            static () => "a read replica that has caught up is not healthy");
+        await RequireAsync(
+            one => one.Answers.Count == _histories.Count && one.Answers.All(answer => answer.At >= _checker.Newest), "fanout.no-answer",
+            static () => "a read replica does not answer from the newest entry");
         foreach (FanoutFollower follower in _followers)
         {
             for (int i = 0; i < _histories.Count; i++)

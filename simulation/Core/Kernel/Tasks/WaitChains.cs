@@ -1,0 +1,83 @@
+// A suspended state machine keeps what it awaits. So the calls of a waiting task can be read from its outermost method inwards, without
+// tracking any task. A chain ends at what is not an async method: a timer, a signal, or a combinator such as Task.WhenAll.
+
+using System.Collections.Concurrent;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Trace;
+using static System.FormattableString;
+
+namespace SimGraph.Simulation.Kernel.Tasks;
+
+/// <summary>Describes where the tasks of a process wait.</summary>
+internal static class WaitChains
+{
+    private const int ChainsMax = 4;
+    private const int FramesMax = 6;
+    private const int DepthMax = 100;
+
+    /// <summary>A task is probably stuck, and not idle, if it waits this many times as long as it ever did.</summary>
+    private const int StuckFactor = 10;
+
+    private static readonly ConcurrentDictionary<(Type Machine, int? Await), string> Frames = new();
+
+    /// <summary>Returns a line for each task that ignores a stop, and then for the busiest tasks that seem to be stuck.</summary>
+    public static IEnumerable<string> Of(IEnumerable<Incarnation> processes)
+    {
+        HashSet<object> seen = new(ReferenceEqualityComparer.Instance);
+        IEnumerable<string> lines =
+            from root in processes.SelectMany(RootsOf)
+            let frames = FramesOf(root.Task, seen).Select(SourceFrame.WithoutNamespace).ToArray()
+            let steps = root.Owner.Steps
+            let isStopping = root.Owner.Stopping.IsCancellationRequested
+            where frames.Length > 0
+                && (isStopping || root.Owner.Incarnation.World.Now.Ticks - steps.LastAt >= StuckFactor * steps.LongestWait)
+            orderby isStopping descending, steps.Count descending
+            select Invariant($"{root.Owner.Incarnation.Machine.Name} {root.Owner.Path}, ")
+                + Invariant($"since {new TimeSpan(steps.LastAt).TotalSeconds:0.000} s: {string.Join(" → ", frames.TakeLast(FramesMax))}");
+        return lines.Take(ChainsMax);
+    }
+
+    /// <summary>Returns the methods of a task that wait for its present call, in the form of a stack.</summary>
+    public static string StackOf(SimulatedTask? task) =>
+        string.Join('\n', FramesOf(task?.Body, seen: []).Reverse().Select(static frame => $"    {frame}"));
+
+    // A caller is younger than the method that it awaits, so the reversed list has outer methods first.
+    private static IEnumerable<(Task? Task, SimulatedTask Owner)> RootsOf(Incarnation process) =>
+        process.Ledger.Snapshot().Select(static entry => entry.Task).OfType<SimulatedTask>().Select(static task => (task.Body, task))
+            .Concat(process.AsyncMethods.Waiting().Reverse().Select(static method => ((Task?)method.Task, method.Owner)));
+
+    private static IEnumerable<string> FramesOf(object? awaited, HashSet<object> seen)
+    {
+        for (int depth = 0; depth < DepthMax && awaited is not null && seen.Add(awaited); depth++)
+        {
+            object? machine = awaited as IAsyncStateMachine ?? TaskInternals.StateMachineOf(awaited);
+            if (machine is null)
+            {
+                awaited = awaited is Task adapter ? TaskInternals.SourceOf(adapter) : null;
+                continue;
+            }
+
+            if (TaskInternals.IsRunning(machine))
+            {
+                yield break;
+            }
+
+            bool isTopOfScope = depth == 0 && machine.GetType().DeclaringType == typeof(TaskScope);
+            if (!isTopOfScope && CallSites.IsOwn(machine.GetType()))
+            {
+                yield return Frames.GetOrAdd((machine.GetType(), TaskInternals.AwaitNumberOf(machine)), Describe, machine);
+            }
+
+            awaited = TaskInternals.AwaitedBy(machine);
+        }
+    }
+
+    private static string Describe((Type Machine, int? Await) place, object machine)
+    {
+        MethodInfo method = WaitingMethod.MoveNextOf(machine);
+        SourceLines.Line? line = place.Await is { } number ? SourceLines.OfAwait(method, number) : null;
+        return StackCapture.FrameOf(method, line?.File, line?.Number ?? 0).ToString();
+    }
+}
