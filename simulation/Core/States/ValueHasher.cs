@@ -72,7 +72,7 @@ internal class ValueHasher
                 ? ValueDigest.Of(number) : ValueDigest.Of(value as string ?? ValueText.ScalarOf(value)!),
             ValueKind.Setting => ValueDigest.Of(
                 $"{(value as MemberInfo)?.DeclaringType} {value} {(value as StringComparer)?.GetHashCode()}"),
-            ValueKind.Token when Constants.TryGetValue(value, out string? name) => ValueDigest.Of(name),
+            ValueKind.Token when NameOfConstant(value) is { } name => ValueDigest.Of(name),
             ValueKind.Incomparable => value is (nint)0 or (nuint)0 ? Null : HashIncomparable(value),
             _ => EarlierOccurrenceOf(value, shape) ?? HashParts(value, shape),
         });
@@ -80,6 +80,8 @@ internal class ValueHasher
 
 #pragma warning disable RS0030 // Only the uniqueness of the name matters.
     protected static void AddConstant(object token) => Constants.TryAdd(token, $"{Guid.NewGuid()}");
+
+    private static string? NameOfConstant(object token) => Constants.TryGetValue(token, out string? name) ? name : null;
 #pragma warning restore RS0030
 
     protected virtual ValueDigest HashIncomparable(object value) => throw ValueShape.Refusal(
