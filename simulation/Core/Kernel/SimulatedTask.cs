@@ -45,8 +45,8 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>The .NET task of its outermost method, once that has begun to wait.</summary>
     internal Task? Body { get; set; }
 
-    /// <summary>The number of its steps, the time of the last one, and the longest time between two, in ticks.</summary>
-    internal (long Count, long LastAt, long LongestWait) Steps { get; private set; }
+    /// <summary>The number of its steps, and the times of the first and the last one, in ticks.</summary>
+    internal (long Count, long FirstAt, long LastAt) Steps { get; private set; }
 
     internal uint ContinuationCount { get; set; }
 
@@ -77,8 +77,7 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <inheritdoc/>
     public override SynchronizationContext CreateCopy() => this;
 
-    internal void CountStep(long now) =>
-        Steps = (Steps.Count + 1, now, Steps.Count == 0 ? 0 : Math.Max(Steps.LongestWait, now - Steps.LastAt));
+    internal void CountStep(long now) => Steps = (Steps.Count + 1, Steps.Count == 0 ? now : Steps.FirstAt, now);
 
     /// <summary>Makes this the running task, within the current step, until the result is disposed.</summary>
     internal Interruption Enter()

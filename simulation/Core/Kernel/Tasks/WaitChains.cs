@@ -17,31 +17,33 @@ internal static class WaitChains
     private const int FramesMax = 6;
     private const int DepthMax = 100;
 
-    /// <summary>A task is probably stuck, and not idle, if it waits this many times as long as it ever did.</summary>
-    private const int StuckFactor = 10;
-
     private static readonly ConcurrentDictionary<(Type Machine, int? Await), string> Frames = new();
 
-    /// <summary>Returns a line for each task that ignores a stop, and then for the busiest tasks that seem to be stuck.</summary>
+    /// <summary>Returns a line for each task that ignores a stop, and then for the tasks that have missed the most steps.</summary>
     public static IEnumerable<string> Of(IEnumerable<Incarnation> processes)
     {
         HashSet<object> seen = new(ReferenceEqualityComparer.Instance);
-        IEnumerable<string> lines =
+        IEnumerable<(SimulatedTask Task, string Chain)> waits =
             from root in processes.SelectMany(RootsOf)
             let frames = FramesOf(root.Task, seen).Select(SourceFrame.WithoutNamespace).ToArray()
-            let steps = root.Owner.Steps
-            let isStopping = root.Owner.Stopping.IsCancellationRequested
             where frames.Length > 0
-                && (isStopping || root.Owner.Incarnation.World.Now.Ticks - steps.LastAt >= StuckFactor * steps.LongestWait)
-            orderby isStopping descending, steps.Count descending
-            select Invariant($"{root.Owner.Incarnation.Machine.Name} {root.Owner.Path}, ")
-                + Invariant($"since {new TimeSpan(steps.LastAt).TotalSeconds:0.000} s: {string.Join(" → ", frames.TakeLast(FramesMax))}");
-        return lines.Take(ChainsMax);
+            orderby root.Owner.Stopping.IsCancellationRequested descending, MissedStepsOf(root.Owner) descending
+            select (root.Owner, string.Join(" → ", frames.TakeLast(FramesMax)));
+        return waits.DistinctBy(static wait => wait.Chain).Take(ChainsMax).Select(static wait =>
+            $"{wait.Task.Incarnation.Machine.Name} {wait.Task.Path}, "
+                + Invariant($"since {new TimeSpan(wait.Task.Steps.LastAt).TotalSeconds:0.000} s: {wait.Chain}"));
     }
 
     /// <summary>Returns the methods of a task that wait for its present call, in the form of a stack.</summary>
     public static string StackOf(SimulatedTask? task) =>
         string.Join('\n', FramesOf(task?.Body, seen: []).Reverse().Select(static frame => $"    {frame}"));
+
+    /// <summary>The steps that a task would have taken during its present wait, at its usual rate. An idle task has missed few.</summary>
+    private static double MissedStepsOf(SimulatedTask task)
+    {
+        long now = task.Incarnation.World.Now.Ticks;
+        return task.Steps.Count * (double)(now - task.Steps.LastAt) / Math.Max(1, now - task.Steps.FirstAt);
+    }
 
     // A caller is younger than the method that it awaits, so the reversed list has outer methods first.
     private static IEnumerable<(Task? Task, SimulatedTask Owner)> RootsOf(Incarnation process) =>
