@@ -43,7 +43,9 @@ public sealed class SideEffectTests
             _ = SellAsync(sold, paid.Task);
             paid.SetResult();
         });
+#pragma warning disable VSTHRD101 // An async void handler is the mistake under test.
         AssertViolated(static async sold => await SellAsync(sold));
+#pragma warning restore VSTHRD101
         AssertViolated(static sold => Trace.Assert(sold <= 2, "two at most"));
     }
 
