@@ -39,8 +39,8 @@ internal static class MethodCode
     private static MemberInfo? Resolve(MethodBase user, int token) => IfLoadable(() => user.Module.ResolveMember(
         token, user.DeclaringType?.GetGenericArguments(), user.IsGenericMethod ? user.GetGenericArguments() : null));
 
-    // Code that needs a missing assembly cannot run either.
-    private static T? IfLoadable<T>(Func<T?> read)
+    /// <summary>Returns null for code that needs a missing assembly, and so cannot run either.</summary>
+    public static T? IfLoadable<T>(Func<T?> read)
         where T : class
     {
         try

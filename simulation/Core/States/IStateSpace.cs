@@ -23,7 +23,7 @@ public interface IStateSpace<TState, TStep>
     /// <summary>Whether the system has done something useful. A search that reaches no such state is inconclusive.</summary>
     bool IsGoal(TState state);
 
-    /// <summary>Whether a state without a step is intended. If you implement this, any other such state is a deadlock.</summary>
+    /// <summary>Whether a state that no step changes is intended. If you implement this, any other such state is a deadlock.</summary>
     bool IsValidEnd(TState state) => true;
 
     /// <summary>

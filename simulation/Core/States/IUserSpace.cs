@@ -15,7 +15,7 @@ internal interface IUserSpace<TState, TStep> : IStateSpace<TState, TStep>
     /// <summary>Takes the place of the fingerprint.</summary>
     ValueDigest DigestOf(TState state);
 
-    /// <summary>Whether anything but a fault can happen in a state whose steps have been listed, and in a search also taken.</summary>
+    /// <summary>Whether anything but a fault can happen in a state. A search asks after it has taken the steps of that state.</summary>
     bool HasStep(TState state);
 
     /// <summary>The line of a script.</summary>

@@ -36,11 +36,12 @@ internal sealed class LostFailures : IDisposable
             TaskScheduler.UnobservedTaskException += OnUnobserved;
         }
 
-        // The context keeps each continuation within its step. One that avoids the context would move to the pool because of it.
+        // The context keeps each continuation within its step. But while a thread has a context, .NET runs the continuations of
+        // ConfigureAwait(false) on the pool, so code with that call gets none.
         if (code.Calls(static callee => callee.DeclaringType == typeof(AsyncVoidMethodBuilder))
             || (hasTasks && !code.Calls(static callee => callee.Name == nameof(Task.ConfigureAwait))))
         {
-            SynchronizationContext.SetSynchronizationContext(new InlineContext(this));
+            SynchronizationContext.SetSynchronizationContext(new InlineContext(failure => _failure ??= failure));
         }
 
         if (code.Calls(static callee => callee.DeclaringType == typeof(Debug) || callee.DeclaringType == typeof(System.Diagnostics.Trace)))
@@ -99,23 +100,6 @@ internal sealed class LostFailures : IDisposable
     // The tasks of other tests in the process arrive here too. If one is taken for the model's, the replay does not confirm it.
     private void OnUnobserved(object? sender, UnobservedTaskExceptionEventArgs report) => _failure ??= report.Exception.InnerExceptions
         .FirstOrDefault(failure => _thrown.TryGetValue(failure, out _) || (_failsTasksDirectly && failure.StackTrace is null));
-
-    private sealed class InlineContext(LostFailures owner) : SynchronizationContext
-    {
-        public override void Post(SendOrPostCallback d, object? state)
-        {
-            try
-            {
-                d(state);
-            }
-#pragma warning disable CA1031 // It is thrown again after the call.
-            catch (Exception failure)
-#pragma warning restore CA1031
-            {
-                owner._failure ??= failure;
-            }
-        }
-    }
 
     private sealed class AssertionListener(Thread thread) : TraceListener
     {

@@ -13,6 +13,7 @@ namespace SimGraph.Simulation.States;
 internal sealed class ModelCode(Type model)
 {
     private const BindingFlags Instance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+    private const BindingFlags Static = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
 
     // Generic code that calls itself with ever larger types has no end.
     private const int InstantiationsMax = 64;
@@ -22,7 +23,13 @@ internal sealed class ModelCode(Type model)
     private readonly Dictionary<(Module Module, int Token), int> _instantiations = [];
     private readonly HashSet<MemberInfo> _seen = [];
     private readonly HashSet<string> _calledVirtuals = [];
-    private readonly List<MethodInfo> _uncalledVirtuals = [];
+    private readonly HashSet<Assembly> _calledLibraries = [];
+
+    /// <summary>The names of the libraries that can run, and so call back. The search itself is one of them.</summary>
+    private readonly HashSet<string?> _runningLibraries = [typeof(ModelCode).Assembly.GetName().Name];
+
+    /// <summary>Each with the name of the library that declares its interface or its base method; null if the user's code does.</summary>
+    private readonly List<(MethodInfo Method, string? Library)> _virtuals = [];
     private int _read;
 
     public List<MethodBase> Methods { get; } = [];
@@ -40,11 +47,28 @@ internal sealed class ModelCode(Type model)
         return (isGenerated ? type.DeclaringType! : type, name.TrimStart('<').Split('>')[0]);
     }
 
-    /// <summary>The framework and the libraries of assertions are signed, by somebody else than the author of the model.</summary>
+    /// <summary>
+    /// Whether an assembly is the user's. The others, called libraries here, are the framework and packages such as those for assertions:
+    /// somebody else has signed them, and no build has put their symbols beside them.
+    /// </summary>
     public bool IsOwn(Assembly assembly) => _isOwn.TryGetValue(assembly, out bool known) ? known
-        : _isOwn[assembly] = assembly.GetName().GetPublicKey() is not [_, ..] key || key.SequenceEqual(_signer);
+        : _isOwn[assembly] = assembly.GetName().GetPublicKey() is not [_, ..] key || key.SequenceEqual(_signer) || HasSymbolFile(assembly);
 
     public bool Calls(Func<MethodBase, bool> isMeant) => LibraryCalls.Exists(call => isMeant(call.Callee));
+
+    /// <summary>Words such as <c>Node.Start can call Task.Run</c>; null if the code has no such call of a library.</summary>
+    public string? DescribeCall(Func<MethodBase, bool> isMeant)
+    {
+        if (LibraryCalls.Find(call => isMeant(call.Callee)) is not ({ } caller, { } callee))
+        {
+            return null;
+        }
+
+        (Type owner, string name) = SourceOf(caller);
+        string? type = callee.DeclaringType?.Name.Split('`')[0];
+        string member = callee.IsSpecialName ? callee.Name.Split('_')[^1] : callee.Name;
+        return $"{owner.Name}.{name} can call {(callee.IsConstructor ? $"new {type}" : $"{type}.{member}")}";
+    }
 
     /// <summary>Notes a type whose objects exist, or the method of a delegate that exists.</summary>
     public void Add(MemberInfo member)
@@ -84,30 +108,34 @@ internal sealed class ModelCode(Type model)
                 Read(Methods[_read++]);
             }
 
-            _uncalledVirtuals.FindAll(method => _calledVirtuals.Contains(SlotOf(method))).ForEach(Add);
+            _virtuals.FindAll(one => CanRun(one.Library) || _calledVirtuals.Contains(SlotOf(one.Method))).ForEach(one => Add(one.Method));
         }
         while (_read < Methods.Count);
     }
 
+#pragma warning disable RS0030 // A search is not simulated.
+    private static bool HasSymbolFile(Assembly assembly) => File.Exists(Path.ChangeExtension(assembly.Location, ".pdb"));
+#pragma warning restore RS0030
+
     // The name of an explicit implementation begins with that of its interface.
     private static string SlotOf(MethodBase method) => method.Name[(method.Name.LastIndexOf('.') + 1)..];
 
+    /// <summary>The loop of a BackgroundService counts only if the model calls the library that starts it.</summary>
+    private bool CanRun(string? library) =>
+        library is not null && (library.StartsWith(nameof(System), StringComparison.Ordinal) || _runningLibraries.Contains(library));
+
     private void AddVirtuals(Type type)
     {
-        HashSet<string> ofLibraries =
-            [.. type.GetInterfaces().Where(face => !IsOwn(face.Assembly)).SelectMany(static face => face.GetMethods()).Select(SlotOf)];
-        IEnumerable<MethodInfo> hidden = ValueShape.LevelsOf(type.BaseType).Concat(type.GetInterfaces()).SelectMany(
+        ILookup<string, Assembly> ofInterfaces = type.GetInterfaces().SelectMany(static face => face.GetMethods())
+            .ToLookup(SlotOf, static method => method.Module.Assembly);
+
+        // GetMethods leaves out the explicit implementations of base classes, and the default methods of interfaces.
+        IEnumerable<MethodInfo> inherited = ValueShape.LevelsOf(type.BaseType).Concat(type.GetInterfaces()).SelectMany(
             static level => level.GetMethods(Instance).Where(method => method.IsPrivate || (level.IsInterface && !method.IsAbstract)));
-        foreach (MethodInfo method in type.GetMethods(Instance).Concat(hidden).Where(static method => method.IsVirtual))
+        foreach (MethodInfo method in type.GetMethods(Instance).Concat(inherited).Where(one => one.IsVirtual && IsOwn(one.Module.Assembly)))
         {
-            if (ofLibraries.Contains(SlotOf(method)) || !IsOwn(method.GetBaseDefinition().Module.Assembly))
-            {
-                Add(method);
-            }
-            else
-            {
-                _uncalledVirtuals.Add(method);
-            }
+            _virtuals.AddRange(ofInterfaces[SlotOf(method)].Append(method.GetBaseDefinition().Module.Assembly).Distinct()
+                .Select(declarer => (method, IsOwn(declarer) ? null : declarer.GetName().Name)));
         }
     }
 
@@ -118,6 +146,7 @@ internal sealed class ModelCode(Type model)
             Add(resumed.StateMachineType);
         }
 
+        Type? constrained = null;
         foreach ((OpCode code, MemberInfo member) in MethodCode.UsesOf(method, static _ => true))
         {
             if (member is MethodBase callee)
@@ -128,6 +157,15 @@ internal sealed class ModelCode(Type model)
             {
                 Add(member);
             }
+
+            // The prefix of a call of a static member of an interface names the type that implements it.
+            if (member is MethodBase { IsStatic: true } slot && constrained is not null)
+            {
+                ValueShape.LevelsOf(constrained).SelectMany(static level => level.GetMethods(Static))
+                    .Where(one => SlotOf(one) == slot.Name).ToList().ForEach(Add);
+            }
+
+            constrained = code == OpCodes.Constrained ? (Type)member : null;
         }
     }
 
@@ -145,6 +183,10 @@ internal sealed class ModelCode(Type model)
         if (!IsOwn(callee.Module.Assembly))
         {
             LibraryCalls.Add((caller, callee));
+            if (!callee.IsConstructor && callee.Module.Assembly is var library && _calledLibraries.Add(library))
+            {
+                _runningLibraries.UnionWith(library.GetReferencedAssemblies().Append(library.GetName()).Select(static one => one.Name));
+            }
         }
         else if (callee.IsVirtual && (code == OpCodes.Callvirt || code == OpCodes.Ldvirtftn))
         {

@@ -5,7 +5,8 @@ namespace SimGraph.Simulation.States;
 /// <summary>Checks what a call of a user's model has done besides returning. It belongs to the thread of one search or replay.</summary>
 internal sealed class ModelGuard(ModelSurroundings surroundings, bool isReplay) : IDisposable
 {
-    // Small data outside the state is compared after every call, and large data at least after the first calls and at the end.
+    // Comparing the data outside the state costs a credit for each of its values, and each call earns a few. So small data is compared
+    // after every call, and large data after the first calls, then from time to time, and at the end.
     private const int ValuesAtFirst = 1 << 20;
     private const int ValuesPerCall = 4;
 
@@ -14,6 +15,9 @@ internal sealed class ModelGuard(ModelSurroundings surroundings, bool isReplay) 
 
     /// <summary>In a replay, every call gets every check.</summary>
     public bool IsReplay => isReplay;
+
+    /// <summary>Whether a sample of the calls is not enough to trust that they are deterministic.</summary>
+    public bool RepeatsAllCalls { get; } = isReplay || surroundings.Code.Calls(HiddenEffects.ReadsClockOrId);
 
     /// <summary>Call it after each call of the model. Throws the failure of a task that nobody has observed.</summary>
     /// <exception cref="ImpureStepException">Data outside the state has changed.</exception>

@@ -1,3 +1,4 @@
+using System.CodeDom.Compiler;
 using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -12,21 +13,27 @@ namespace SimGraph.Simulation.States;
 internal sealed class ModelSurroundings
 {
     private readonly List<(FieldInfo Field, ValueDigest Digest)> _watched = [];
+    private readonly Dictionary<Type, bool> _isRead = [];
 
     public ModelSurroundings(object model)
     {
         Model = model;
         Code = new ModelCode(model.GetType());
         Code.Add(model.GetType());
-        Array.ForEach(ValueShape.FieldsOf(ValueShape.LevelsOf(model.GetType()).Where(level => Code.IsOwn(level.Assembly))), Watch);
+        FieldInfo[] ofModel = ValueShape.FieldsOf(ValueShape.LevelsOf(model.GetType()).Where(level => Code.IsOwn(level.Assembly)));
+        Array.ForEach(ofModel, AddCodeIn);
         Code.Complete();
 
         // The objects and delegates in a field bring further code, and that further fields.
         for (int known = 0; known < Code.StaticFields.Count; known++)
         {
-            Watch(Code.StaticFields[known]);
+            AddCodeIn(Code.StaticFields[known]);
             Code.Complete();
         }
+
+        // Only the whole code shows from which objects of libraries it reads.
+        _isRead.Clear();
+        Array.ForEach([.. ofModel, .. Code.StaticFields], Watch);
     }
 
     public object Model { get; }
@@ -36,7 +43,10 @@ internal sealed class ModelSurroundings
     /// <summary>The number of values that <see cref="Verify"/> reads.</summary>
     public long Size { get; private set; }
 
-    /// <summary>Lines for a report, about what cannot be watched.</summary>
+    /// <summary>Why the search is no pass; null if all data of the model can be watched.</summary>
+    public string? Obstacle { get; private set; }
+
+    /// <summary>Lines for the report of a pass, about the objects of libraries that are not watched.</summary>
     public List<string> Gaps { get; } = [];
 
     /// <exception cref="ImpureStepException">A field has changed.</exception>
@@ -44,7 +54,7 @@ internal sealed class ModelSurroundings
     {
         foreach ((FieldInfo field, ValueDigest digest) in _watched)
         {
-            if (new OutsideHasher(Code, isFirst: false).Hash(field.GetValue(Model)) != digest)
+            if (new OutsideHasher(this).Hash(field.GetValue(Model)) != digest)
             {
                 throw new ImpureStepException(
                     $"{NameOf(field)} has changed during the search, and all executions share it. Keep all that changes in the state, "
@@ -55,38 +65,71 @@ internal sealed class ModelSurroundings
 
     private static string NameOf(FieldInfo field) => $"the field {ValueShape.NameOf(field)} of {field.DeclaringType!.Name}";
 
+    /// <summary>The static fields that the compiler or a source generator makes are constants and caches.</summary>
+    private static bool IsGenerated(FieldInfo field) => field is { IsStatic: true, DeclaringType: { } owner }
+        && (owner.IsDefined(typeof(CompilerGeneratedAttribute)) || owner.IsDefined(typeof(GeneratedCodeAttribute))
+            || field.IsDefined(typeof(GeneratedCodeAttribute)));
+
+    /// <summary>A log takes data, and gives back at most a flag or a further service. A cache or a store gives back data.</summary>
+    private static bool GivesData(MethodInfo method) => Array.Exists(method.GetParameters(), static parameter => parameter.IsOut)
+        || (method.ReturnType is var result && result != typeof(void) && result != typeof(bool)
+            && (!result.IsInterface || result.IsAssignableTo(typeof(IEnumerable))));
+
+    private static Type? ReceiverOf(MethodInfo method) => !method.IsStatic ? method.DeclaringType
+        : method.IsDefined(typeof(ExtensionAttribute)) ? method.GetParameters()[0].ParameterType : null;
+
+    /// <summary>Whether the code can get data from an object of a library.</summary>
+    private bool IsRead(Type type) => _isRead.TryGetValue(type, out bool known) ? known : _isRead[type] = Code.Calls(
+        callee => callee is MethodInfo method && GivesData(method)
+            && ReceiverOf(method) is { } receiver && receiver != typeof(object) && type.IsAssignableTo(receiver));
+
+    private void AddCodeIn(FieldInfo field) => TryHash(field, new OutsideHasher(this) { AddsCode = true });
+
     private void Watch(FieldInfo field)
     {
-        // The static fields of the compiler's classes are constants, and caches of delegates.
-        Type owner = field.DeclaringType!;
-        if (owner.ContainsGenericParameters || (field.IsStatic && owner.IsDefined(typeof(CompilerGeneratedAttribute))))
+        bool isConstant = field.IsInitOnly && (field.FieldType.IsPrimitive || field.FieldType.IsEnum || field.FieldType == typeof(string));
+        var hasher = new OutsideHasher(this);
+        if (TryHash(field, hasher) is { } digest && !isConstant)
         {
-            return;
+            _watched.Add((field, digest));
+            Size += hasher.Size;
+            if (hasher.Skipped is { } skipped)
+            {
+                Gaps.Add($"Not covered: changes inside the {skipped} in {NameOf(field)}.");
+            }
         }
+    }
 
+    private ValueDigest? TryHash(FieldInfo field, OutsideHasher hasher)
+    {
         try
         {
-            var hasher = new OutsideHasher(Code, isFirst: true);
-            ValueDigest digest = hasher.Hash(field.GetValue(Model));
-            if (!field.IsInitOnly || !(field.FieldType.IsPrimitive || field.FieldType.IsEnum || field.FieldType == typeof(string)))
-            {
-                _watched.Add((field, digest));
-                Size += hasher.Size;
-            }
+            return field.DeclaringType!.ContainsGenericParameters || IsGenerated(field) ? null : hasher.Hash(field.GetValue(Model));
         }
         catch (UsageException)
         {
-            Gaps.Add($"Not covered: changes of {NameOf(field)}, which is too large to watch.");
+            Obstacle ??= $"changes of {NameOf(field)} cannot be noticed, because "
+                + (hasher.Skipped is { } part ? $"the content of its {part} is out of reach" : "it is too large");
+            return null;
         }
         catch (Exception failure) when (failure is TargetInvocationException or TypeInitializationException)
         {
             // A step that uses the field fails in the same way.
+            return null;
         }
     }
 
-    /// <summary>Skips the services of libraries, such as the output of a test, whose changes are not the model's.</summary>
-    private sealed class OutsideHasher(ModelCode code, bool isFirst) : ValueHasher(tracksSharing: true)
+    /// <summary>Skips the services of libraries, such as the output of a test, whose changes cannot reach the model.</summary>
+    private sealed class OutsideHasher(ModelSurroundings surroundings) : ValueHasher(isMutable: true)
     {
+        /// <summary>The outermost object of a library within which the hasher is.</summary>
+        private object? _library;
+
+        public bool AddsCode { get; init; }
+
+        /// <summary>The name of the last type whose content is not in the digest.</summary>
+        public string? Skipped { get; private set; }
+
         public override ValueDigest Hash(object? value)
         {
             if (value is null)
@@ -94,28 +137,50 @@ internal sealed class ModelSurroundings
                 return base.Hash(value);
             }
 
-            var shape = ValueShape.Of(value);
-            if (isFirst)
+            (Type type, ValueShape shape) = (value.GetType(), ValueShape.Of(value));
+            if (AddsCode)
             {
-                code.Add(value as MethodInfo ?? (MemberInfo)value.GetType());
-                if (shape.Kind == ValueKind.Token)
-                {
-                    AddConstant(value);
-                }
+                surroundings.Code.Add(value as MethodInfo ?? (MemberInfo)type);
+                AddConstant(value);
             }
 
 #pragma warning disable RS0030 // Only names the types.
             if (shape.Generic == typeof(Lazy<>) || shape.Generic == typeof(AsyncLocal<>) || shape.Generic == typeof(ThreadLocal<>))
 #pragma warning restore RS0030
             {
-                return Hash(value.GetType().GetProperty(nameof(Lazy<>.Value))!.GetValue(value));
+                return Hash(type.GetProperty(nameof(Lazy<>.Value))!.GetValue(value));
             }
 
-            bool isData = shape.Kind != ValueKind.Fields || value is IEnumerable || code.IsOwn(value.GetType().Assembly)
-                || (ValueShape.IsOfFramework(value.GetType()) && value is not (CancellationToken or JsonSerializerOptions));
-            return isData ? base.Hash(value) : default;
+            bool isData = shape.Kind != ValueKind.Fields || shape.Fields is [] || value is IEnumerable or Delegate;
+            if (isData || surroundings.Code.IsOwn(type.Assembly))
+            {
+                return base.Hash(value);
+            }
+
+            return value is CancellationToken or JsonSerializerOptions ? default : HashOfLibrary(value, type);
         }
 
-        protected override ValueDigest HashIncomparable(object value) => default;
+        protected override ValueDigest HashIncomparable(object value)
+        {
+            Skipped = ValueShape.Of(_library ?? value).Name;
+            return _library is null ? base.HashIncomparable(value) : default;
+        }
+
+        private ValueDigest HashOfLibrary(object value, Type type)
+        {
+            object? outer = _library;
+            bool isInData = outer is not null && !ValueShape.IsOfFramework(outer.GetType());
+            if (!isInData && !ValueShape.IsOfFramework(type) && !surroundings.IsRead(type))
+            {
+                Skipped = ValueShape.Of(value).Name;
+                return default;
+            }
+
+            // A tuple or a pair only groups the data of its owner.
+            _library = isInData || type.IsValueType ? outer : value;
+            ValueDigest digest = base.Hash(value);
+            _library = outer;
+            return digest;
+        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.States;
 
@@ -17,5 +18,7 @@ internal sealed record ModelVerdict(ViolationClass? Class, string Summary)
     public static string Count(int number, string one, string several) =>
         string.Create(CultureInfo.InvariantCulture, $"{number:N0} {(number == 1 ? one : several)}");
 
-    public string TextFor(string model) => $"{model}: {Summary}" + string.Concat(Story.Select(static line => $"\n    {line}"));
+    // After a name such as PassToken and a colon, the filter for secrets would hide the "no" of "no violation".
+    public string TextFor(string model) =>
+        $"{model}{(Secrets.IsNameOfSecret(model) ? " -" : ":")} {Summary}" + string.Concat(Story.Select(static line => $"\n    {line}"));
 }

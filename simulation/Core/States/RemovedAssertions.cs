@@ -1,48 +1,55 @@
-// Without the symbol DEBUG, the compiler leaves no trace of Debug.Assert in the IL. So the source of the model's methods is read.
+// Without its symbol, a call of Debug.Assert or of another [Conditional] method leaves no trace in the IL. So the source of the model's
+// methods is read.
 
 using System.Diagnostics;
 using System.Reflection;
-using System.Reflection.Metadata;
-using System.Reflection.Metadata.Ecma335;
+using System.Text.RegularExpressions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.States;
 
-/// <summary>Finds the calls of <c>Debug.Assert</c> that a build has removed from the code of a model.</summary>
+/// <summary>Finds the assertions that a build has removed from the code of a model.</summary>
 internal sealed class RemovedAssertions
 {
     private const string Advice = "Use Invariant.Check, or build with -c Debug";
 
-    private readonly Dictionary<string, string[]> _sources = [];
-    private readonly HashSet<int> _located = [];
+    private const BindingFlags Declared =
+        BindingFlags.Instance | BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    private static readonly string[] OfFramework = ["Debug.Assert", "Debug.Fail", "Contract.Assert"];
+
+    private readonly MethodSources _sources = new();
 
     public RemovedAssertions(ModelSurroundings surroundings)
     {
         ModelCode code = surroundings.Code;
         Type[] model = [.. ValueShape.LevelsOf(surroundings.Model.GetType())];
-        foreach (IGrouping<Assembly, MethodBase> methods in code.Methods.GroupBy(static method => method.Module.Assembly))
+        ILookup<Assembly, MethodBase> byAssembly = code.Methods.ToLookup(static method => method.Module.Assembly);
+
+        // A name that the IL still calls is not removed. A plain Assert is that of `using static`.
+        string[] others =
+        [
+            .. byAssembly.SelectMany(static one => ConditionalMethodsOf(one.Key)).Where(method => CanFail(method, model[0]))
+                .Select(static method => method.Name).Append(nameof(Debug.Assert))
+                .Except(code.Methods.Concat(code.LibraryCalls.Select(static call => call.Callee)).Select(static method => method.Name)),
+        ];
+        foreach (IGrouping<Assembly, MethodBase> methods in byAssembly)
         {
-            if (code.LibraryCalls.Exists(call => call.Callee.DeclaringType == typeof(Debug) && call.Caller.Module.Assembly == methods.Key))
+            bool isDebug = code.LibraryCalls.Exists(
+                call => call.Callee.DeclaringType == typeof(Debug) && call.Caller.Module.Assembly == methods.Key);
+            bool hasModel = Array.Exists(model, level => level.Assembly == methods.Key);
+            if (FindCall(methods, isDebug ? others : [.. OfFramework, .. others]) is not (string name, SourceLines.Line line))
             {
-                continue;
+                Obstacle ??= hasModel && !isDebug ? JudgeWithoutSource(methods, model) : null;
             }
-
-            _located.Clear();
-            SourceLines.Line? line = SourceLines.WithSymbols(
-                methods.Key, symbols => methods.Select(method => Find(symbols, method)).FirstOrDefault(static found => found is not null));
-
-            // The assertions of other assemblies are not the model's invariants.
-            if (line is not null && !Array.Exists(model, level => level.Assembly == methods.Key))
+            else if (hasModel)
             {
-                Gaps.Add($"Not covered: Debug.Assert in {methods.Key.GetName().Name}, which this build has removed, as at {line}.");
+                Obstacle ??= $"this build has removed the {name} at {line}, so it checks nothing. {Advice}";
             }
-            else if (line is not null)
+            else
             {
-                Obstacle ??= $"this build has removed the Debug.Assert at {line}, so it checks nothing. {Advice}";
-            }
-            else if (methods.Any(method => IsEmptyCheck(method, model) && !_located.Contains(method.MetadataToken)))
-            {
-                Obstacle ??= $"Check is empty in this build, as it is if it has only Debug.Assert. {Advice}";
+                // The assertions of other assemblies are not the model's invariants.
+                Gaps.Add($"Not covered: {name} in {methods.Key.GetName().Name}, which this build has removed, as at {line}.");
             }
         }
     }
@@ -53,54 +60,58 @@ internal sealed class RemovedAssertions
     /// <summary>Lines for the report of a pass.</summary>
     public List<string> Gaps { get; } = [];
 
-    private static bool IsEmptyCheck(MethodBase method, Type[] model) =>
-        ModelCode.SourceOf(method).Name == nameof(IStateSpace<,>.Check) && model.Contains(method.DeclaringType) && IsEmpty(method);
-
-    private static bool IsEmpty(MethodBase method) => method.GetMethodBody()?.GetILAsByteArray() is [_];
-
-    private static bool IsAssertion(string line) => line.Split("//")[0] is var code
-        && (code.Contains("Debug.Assert(", StringComparison.Ordinal) || code.Contains("Debug.Fail(", StringComparison.Ordinal));
-
-    private static SourceLines.Line? AssertionIn(string file, string[] source, int from, int to) =>
-        from >= 0 && from < to && Array.FindIndex(source, from, to - from, IsAssertion) is >= 0 and var index ? new(file, index + 1) : null;
-
-    private static Predicate<string> Names(string name) => line => line.Contains($" {name}", StringComparison.Ordinal);
-
-    private SourceLines.Line? Find(MetadataReader symbols, MethodBase method)
+    private static IEnumerable<MethodInfo> ConditionalMethodsOf(Assembly assembly)
     {
-        (Type type, string name) = ModelCode.SourceOf(method);
-        SequencePoint[] points = SourceLines.PointsOf(symbols, MetadataTokens.MethodDefinitionHandle(method.MetadataToken));
-        if (points is [])
+        Type?[] types;
+        try
         {
-            // Such a method has lost its whole expression body, and with it its place.
-            return !IsEmpty(method) ? null : symbols.Documents.Select(document => SourceOf(symbols, document)).Select(source =>
-            {
-                int start = Array.FindIndex(source.Lines, Names(type.Name.Split('`')[0]));
-                int member = start < 0 ? -1 : Array.FindIndex(source.Lines, start, Names(name));
-                return AssertionIn(source.File, source.Lines, member, source.Lines.Length);
-            }).FirstOrDefault(static found => found is not null);
+            types = assembly.GetTypes();
+        }
+        catch (ReflectionTypeLoadException partly)
+        {
+            types = partly.Types;
         }
 
-        (string file, string[] lines) = SourceOf(symbols, points[0].Document);
-        (int first, int last) = (points.Min(static one => one.StartLine), points.Max(static one => one.EndLine));
-        if (last > lines.Length)
-        {
-            return null;
-        }
-
-        // A removed statement has no point, so the method may begin before its first one.
-        _located.Add(method.MetadataToken);
-        bool isLambda = method.Name.StartsWith('<');
-        int declaration = Array.FindLastIndex(lines, first - 1, line => Names(name)(line) || (isLambda && Names("=>")(line)));
-        return AssertionIn(file, lines, declaration < 0 ? first - 1 : declaration, last);
+        return types.SelectMany(static type => type?.GetMethods(Declared) ?? [])
+            .Where(static method => MethodCode.IfLoadable(() => method.GetCustomAttributes<ConditionalAttribute>())?.Any() == true);
     }
 
-    private (string File, string[] Lines) SourceOf(MetadataReader symbols, DocumentHandle document)
+    /// <summary>Tells an assertion from a method that only writes a log.</summary>
+    private bool CanFail(MethodInfo conditional, Type model)
     {
-        string file = symbols.GetString(symbols.GetDocument(document).Name);
-#pragma warning disable RS0030 // A search is not simulated.
-        string[] lines = _sources.GetValueOrDefault(file) ?? (_sources[file] = File.Exists(file) ? File.ReadAllLines(file) : []);
-#pragma warning restore RS0030
-        return (file, lines);
+        var code = new ModelCode(model);
+        code.Add(conditional);
+        code.Complete();
+        return code.Calls(static callee => callee.DeclaringType is { } type
+                && (type.IsAssignableTo(typeof(Exception)) || !ValueShape.IsOfFramework(type) || callee.Name == nameof(Debug.Assert)))
+            || FindCall(code.Methods, OfFramework) is not null;
+    }
+
+    private (string Name, SourceLines.Line Line)? FindCall(IEnumerable<MethodBase> methods, string[] names)
+    {
+        var call = new Regex($@"\b({string.Join('|', names.Select(Regex.Escape))})\(", RegexOptions.CultureInvariant);
+        foreach ((SourceLines.Line line, string text) in names is [] ? [] : methods.SelectMany(_sources.LinesOf))
+        {
+            if (call.Match(text.Split("//")[0]) is { Success: true } match)
+            {
+                return (match.Groups[1].Value, line);
+            }
+        }
+
+        return null;
+    }
+
+    /// <summary>Returns an obstacle or notes a gap, if the source of <c>Check</c> is not on this machine.</summary>
+    private string? JudgeWithoutSource(IEnumerable<MethodBase> methods, Type[] model)
+    {
+        MethodBase? check = methods.FirstOrDefault(method => ModelCode.SourceOf(method).Name == nameof(IStateSpace<,>.Check)
+            && model.Contains(method.DeclaringType) && !_sources.LinesOf(method).Any());
+        if (check is not null && MethodSources.IsEmpty(check))
+        {
+            return $"Check is empty in this build, as it is if it has only Debug.Assert. {Advice}";
+        }
+
+        Gaps.AddRange(check is null ? [] : ["Not covered: a Debug.Assert that this build has removed; the source of Check is not here."]);
+        return null;
     }
 }

@@ -18,7 +18,9 @@ internal static class SearchVerdict
             { HasReachedGoal: false } => "IsGoal holds in no state, so the invariants may hold only because nothing is achieved",
             { Ends: > 0, HasEndAfterGoal: false } when !declaresEnds =>
                 "this looks like a deadlock, because the model can stop, and it stops only before its goal",
-            _ => null,
+            _ when surroundings.Code.DescribeCall(HiddenEffects.IsRandom) is { } random =>
+                $"{random}, and the search sees only some of its results. Make each choice a step, or keep a seeded Random in the state",
+            _ => surroundings.Obstacle,
         };
         RemovedAssertions? removed = obstacle is null ? new RemovedAssertions(surroundings) : null;
         obstacle ??= removed!.Obstacle;
@@ -27,10 +29,17 @@ internal static class SearchVerdict
             return new ModelVerdict(ViolationClass.Harness, $"inconclusive after {size}: {obstacle}.");
         }
 
-        string[] assumed = result.HasSkippedOrders
-            ? ["Assumed: no step depends on the order of a set or a dictionary. None did with the other orders that were tried."]
-            : [];
-        return new ModelVerdict(
-            null, string.Join("\n  ", [$"no violation in all {size}.", .. coverage, .. removed!.Gaps, .. surroundings.Gaps, .. assumed]));
+        List<string> lines = [$"no violation in all {size}.", .. coverage, .. removed!.Gaps, .. surroundings.Gaps];
+        if (surroundings.Code.DescribeCall(HiddenEffects.ReadsClockOrId) is { } clock)
+        {
+            lines.Add($"Assumed: no step depends on a clock or a new id, although {clock}. Each step has given the same result twice.");
+        }
+
+        if (result.HasSkippedOrders)
+        {
+            lines.Add("Assumed: no step depends on the order of a set or a dictionary. None did with the other orders that were tried.");
+        }
+
+        return new ModelVerdict(null, string.Join("\n  ", lines));
     }
 }

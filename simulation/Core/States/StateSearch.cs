@@ -15,7 +15,11 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
     private readonly IUserSpace<TState, TStep>? _user = space as IUserSpace<TState, TStep>;
     private readonly SeenStates _seen = new(options.TriesAllOrders);
     private readonly LinkedList<Visit> _open = [];
+
+    /// <summary>By the content of a state, the visit of its last order; null once that has begun.</summary>
+    private readonly Dictionary<ulong, LinkedListNode<Visit>?> _lastOrders = [];
     private Path? _path;
+    private long _entered;
     private int _depth;
     private bool _hasReachedGoal;
     private int _ends;
@@ -89,7 +93,7 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
                 return depth >= options.DepthMax ? SearchEnd.Depth : SearchEnd.States;
             }
 
-            visit.Steps ??= space.Steps(visit.State).GetEnumerator();
+            visit.Steps ??= Begin(visit);
             if (!visit.Steps.MoveNext())
             {
                 visit.Steps.Dispose();
@@ -106,12 +110,12 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
             Novelty novelty = Enter(space.Next(visit.State, _path.Last), visit);
 
             // The same state with another order came first, and has not led here.
-            if (novelty == Novelty.New && visit.IsReordered && !options.TriesAllOrders)
+            if (novelty == Novelty.New && visit.Novelty != Novelty.New && !options.TriesAllOrders)
             {
                 return SearchEnd.OrderMatters;
             }
 
-            if (novelty != Novelty.None && _seen.Visits % StatesPerReport == 0)
+            if (novelty != Novelty.None && ++_entered % StatesPerReport == 0)
             {
                 options.Progress?.Invoke(_seen.Count, _depth);
                 if (IsMemoryShort())
@@ -124,19 +128,47 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
         return SearchEnd.Complete;
     }
 
+    private IEnumerator<TStep> Begin(Visit visit)
+    {
+        if (visit.Novelty == Novelty.ReorderedLate)
+        {
+            _lastOrders[visit.Content] = null;
+        }
+
+        return space.Steps(visit.State).GetEnumerator();
+    }
+
     private Novelty Enter(TState state, Visit? from)
     {
-        Novelty novelty = _seen.Add(_user?.DigestOf(state) ?? ValueDigest.Of(space.Fingerprint(state)));
+        ValueDigest digest = _user?.DigestOf(state) ?? ValueDigest.Of(space.Fingerprint(state));
+        Novelty novelty = _seen.Add(digest);
+        if (novelty == Novelty.ReorderedLate && _lastOrders.TryGetValue(digest.Content, out LinkedListNode<Visit>? earlier))
+        {
+            if (earlier is null)
+            {
+                return Novelty.None;
+            }
+
+            _open.Remove(earlier);
+        }
+
         if (novelty == Novelty.None)
         {
             return novelty;
         }
 
         space.Check(state);
-        bool isAfterGoal = from?.IsAfterGoal == true || (_user is null && _hasReachedGoal) || space.IsGoal(state);
+
+        // Only the ends of a user's model need the goals of each path. For other spaces, one goal is enough.
+        bool isAfterGoal = (_user is null ? _hasReachedGoal : from?.IsAfterGoal == true) || space.IsGoal(state);
         _hasReachedGoal |= isAfterGoal;
-        var visit = new Visit(state, _path, isAfterGoal, novelty == Novelty.Reordered);
-        _ = options.IsDepthFirst ? _open.AddFirst(visit) : _open.AddLast(visit);
+        var visit = new Visit(state, digest.Content, _path, isAfterGoal, novelty);
+        LinkedListNode<Visit> open = options.IsDepthFirst ? _open.AddFirst(visit) : _open.AddLast(visit);
+        if (novelty == Novelty.ReorderedLate)
+        {
+            _lastOrders[digest.Content] = open;
+        }
+
         return novelty;
     }
 
@@ -148,7 +180,7 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
             return false;
         }
 
-        _ends += visit.IsReordered ? 0 : 1;
+        _ends += visit.Novelty == Novelty.New ? 1 : 0;
         _hasEndAfterGoal |= visit.IsAfterGoal;
         if (_shownEnd is null || (_shownEnd.IsAfterGoal && !visit.IsAfterGoal))
         {
@@ -162,12 +194,13 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
     {
         Ends = _ends,
         HasEndAfterGoal = _hasEndAfterGoal,
-        HasSkippedOrders = _seen.HasSkippedOrders,
+        HasSkippedOrders = _lastOrders.Count > 0,
     };
 
     private sealed record Path(Path? Before, TStep Last, int Length);
 
-    private sealed record Visit(TState State, Path? Path, bool IsAfterGoal, bool IsReordered)
+    /// <summary>A state whose steps are still to be tried. It is after a goal if its path has passed through one.</summary>
+    private sealed record Visit(TState State, ulong Content, Path? Path, bool IsAfterGoal, Novelty Novelty)
     {
         public IEnumerator<TStep>? Steps { get; set; }
     }

@@ -25,14 +25,17 @@ internal enum ValueKind
     /// <summary>An object of the framework that never changes, apart from its caches.</summary>
     Setting,
 
-    /// <summary>An object that has only its identity.</summary>
-    Token,
     Fields,
     Sequence,
 
     /// <summary>A set or a dictionary whose order follows from its insertions.</summary>
     Set,
+
+    /// <summary>One whose order follows from hash codes, which differ between processes.</summary>
     HashOrderedSet,
+
+    /// <summary>An array of numbers, whose memory is hashed at once.</summary>
+    Block,
 
     /// <summary>A query or an iterator. It is a sequence until somebody walks through it.</summary>
     LazySequence,
@@ -60,13 +63,19 @@ internal sealed class ValueShape
         Type? collection = LevelsOf(type).FirstOrDefault(static level => level.IsAssignableTo(typeof(IEnumerable))
             && (level.IsArray || IsOfFramework(level) || level.IsDefined(typeof(CompilerGeneratedAttribute))));
         HasItems = collection is not null;
-        Fields = Generic == typeof(ProtocolNode<>) ? [] : FieldsOf(LevelsOf(type).TakeWhile(level => level != collection));
+
+        // A state may refer to these objects of the search: a waiting async method has both contexts.
+        bool isOfSearch = Generic == typeof(ProtocolNode<>) || type == typeof(InlineContext) || type == typeof(ExecutionContext);
+        Fields = isOfSearch ? [] : FieldsOf(LevelsOf(type).TakeWhile(level => level != collection));
         Kind = KindOf(type, collection);
         InnerFields = Kind is ValueKind.Fields or ValueKind.LazySequence
             ? Array.FindAll(FieldsOf(LevelsOf(collection)), field => field.IsInitOnly || !IsView(collection!))
             : [];
         IsMutable = !type.IsValueType && (Array.Exists(Fields, static field => !field.IsInitOnly)
             || (HasItems && type.Namespace != typeof(ImmutableArray).Namespace));
+        HasIdentity = type.IsClass && !type.IsArray && !isOfSearch && (type == typeof(object) || !IsOfFramework(type))
+            && !type.IsDefined(typeof(CompilerGeneratedAttribute))
+            && type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType == typeof(object);
         GroupKey = HasItems ? type.GetInterface(typeof(IGrouping<,>).Name)?.GetProperty(nameof(IGrouping<,>.Key)) : null;
         Comparer = (Generic == typeof(PriorityQueue<,>) ? type : collection)?.GetProperties()
             .FirstOrDefault(static property => property.Name is "Comparer" or "KeyComparer");
@@ -92,6 +101,9 @@ internal sealed class ValueShape
     public FieldInfo[] InnerFields { get; }
 
     public bool IsMutable { get; }
+
+    /// <summary>Whether it is a user's class without an equality, so that a step can tell two objects with equal fields apart.</summary>
+    public bool HasIdentity { get; }
 
     public PropertyInfo? GroupKey { get; }
 
@@ -131,24 +143,21 @@ internal sealed class ValueShape
     {
         bool Is(params Type[] others) => Array.Exists(others, type.IsAssignableTo);
 #pragma warning disable RS0030 // Only names the types.
-        bool isElsewhere = Is(typeof(nint), typeof(nuint), typeof(Pointer), typeof(Thread), typeof(Timer)) || LevelsOf(type).Any(
-            static level => IsInstance(level, typeof(AsyncLocal<>), typeof(ThreadLocal<>), typeof(ConditionalWeakTable<,>)));
+        bool isElsewhere = Is(typeof(nint), typeof(nuint), typeof(Pointer), typeof(Thread), typeof(Timer), typeof(ExecutionContext))
+            || type == Random.Shared.GetType() || LevelsOf(type).Any(
+                static level => IsInstance(level, typeof(AsyncLocal<>), typeof(ThreadLocal<>), typeof(ConditionalWeakTable<,>)));
 #pragma warning restore RS0030
         if (isElsewhere || type.IsDefined(typeof(InlineArrayAttribute)) || type.IsDefined(typeof(UnsafeValueTypeAttribute)))
         {
             return ValueKind.Incomparable;
         }
 
-        bool isToken = type.IsClass && (type == typeof(object) || !IsOfFramework(type)) && FieldsOf(LevelsOf(type)) is []
-            && !type.IsDefined(typeof(CompilerGeneratedAttribute))
-            && type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType == typeof(object);
         bool isScalar = Is(typeof(string), typeof(StringBuilder), typeof(Enum)) || (IsOfFramework(type) && Is(typeof(IFormattable)));
         return Type.GetTypeCode(type) is >= TypeCode.Boolean and <= TypeCode.UInt32 ? ValueKind.Small
             : isScalar ? ValueKind.Scalar
             : IsOfFramework(type) && Is(typeof(MemberInfo), typeof(StringComparer), typeof(Regex), typeof(Encoding), typeof(CultureInfo))
                 ? ValueKind.Setting
-            : collection is not null ? KindOfCollection(collection)
-            : isToken ? ValueKind.Token : ValueKind.Fields;
+            : collection is not null ? KindOfCollection(collection) : ValueKind.Fields;
     }
 
     private static ValueKind KindOfCollection(Type type)
@@ -158,20 +167,22 @@ internal sealed class ValueShape
             return ValueKind.LazySequence;
         }
 
-        if (type.IsArray || !IsOfFramework(type) || IsInstance(type, typeof(ArraySegment<>)))
+        if (type.IsArray || !IsOfFramework(type))
         {
-            return ValueKind.Sequence;
+            bool hasNumbers = Type.GetTypeCode(type.GetElementType()) is >= TypeCode.Boolean and <= TypeCode.Double;
+            return hasNumbers && !type.GetElementType()!.IsEnum ? ValueKind.Block : ValueKind.Sequence;
         }
 
-        // Any other has more than its items, such as the values of a NameValueCollection, or the attributes of an XML element.
+        // Any other has more than its items, such as the values of a NameValueCollection, or the offset of an ArraySegment.
         bool isPlain = type.Namespace is "System.Collections" or "System.Collections.Generic" or "System.Collections.Immutable"
             or "System.Collections.Concurrent" or "System.Collections.Frozen";
-        bool isHashOrdered = type == typeof(Hashtable) || type.Namespace == typeof(FrozenSet).Namespace
+        bool isHashOrdered = type == typeof(Hashtable)
             || IsInstance(type, typeof(ImmutableHashSet<>), typeof(ImmutableDictionary<,>), typeof(ConcurrentDictionary<,>));
+        bool isSet = type.Namespace == typeof(FrozenSet).Namespace
+            || IsInstance(type, typeof(HashSet<>), typeof(Dictionary<,>), typeof(ConcurrentBag<>));
         return !isPlain || IsView(type) || type.IsAssignableTo(typeof(IDisposable)) ? ValueKind.Fields
             : isHashOrdered ? ValueKind.HashOrderedSet
-            : IsInstance(type, typeof(HashSet<>), typeof(Dictionary<,>), typeof(ConcurrentBag<>)) ? ValueKind.Set
-            : ValueKind.Sequence;
+            : isSet ? ValueKind.Set : ValueKind.Sequence;
     }
 
     /// <summary>A view shows the collection in its read-only field. Its other fields are caches.</summary>

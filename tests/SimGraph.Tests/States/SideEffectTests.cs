@@ -1,14 +1,20 @@
 using System.Diagnostics;
+using System.Net.Sockets;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Microsoft.Extensions.Primitives;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.States;
 using Xunit;
+using Xunit.Runner.Common;
 
 namespace SimGraph.Tests.States;
 
 /// <summary>What a step does besides returning a state never gets lost.</summary>
-public sealed class SideEffectTests
+public sealed partial class SideEffectTests
 {
     [Fact]
     public void A_change_outside_the_state_is_no_verdict()
@@ -20,15 +26,44 @@ public sealed class SideEffectTests
         AssertRefused("the field Lazy of Outside", static sold => Outside.Lazy.Value.Add(sold));
         AssertRefused("the field Saved of Outside", static sold => Outside.Store.Save(sold));
         AssertRefused("the field Sold of", static sold => OfThisFile.Sold = sold);
+        AssertRefused("the field Large of Outside", static sold => Outside.Large[0] = (byte)sold);
+        AssertRefused("the field Saved of Outside", SaveIn<StaticStore>);
+        AssertRefused("the field Library of Outside", static sold => Outside.Library.Seed = (Outside.Library.Seed ?? 0) + sold);
         AssertRefused("Environment.SetEnvironmentVariable", static sold => Environment.SetEnvironmentVariable("SOLD", $"{sold}"));
         AssertRefused("File.WriteAllText", static sold => File.WriteAllText("sold", $"{sold}"));
+    }
+
+    [Fact]
+    public void What_cannot_be_watched_is_no_pass()
+    {
+        AssertInconclusive("Attached of Outside cannot be noticed", static sold => Outside.Attached.AddOrUpdate(Outside.Disk, sold));
+        AssertInconclusive("the field Dice of Outside cannot be noticed", static _ => Outside.Dice.Next());
+        AssertInconclusive("can call new Random", static _ => new Random().Next()); // Unseeded: the number is not used.
+    }
+
+    [Fact]
+    public void A_pass_names_the_clock_and_the_services_that_it_has_not_watched()
+    {
+        ITestOutputHelper output = TestContext.Current.TestOutputHelper!;
+        ModelVerdict verdict = Search(sold => output.WriteLine($"{Stopwatch.GetTimestamp()}: {sold}"));
+
+        Assert.Null(verdict.Class);
+        Assert.Matches("(?s)Not covered: changes inside the TestOutputHelper.*no step depends on a clock", verdict.Summary);
+    }
+
+    [Fact]
+    public void Code_that_cannot_start_work_is_not_refused()
+    {
+        Assert.Null(Search(static sold => _ = new SocketException(sold)).Class);
+        Assert.Null(Search(static _ => new Poller().Dispose()).Class);
     }
 
     [Fact]
     public void Constants_and_the_caches_of_libraries_are_no_change() => Assert.Null(Search(static sold =>
     {
         Assert.Equivalent(new { Sold = sold }, new { Sold = Outside.Table.Value.First(number => number == sold) });
-        Assert.Matches(Outside.Digits, $"{sold}");
+        Assert.Matches(Outside.Digits, JsonSerializer.Serialize(sold, GeneratedJson.Default.Int32));
+        Log(sold);
     }).Class);
 
     [Fact]
@@ -58,6 +93,14 @@ public sealed class SideEffectTests
         AssertRefused("Task.Run", static sold => _ = Task.Run(() => SellAsync(sold)));
         AssertRefused("Thread.Start", static sold => new Thread(() => _ = SellAsync(sold)).Start());
         AssertRefused("SideEffectTests.SellLaterAsync can call Task.Yield", static sold => _ = SellLaterAsync(sold));
+        AssertRefused("new CancellationTokenSource", static sold => new CancellationTokenSource(sold).Dispose());
+        AssertRefused("TimeProvider.CreateTimer", static _ => TimeProvider.System.CreateTimer(delegate { }, null, default, default));
+        AssertRefused("move work to the thread pool", static sold =>
+        {
+            var paid = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            paid.Task.ConfigureAwait(false).GetAwaiter().OnCompleted(() => _ = SellAsync(sold));
+            paid.SetResult();
+        });
     }
 
     [Fact]
@@ -68,16 +111,23 @@ public sealed class SideEffectTests
             Search(static sold => Debug.Assert(sold <= 2, "two at most")),
             Search(RequireAtMostTwo),
             Search(new DebugOffice()),
+            Search(new CheckedOffice()),
         ];
 #if DEBUG
         Assert.All(verdicts, static verdict => Assert.Equal(ViolationClass.Safety, verdict.Class));
 #else
-        Assert.All(verdicts, static verdict => Assert.Contains("removed the Debug.Assert at SideEffectTests.cs", verdict.Summary));
+        Assert.All(verdicts, static verdict => Assert.Matches("removed the (Debug.Assert|CheckSales) at SideEffect", verdict.Summary));
         Assert.All(verdicts, static verdict => Assert.Equal(ViolationClass.Harness, verdict.Class));
 #endif
     }
 
     private static void RequireAtMostTwo(int sold) => Debug.Assert(sold <= 2, "two at most");
+
+    [Conditional("DEBUG")]
+    private static void Log(int sold) => Debug.WriteLine(sold);
+
+    private static void SaveIn<T>(int sold)
+        where T : IStaticStore => T.SaveStatically(sold);
 
     private static async Task SellAsync(int sold, Task? payment = null)
     {
@@ -96,6 +146,13 @@ public sealed class SideEffectTests
         ModelVerdict verdict = Search(onSale);
         Assert.Contains(reason, verdict.Summary);
         Assert.Equal(ViolationClass.Nondeterminism, verdict.Class);
+    }
+
+    private static void AssertInconclusive(string reason, Action<int> onSale)
+    {
+        ModelVerdict verdict = Search(onSale);
+        Assert.Contains(reason, verdict.Summary);
+        Assert.Equal(ViolationClass.Harness, verdict.Class);
     }
 
     private static void AssertViolated(Action<int> onSale) =>
@@ -141,13 +198,49 @@ public sealed class SideEffectTests
         }
     }
 
+    private sealed class CheckedOffice() : Office(static _ => { })
+    {
+        public override void Check(IReadOnlyList<int> nodes)
+        {
+            CheckSales(nodes[0]);
+            Invariant.Check(nodes[0] >= 0, "no refund");
+        }
+
+        [Conditional("DEBUG")]
+        private static void CheckSales(int sold) => Invariant.Check(sold <= 2, "two at most");
+    }
+
+    /// <summary>Only a library that the model does not call would start its timer.</summary>
+    private sealed class Poller : IChangeToken, IDisposable
+    {
+        private Timer? _timer;
+
+        public bool HasChanged => false;
+
+        public bool ActiveChangeCallbacks => true;
+
+        public IDisposable RegisterChangeCallback(Action<object?> callback, object? state) => _timer = new(callback.Invoke, state, 1, 1);
+
+        public void Dispose() => _timer?.Dispose();
+    }
+
+    [JsonSerializable(typeof(int))]
+    private sealed partial class GeneratedJson : JsonSerializerContext;
+
+    private interface IStaticStore
+    {
+        static abstract void SaveStatically(int sold);
+    }
+
     private interface IStore
     {
         void Save(int sold);
     }
 
-    private sealed class StaticStore : IStore
+    private sealed class StaticStore : IStore, IStaticStore
     {
+        public static void SaveStatically(int sold) => Outside.Saved += sold;
+
         void IStore.Save(int sold) => Outside.Saved = sold;
     }
 
@@ -159,6 +252,10 @@ public sealed class SideEffectTests
     private static class Outside
     {
         public static readonly int[] Disk = [0];
+        public static readonly byte[] Large = new byte[4 << 20];
+        public static readonly TestAssemblyConfiguration Library = new();
+        public static readonly ConditionalWeakTable<object, object> Attached = [];
+        public static readonly Random Dice = Random.Shared; // Unseeded: its numbers are not used.
         public static readonly AsyncLocal<int> Local = new();
         public static readonly Lazy<List<int>> Lazy = new(static () => []);
         public static readonly Lazy<int[]> Table = new(static () => [1, 2, 3]);

@@ -1,6 +1,9 @@
+using System.Diagnostics;
 using SimGraph.Runtime;
+using SimGraph.Simulation;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.States;
+using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 
 namespace SimGraph.Tests.States;
@@ -32,6 +35,14 @@ public sealed class StateSpaceTests
     }
 
     [Fact]
+    public void A_step_that_changes_nothing_hides_no_deadlock() =>
+        Assert.StartsWith("deadlock after 1 step", Search(new Waiting()).Summary);
+
+    [Fact]
+    public void Valid_ends_that_the_interface_does_not_reach_are_refused() =>
+        Assert.Contains("IsValidEnd is never called", Assert.Throws<UsageException>(static () => Search(new UnlistedLocks())).Message);
+
+    [Fact]
     public void A_message_that_comes_too_early_is_a_deadlock_unless_a_timer_repeats_it()
     {
         Assert.StartsWith("deadlock after 2 steps", Search(new Handshake(repeats: false) { Crashes = 0 }).Summary);
@@ -49,6 +60,28 @@ public sealed class StateSpaceTests
     [Fact]
     public void A_step_that_depends_on_the_order_of_a_set_gets_every_order() =>
         Assert.StartsWith("violation after 5 steps", Search(new Election(4, forbidden: "3210")).Summary);
+
+    [Fact]
+    public void A_large_search_notices_a_step_that_takes_the_first_item_of_a_set()
+    {
+        var election = new Election(9, forbidden: "8") { Recorded = 1 };
+        Assert.StartsWith("violation after 10 steps", Search(election).Summary);
+    }
+
+    [Fact]
+    public void A_step_that_reads_a_clock_is_noticed_outside_the_sample() =>
+        Assert.Contains("two results", Search(new LateStamp()).Summary);
+
+    [Fact]
+    public void A_state_may_hold_a_waiting_async_method()
+    {
+        new AsyncLocal<int>().Value = 1;
+        Assert.Null(Search(new Awaiting()).Class);
+    }
+
+    [Fact]
+    public void The_filter_for_secrets_keeps_the_verdict_of_a_model_that_is_named_like_one() =>
+        Assert.Contains("no violation", SafeText.Of(Search(new Election(2)).TextFor("PassToken")));
 
     [Fact]
     public void A_state_that_is_changed_outside_the_sample_is_noticed() =>
@@ -79,6 +112,82 @@ public sealed class StateSpaceTests
     private sealed class DeclaredLocks((int, int) end) : OppositeLocks, IStateSpace<(int A, int B), char>
     {
         public bool IsValidEnd((int A, int B) state) => state == end;
+    }
+
+    private sealed class UnlistedLocks : OppositeLocks
+    {
+        private readonly (int, int) _end = (0, 0);
+
+        public bool IsValidEnd((int A, int B) state) => state == _end;
+    }
+
+    /// <summary>After its first step, a thread waits for ever.</summary>
+    private sealed class Waiting : IStateSpace<bool, int>
+    {
+        public bool Initial() => false;
+
+        public IEnumerable<int> Steps(bool state) => [0];
+
+        public bool Next(bool state, int step) => true;
+
+        public void Check(bool state)
+        {
+        }
+
+        public bool IsGoal(bool state) => true;
+
+        public bool IsValidEnd(bool state) => false;
+    }
+
+    private sealed class LateStamp : IStateSpace<long, int>
+    {
+        private const long Last = 5000;
+
+        public long Initial() => 0;
+
+        public IEnumerable<int> Steps(long state) => state >= 0 ? [1] : [];
+
+        public long Next(long state, int step) => state == Last ? -NextTimestamp() : state + step;
+
+        public void Check(long state) => Assert.True(state <= Last);
+
+        public bool IsGoal(long state) => state < 0;
+
+        private static long NextTimestamp()
+        {
+            long first = Stopwatch.GetTimestamp();
+            SpinWait.SpinUntil(() => Stopwatch.GetTimestamp() != first);
+            return first;
+        }
+    }
+
+    /// <summary>A node waits for its message in an async method.</summary>
+    private sealed class Awaiting : Protocol<(TaskCompletionSource Arrived, Task Done), int>
+    {
+        public override int Nodes => 1;
+
+        public override (TaskCompletionSource Arrived, Task Done) OnStart(ProtocolNode<int> node)
+        {
+            var arrived = new TaskCompletionSource();
+            node.Send(0, 1);
+            return (arrived, WaitAsync(arrived));
+        }
+
+        public override (TaskCompletionSource Arrived, Task Done) OnMessage(
+            ProtocolNode<int> node, (TaskCompletionSource Arrived, Task Done) state, int from, int message)
+        {
+            state.Arrived.TrySetResult();
+            return state;
+        }
+
+        public override (TaskCompletionSource Arrived, Task Done) OnRestart(
+            ProtocolNode<int> node, (TaskCompletionSource Arrived, Task Done) state) => state;
+
+        public override void Check(IReadOnlyList<(TaskCompletionSource Arrived, Task Done)> nodes) => Assert.False(nodes[0].Done.IsFaulted);
+
+        public override bool IsGoal(IReadOnlyList<(TaskCompletionSource Arrived, Task Done)> nodes) => nodes[0].Done.IsCompleted;
+
+        private static async Task WaitAsync(TaskCompletionSource arrived) => await arrived.Task;
     }
 
     /// <summary>A node ignores the second message until it has the first.</summary>
@@ -117,13 +226,16 @@ public sealed class StateSpaceTests
     /// <summary>The votes arrive in any order, and a last step closes the election. With a forbidden order, it records theirs.</summary>
     private sealed class Election(int voters, string? forbidden = null) : IStateSpace<(HashSet<int> Votes, string? Result), int>
     {
+        /// <summary>How many votes the result names.</summary>
+        public int Recorded { get; init; } = int.MaxValue;
+
         public (HashSet<int> Votes, string? Result) Initial() => ([], null);
 
         public IEnumerable<int> Steps((HashSet<int> Votes, string? Result) state) => state.Result is not null ? []
             : state.Votes.Count == voters ? [-1] : Enumerable.Range(0, voters).Except(state.Votes);
 
         public (HashSet<int> Votes, string? Result) Next((HashSet<int> Votes, string? Result) state, int step) =>
-            step >= 0 ? ([.. state.Votes, step], null) : ([], forbidden is null ? "closed" : string.Concat(state.Votes));
+            step >= 0 ? ([.. state.Votes, step], null) : ([], forbidden is null ? "closed" : string.Concat(state.Votes.Take(Recorded)));
 
         public void Check((HashSet<int> Votes, string? Result) state) => Assert.NotEqual(forbidden ?? "none", state.Result);
 

@@ -30,13 +30,26 @@ public sealed class ValueTests
             .. from sequence in (IEnumerable<int>[])[Numbers(4), Numbers(5).Select(static one => one / 9), new List<int> { 7, 7, 7 }]
                from steps in Enumerable.Range(1, 3)
                select Advanced(sequence, steps),
-            Advanced(Numbers(4), 0),
+            Advanced(Numbers(4), 0), new ArraySegment<byte>(new byte[2], 0, 1), new ArraySegment<byte>(new byte[2], 1, 1),
+            new Memory<byte>(new byte[2], 0, 1), new Memory<byte>(new byte[2], 1, 1), new byte[2], new short[1], new byte[1],
         ];
 
         ulong[] hashes = Array.ConvertAll(Values(), static value => ValueHasher.Of(value).Content);
         Assert.Distinct(hashes);
         Assert.Equal(hashes, Values().Select(static value => ValueHasher.Of(value).Content));
     }
+
+    [Fact]
+    public void Objects_without_an_equality_are_told_apart_by_what_they_share()
+    {
+        var head = new Loop(1);
+
+        Assert.NotEqual(ValueHasher.Of((head, head)), ValueHasher.Of((head, new Loop(1))));
+        Assert.Equal(ValueHasher.Of((head, new Loop(1))), ValueHasher.Of((new Loop(1), head)));
+    }
+
+    [Fact]
+    public void A_frozen_set_keeps_the_text_of_earlier_scripts() => Assert.Equal("[2, 10]", ValueText.Of(FrozenSet.Create(2, 10)));
 
     [Fact]
     public void Sets_and_dictionaries_are_equal_in_any_order()
