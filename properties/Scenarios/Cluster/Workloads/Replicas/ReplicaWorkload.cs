@@ -24,7 +24,7 @@ internal sealed class ReplicaWorkload : Workload
 {
     private const string StrangerName = "newer";
     private const string ForeignerName = "foreign";
-    private const string NoConvergence = "fanout.no-convergence";
+    private const string NoConvergence = ReplicaStall.Check;
     private const string GoneName = "gone";
     private const int CentrePort = 9190;
     private const int ClosedPort = 9191;
@@ -170,7 +170,8 @@ internal sealed class ReplicaWorkload : Workload
         {
             int before = follower.StatesInstalled;
             bool Repeats() => follower.StatesInstalled - before > StatesMax;
-            await waitWhile(() => follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats() ? null
+            var stall = new ReplicaStall(World, follower);
+            await waitWhile(() => follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats() || stall.Fails() ? null
                 : $"{follower.Machine.Name} does not catch up while the writers continue");
             if (Repeats())
             {
