@@ -73,7 +73,8 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
 
     /// <summary>Whether a machine has failed the check. Without <see cref="Machine"/>, the first clause of the message decides.</summary>
     internal bool IsOf(string machine) => Machine is not null ? Machine == machine
-        : Message.Split(["; ", "\n"], 2, StringSplitOptions.None)[0].Split(' ', ',', ':', '(', ')', '\'').Contains(machine);
+        : Message.Split(["; ", "\n"], 2, StringSplitOptions.None)[0].Split([.. " ,:()[]'\"`/"])
+            .Any(word => word.TrimEnd('.', '!', '?') == machine);
 
     internal Violation WithSubject(string subject) => this with { Sections = [new(SectionKind.Subject, subject), .. Sections] };
 

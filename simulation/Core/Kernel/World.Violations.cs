@@ -128,17 +128,17 @@ public sealed partial class World
     private static ViolationSection WithLineFeeds(ViolationSection section) =>
         OperatingSystem.IsWindows() ? section with { Text = section.Text.Replace("\r\n", "\n", StringComparison.Ordinal) } : section;
 
-    /// <summary>Adds where the named machines wait, and for a hang their state. If the violation names none, all count.</summary>
+    /// <summary>Adds where tasks wait, and for a hang the state of the named machines. If the violation names none, all count.</summary>
     private Violation WithWaits(Violation violation)
     {
         string[] state = violation.Class == ViolationClass.Liveness ? [.. DescribeState?.Invoke() ?? []] : [];
         string[] own = Array.FindAll(state, line => line.Split(':')[0].Split(' ').Any(violation.IsOf));
         Machine[] named = [.. _machines.Where(machine => violation.IsOf(machine.Name))];
         bool showsWaits = Trace.IsRecording && !Options.HostsPrograms && TrackingGap.Reason is null;
-        IEnumerable<Machine> waiting = !showsWaits ? [] : named is [] ? _machines : named;
+        IEnumerable<Incarnation> processes = _machines.Select(static machine => machine.Process).OfType<Incarnation>();
         return violation.With(SectionKind.State, own is [] ? state : own) with
         {
-            Waits = [.. WaitChains.Of(waiting.Select(static machine => machine.Process).OfType<Incarnation>())],
+            Waits = showsWaits ? [.. WaitChains.Of(processes, machine => named is [] || named.Contains(machine))] : [],
         };
     }
 

@@ -34,6 +34,9 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     /// <summary>Ends shrinking early. The smallest run so far is still shown.</summary>
     public CancellationToken StopShrinking { get; init; }
 
+    /// <summary>Ends the variants of the result, which <see cref="StopShrinking"/> also does.</summary>
+    public CancellationToken StopVariants { get; init; }
+
     /// <summary>Aborts the run that collects the events.</summary>
     public CancellationToken Abort { get; init; }
 
@@ -124,9 +127,12 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     }
 
     /// <summary>Writes the page of a failure. If failures are shrunk, it also shows the most similar passing run.</summary>
-    public ShownFailure WithPage(ShownFailure shown, FoundFailure found) =>
-        shown.WithVariants(request => Repeat(found, request), found.Path is not null && ShrinkTime > TimeSpan.Zero, StopShrinking)
+    public ShownFailure WithPage(ShownFailure shown, FoundFailure found)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(StopShrinking, StopVariants);
+        return shown.WithVariants(request => Repeat(found, request), found.Path is not null && ShrinkTime > TimeSpan.Zero, stop.Token)
             .WithPage(found.Path);
+    }
 
     /// <summary>Shows a failed run whose events have been collected.</summary>
     /// <param name="capture">Its events.</param>

@@ -36,6 +36,9 @@ internal sealed class RecordedRun(string title, IReadOnlyList<TraceRecord> event
 
     public FaultNeed Need { get; set => (field, _selected) = (value, null); }
 
+    /// <summary>The steps of the faults that a variant has omitted, all at once, and has still failed in the same way.</summary>
+    public IReadOnlySet<long> NeedlessFaults { get; set => (field, _selected) = (value, null); } = new HashSet<long>();
+
     /// <summary>The conflicting operations, if the violation is a history that is not linearizable; otherwise null.</summary>
     public HistoryConflict? Conflict { get; init; } = violation?.Conflict;
 

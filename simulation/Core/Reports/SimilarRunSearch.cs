@@ -26,6 +26,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     private const int VariantsWithFewerFaultsMin = 12;
     private const int StepsFactor = 3;
     private const long StepsMin = 100_000;
+    private const long ExtraSteps = 1_000_000;
     private const int ReseededRunsMax = 20;
     private const int SeedsPerStep = 2;
 
@@ -42,8 +43,9 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     /// <summary>The last event that can have caused the failure.</summary>
     private TraceRecord Last => failing.Conflict is { Event: > 0 } conflict ? failing.Events[(int)conflict.Event - 1] : failing.Events[^1];
 
-    /// <summary>All variants share the steps that one may take.</summary>
-    private long StepsLeft => SameFailure.StepsOfVariant(failing.Events[^1].Step) - _results.Values.Sum(static one => one?.Steps ?? 0);
+    /// <summary>All variants share the steps that one may take, and a few more.</summary>
+    private long StepsLeft =>
+        SameFailure.StepsOfVariant(failing.Events[^1].Step) + ExtraSteps - _results.Values.Sum(static one => one?.Steps ?? 0);
 
     /// <summary>Repeats the run without faults. A scenario that injects faults itself keeps them, and then nothing is known.</summary>
     public FaultNeed FindNeed()
@@ -67,10 +69,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
     /// <summary>Returns null if no variant passes within the limits.</summary>
     public SimilarRun? Find() => WithFewerFaults(failing.Need == FaultNeed.NotNeeded ? [] : Faults())
-        ?? (LatestReseeded() is { } reseeded ? Record(reseeded, DescribeReseeded) : null);
-
-    private static string DescribeReseeded(TraceRecord first) => "in a rerun with other random values, delays and order of tasks"
-        + (TimeOf(first) == StoryText.Seconds(TimeSpan.Zero) ? string.Empty : $" after {TimeOf(first)}");
+        ?? (LatestReseeded() is { } reseeded ? Record(reseeded, DescribeReseeded(reseeded)) : null);
 
     private static string TimeOf(TraceRecord happened) => StoryText.Seconds(happened.At);
 
@@ -87,6 +86,13 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     private static IEnumerable<string> WordingOf(Violation violation) => violation.Sections
         .Where(static section => section.Kind is SectionKind.Statement or SectionKind.Evidence)
         .Select(static section => StoryText.ShapeOf(StoryText.FirstLine(section.Text)));
+
+    private string DescribeReseeded(RunVariation variation)
+    {
+        TimeSpan at = failing.Events.LastOrDefault(happened => happened.Step <= variation.Step)?.At ?? TimeSpan.Zero;
+        return "in a rerun with other random values, delays and order of tasks"
+            + (StoryText.Seconds(at) == StoryText.Seconds(TimeSpan.Zero) ? string.Empty : $" after {StoryText.Seconds(at)}");
+    }
 
     /// <summary>Returns one event for each step with a fault: its effect, if it has one, and not its announcement.</summary>
     private TraceRecord[] Faults() =>
@@ -110,10 +116,11 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         };
         search.FindDeciding(Enumerable.Range(0, faults.Length).Reverse()
             .OrderBy(index => faults[index].Step == told ? 0 : IsMinor(faults[index]) ? 2 : 1).FirstOrDefault());
+        failing.NeedlessFaults = faults.Except(search.Kept is [] ? faults : search.Kept).Select(static fault => fault.Step).ToHashSet();
 
         // The trial without any fault also omits those that have no event, so the omission of a single one can still fail.
         if (search.Deciding is { } deciding
-            && Record(Omitting(deciding, omitsLater: false), _ => Without(faults[deciding]), faults[deciding].Number) is { } without)
+            && Record(Omitting(deciding, omitsLater: false), Without(faults[deciding]), faults[deciding].Number) is { } without)
         {
             return without with { IsDeciding = true };
         }
@@ -125,9 +132,9 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
         // A minor fault only marks the time, and its name would suggest that it matters.
         TraceRecord first = faults[count];
-        return count == 0 ? Record(WithoutFaults, static _ => "without faults")
-            : IsMinor(first) ? Record(Omitting(count, omitsLater: true), _ => $"without any faults from {TimeOf(first)} on")
-            : Record(Omitting(count, omitsLater: true), _ => $"{Without(first)} and all later faults", first.Number);
+        return count == 0 ? Record(WithoutFaults, "without faults")
+            : IsMinor(first) ? Record(Omitting(count, omitsLater: true), $"without any faults from {TimeOf(first)} on")
+            : Record(Omitting(count, omitsLater: true), $"{Without(first)} and all later faults", first.Number);
 
         static string Without(TraceRecord fault) => $"without {NameOf(fault)} at {TimeOf(fault)}";
     }
@@ -197,7 +204,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         return ParallelRunner.Run([variant], jobs: 1, isLimited ? RunTimeMax : TimeSpan.MaxValue, static (_, _) => null)[0];
     }
 
-    private SimilarRun? Record(RunVariation variation, Func<TraceRecord, string> describe, long omittedFault = 0)
+    private SimilarRun? Record(RunVariation variation, string difference, long omittedFault = 0)
     {
         List<TraceRecord> events = [];
         if (Judge(Run(variation, events.Add)) != TrialResult.Passes || events.Count == 0)
@@ -206,8 +213,6 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         }
 
         (long inFailing, long inPassing) = RunParting.Of(failing.Events, events);
-        TraceRecord[] first = [failing.Events[(int)inFailing - 1], events[(int)inPassing - 1]];
-        string difference = describe(first.MinBy(static happened => happened.At)!);
         var passing = new RecordedRun($"{failing.Title}, {difference}", events, violation: null) { Protocols = failing.Protocols };
         return new SimilarRun(passing, difference, inFailing, inPassing) { OmittedFault = omittedFault };
     }

@@ -18,6 +18,8 @@ namespace SimGraph.Soak.Commands;
 internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Terminal terminal)
 {
     private const string IsTestAlready = "this run is a test already; `simgraph test` checks its repair";
+    private const int SecondsOfReportMin = 3;
+    private const int SecondsMax = 86_400;
 
     public bool IsVerbose { get; init; }
 
@@ -104,11 +106,13 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
     {
         IPlannedScenario scenario = target.Scenario;
         using var progress = new SearchProgress(terminal);
+        using var timeLimit = new CancellationTokenSource();
         var analysis = new FailureAnalysis(scenario, target.Profile, path => RunCommands.OfTool(ReproduceCommand.For(path, scenario)))
         {
             ShrinkTime = options.Time,
             Jobs = options.Jobs,
             StopShrinking = terminal.Interrupted,
+            StopVariants = timeLimit.Token,
             Progress = (outcome, candidates, accepted) => progress.Show(
                 $"{Quantity.Count(candidates)} tried, {Quantity.Count(accepted)} kept; it fails after "
                     + $"{Quantity.Count(outcome.Result.Steps)} steps"),
@@ -116,6 +120,10 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         ShrinkReport report = analysis.Shrink(target.Case, includesReport: true) ?? throw (terminal.Interrupted.IsCancellationRequested
             ? new OperationCanceledException(terminal.Interrupted)
             : new UsageException("that run does not fail in this build; nothing to shrink"));
+
+        // A hosted search has extra time to start its process, which may leave none.
+        double secondsLeft = Math.Clamp((options.Time - report.Elapsed).TotalSeconds, SecondsOfReportMin, SecondsMax);
+        timeLimit.CancelAfter(TimeSpan.FromSeconds(secondsLeft));
         string subject = TestResults.Of(report.Last.Result) is { Test: { } failing } ? FindingFiles.NameOf(failing) : scenario.Name;
         string name = RunFileName.Of(subject, report.Last.Result.Violation!);
         return (report, analysis.Record(report.Smallest, Path.Combine(folder, $"{name}-shrunk")));

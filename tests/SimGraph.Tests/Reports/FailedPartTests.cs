@@ -30,17 +30,23 @@ public sealed partial class FailedPartTests
         Assert.Contains(log, static line => line.Contains("information: Writer: Failed and corrupt", StringComparison.Ordinal));
     }
 
-    [Fact]
-    public void A_hang_shows_only_the_named_machine_with_its_state_and_its_chain_of_waits()
+    [Theory]
+    [InlineData("indexer lacks a document")]
+    [InlineData("a document is missing in `indexer`.")]
+    public void A_hang_shows_only_the_named_machine_with_its_state_and_its_chain_of_waits(string message)
     {
-        string report = Show("indexer lacks a document").ToReport().ToString();
+        string report = Show(message).ToReport().ToString();
 
         Assert.Contains("indexer: idle", report, StringComparison.Ordinal);
         Assert.DoesNotContain("writer-", report, StringComparison.Ordinal);
         Assert.Matches(
-            @"indexer main, since 0.00\d s: FailedPartTests.IndexAsync \(FailedPartTests.cs:\d+\) → FailedPartTests.GiveUpAsync \(.*:\d+\)",
+            @"indexer main, since 0.0\d\d s: FailedPartTests.IndexAsync \(FailedPartTests.cs:\d+\) → FailedPartTests.GiveUpAsync \(.*:\d+\)",
             report);
     }
+
+    [Fact]
+    public void A_stuck_task_is_shown_although_the_message_names_only_who_waits_for_it() =>
+        Assert.Contains("indexer main, since", Show("writer-a gets no answer").ToReport().ToString(), StringComparison.Ordinal);
 
     [Fact]
     public void A_fault_is_not_deciding_if_the_run_fails_without_it() =>
@@ -74,6 +80,11 @@ public sealed partial class FailedPartTests
 
     private static async Task IndexAsync(IPlatform platform, CancellationToken stop)
     {
+        for (int document = 0; document < 5; document++)
+        {
+            await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(1), stop);
+        }
+
         GivesUp(platform.Logging.CreateLogger("Indexer"));
         await GiveUpAsync(platform, stop);
     }

@@ -13,6 +13,9 @@ public sealed record CauseNeed(string Without, bool FailsAtOnce, int Failing, in
     /// <summary>The fault that the element stands for; null for an option or an operation.</summary>
     internal OccurredFault? Fault { get; init; }
 
+    /// <summary>Whether the fault is needed only among the fewest faults: with all others, the run fails without it too.</summary>
+    internal bool HasSubstitute { get; init; }
+
     /// <summary>An option with its value, or an item of a list, as a noun phrase.</summary>
     internal string Subject { get; init; } = Without;
 }

@@ -38,6 +38,7 @@ public sealed class CauseSearch
     private long _stepsMax;
     private long _runs;
     private IReadOnlyList<RandomFault> _kept = [];
+    private HashSet<long> _needless = [];
     private bool? _doOtherSeedsFail;
     private bool _failsWithoutFaults;
 
@@ -94,6 +95,7 @@ public sealed class CauseSearch
         if (script is null)
         {
             sealing = Vary(plan => new PlanElements(plan, run, outcome.Result.Faults, log.RandomFaults).Occurred(), log);
+            run.NeedlessFaults = _needless;
         }
         else
         {
@@ -150,7 +152,8 @@ public sealed class CauseSearch
     private object FindNeededFaults(PlanElement[] lines, IReadOnlyList<RandomFault> drawn)
     {
         static OccurredFault FaultOf(object one) =>
-            one is RandomFault fault ? new OccurredFault(fault.Name, fault.Event, Count: 1) : ((PlanElement)one).Fault!;
+            one is RandomFault random ? new OccurredFault(random.Name, random.Event, Count: 1) : ((PlanElement)one).Fault!;
+        static IEnumerable<long> StepsOf(IEnumerable<object> some) => some.Select(static one => FaultOf(one).Event?.Step).OfType<long>();
         object PlanWith(IEnumerable<object> kept) =>
             PlanScripts.Without(_case.Plan, lines.Except(kept.OfType<PlanElement>()).Select(static line => line.Edit.Removed!));
 
@@ -165,6 +168,7 @@ public sealed class CauseSearch
         IReadOnlyList<object> kept = search.Kept;
         object plan = PlanWith(kept);
         _kept = [.. kept.OfType<RandomFault>()];
+        _needless = [.. StepsOf(all).Except(StepsOf(kept))];
 
         // Each line of the plan is one element, and so are all random faults of one kind.
         foreach (IGrouping<object, object> element in all.GroupBy(static one => (one as RandomFault)?.Name ?? one))
@@ -175,7 +179,9 @@ public sealed class CauseSearch
                 : Test(name, plan, PlanWith(kept.Except(left)), [.. _kept.Except(left.OfType<RandomFault>())])
                     ?? (left.Any(search.IsNeeded) ? new CauseNeed(name, FailsAtOnce: false, 0, 0) : null);
             object[] meant = need is { IsNeeded: true } ? left : [.. element];
-            _needs.AddRange(need is null ? [] : [need with { Fault = FaultOf(meant[^1]) with { Count = meant.Length } }]);
+            bool hasSubstitute = need is { IsNeeded: true } && kept.Count < all.Length && search.FailsWithout(left);
+            OccurredFault fault = FaultOf(meant[^1]) with { Count = meant.Length };
+            _needs.AddRange(need is null ? [] : [need with { Fault = fault, HasSubstitute = hasSubstitute }]);
         }
 
         return plan;

@@ -59,8 +59,8 @@ public static class CauseText
     {
         string others = need.Tried > 0 ? Invariant($", nor with {need.Tried} other seeds") : string.Empty;
         string time = need.Fault?.Event is { } happened ? Invariant($", at {happened.At.TotalSeconds:0.000} s") : string.Empty;
-        return need.Fault is { } fault ? $"{context.Of(fault).Phrase}{time}: this seed does not fail otherwise{others}"
-            : $"{need.Without}: nothing fails{others}";
+        string proof = need.HasSubstitute ? "faults that are not needed can take its place" : $"this seed does not fail otherwise{others}";
+        return need.Fault is { } fault ? $"{context.Of(fault).Phrase}{time}: {proof}" : $"{need.Without}: nothing fails{others}";
     }
 
     private static IEnumerable<string> NotNeeded(CauseNeed[] needs)
@@ -111,7 +111,8 @@ public static class CauseText
 
         if (faults.Length > 0)
         {
-            return $"The failure needs {string.Join(", and ", faults.Select(static fault => fault.Phrase))}: {faults[^1].Advice}.";
+            string verb = needed.Any(static need => need.HasSubstitute) ? "has several causes. One is" : "needs";
+            return $"The failure {verb} {string.Join(", and ", faults.Select(static fault => fault.Phrase))}: {faults[^1].Advice}.";
         }
 
         if (!report.IsFinished && !report.FailsWithoutFaults && report.Sealed is null)

@@ -4,7 +4,6 @@
 // clock, so the result is the same on every machine, unless the time for shrinking runs out.
 
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration.Causes;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 

@@ -1,4 +1,3 @@
-using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;

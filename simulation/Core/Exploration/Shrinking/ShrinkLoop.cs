@@ -3,7 +3,6 @@
 // in that order wins, whichever thread finishes first. The result therefore does not depend on the number of threads, unless the time runs
 // out.
 using System.Diagnostics;
-using SimGraph.Simulation.Exploration.Causes;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
@@ -16,7 +15,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     private const int WarmUpFactor = 6;
 
     /// <summary>The report repeats the result with its events, and varies it. That takes about as long as this many plain runs.</summary>
-    private const int RunsOfReport = 3;
+    private const int RunsOfReport = 6;
 
     private static readonly TimeSpan TimeMax = TimeSpan.FromDays(1);
     private static readonly TimeSpan WarmUpMax = TimeSpan.FromSeconds(30);
@@ -73,6 +72,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
         }
 
         _deadline = _isWarmingUp ? _clock.Elapsed + Min(_time * WarmUpFactor, _time + WarmUpMax) : _time;
+        ReserveTimeForReport(_isWarmingUp ? TimeSpan.Zero : _clock.Elapsed);
         Keep(Smallest, First);
         passes.Apply(this);
         return new ShrinkReport(Smallest, First, Last, _candidates, _accepted, _clock.Elapsed, IsFinished: CanContinue)
@@ -187,9 +187,12 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     {
         Keep(smaller, outcome);
         _accepted++;
-        _reportTime = options.IncludesReport ? Min(_time / 2, _lastRunTime * RunsOfReport) : TimeSpan.Zero;
+        ReserveTimeForReport(_lastRunTime);
         Progress?.Invoke(outcome, _candidates, _accepted);
     }
+
+    private void ReserveTimeForReport(TimeSpan runTime) =>
+        _reportTime = options.IncludesReport ? Min(_time / 2, runTime * RunsOfReport) : TimeSpan.Zero;
 
     private void Keep(FailingCase smaller, ScenarioOutcome outcome) =>
         (Smallest, Last, FewestSteps) = (_passes.Settle(smaller, outcome), outcome, Math.Min(FewestSteps, outcome.Result.Steps));

@@ -16,18 +16,23 @@ internal static class WaitChains
     private const int ChainsMax = 4;
     private const int FramesMax = 6;
     private const int DepthMax = 100;
+    private const int MissedStepsOfBusyTask = 2;
 
     private static readonly ConcurrentDictionary<(Type Machine, int? Await), string> Frames = new();
 
     /// <summary>Returns a line for each task that ignores a stop, and then for the tasks that have missed the most steps.</summary>
-    public static IEnumerable<string> Of(IEnumerable<Incarnation> processes)
+    /// <param name="processes">All running processes.</param>
+    /// <param name="isNamed">Selects the machines that come first. The others follow, because a message may name only who waits.</param>
+    public static IEnumerable<string> Of(IEnumerable<Incarnation> processes, Func<Machine, bool> isNamed)
     {
         HashSet<object> seen = new(ReferenceEqualityComparer.Instance);
         IEnumerable<(SimulatedTask Task, string Chain)> waits =
             from root in processes.SelectMany(RootsOf)
             let frames = FramesOf(root.Task, seen).Select(SourceFrame.WithoutNamespace).ToArray()
-            where frames.Length > 0
-            orderby root.Owner.Stopping.IsCancellationRequested descending, MissedStepsOf(root.Owner) descending
+            let isFirst = isNamed(root.Owner.Incarnation.Machine)
+            let missed = MissedStepsOf(root.Owner)
+            where frames.Length > 0 && (isFirst || missed > MissedStepsOfBusyTask)
+            orderby isFirst descending, root.Owner.Stopping.IsCancellationRequested descending, missed descending
             select (root.Owner, string.Join(" → ", frames.TakeLast(FramesMax)));
         return waits.DistinctBy(static wait => wait.Chain).Take(ChainsMax).Select(static wait =>
             $"{wait.Task.Incarnation.Machine.Name} {wait.Task.Path}, "

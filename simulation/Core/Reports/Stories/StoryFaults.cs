@@ -14,6 +14,7 @@ internal sealed class StoryFaults
     private readonly FailedPart _part;
     private readonly StoryItem[] _faults;
     private readonly StoryItem[] _major;
+    private readonly StoryItem[] _needless;
 
     /// <param name="run">The failing run.</param>
     /// <param name="items">Its scored items.</param>
@@ -21,9 +22,14 @@ internal sealed class StoryFaults
     public StoryFaults(RecordedRun run, IEnumerable<StoryItem> items, FailedPart part)
     {
         (_run, _part) = (run, part);
-        _faults = [.. items.Where(static item => item.IsFault).OrderByDescending(static item => item.Score)];
+        StoryItem[] all = [.. items.Where(static item => item.IsFault).OrderByDescending(static item => item.Score)];
+        _needless = Array.FindAll(all, fault => fault.Count == 1 && run.NeedlessFaults.Contains(fault.Source.Step));
+        _faults = [.. all.Except(_needless)];
         _major = Array.FindAll(_faults, static fault => !fault.IsMinor);
     }
+
+    /// <summary>The faults without which the run has failed too.</summary>
+    public IReadOnlyList<StoryItem> Needless => _needless;
 
     /// <summary>The first fault that the passing run omits. Omitting a minor one may only have shifted the others.</summary>
     public StoryItem? Suspect => Omitted.FirstOrDefault(fault => !fault.IsMinor || _major is []);
@@ -42,13 +48,15 @@ internal sealed class StoryFaults
     }
 
     /// <summary>Returns the sentence that explains why a story has no faults, or not all of them.</summary>
-    public string Describe(IEnumerable<StoryItem> chosen) => (_run.Need, _major.Except(chosen).Sum(static fault => fault.Count)) switch
+    public string Describe(IEnumerable<StoryItem> chosen) => (_run.Need, CountMajor(_major.Union(_needless).Except(chosen))) switch
     {
         (FaultNeed.NoneInjected, _) => "The failure needs no fault: none was injected.",
         (FaultNeed.NotNeeded, _) => "The failure needs no fault: the run also fails without its faults, so they are not shown.",
         (_, > 0 and var omitted) => $"The story omits {StoryText.Count(omitted, "fault")} of this run.",
         _ => string.Empty,
     };
+
+    private static int CountMajor(IEnumerable<StoryItem> faults) => faults.Sum(static fault => fault.IsMinor ? 0 : fault.Count);
 
     private static string KindOf(TraceRecord fault) => fault.Text?.Split(' ')[0] ?? fault.Kind.ToString();
 

@@ -40,7 +40,7 @@ internal static class StorySelection
             .. faults.Required(), .. new LockHolders(traffic).Link().TakeLast(1),
             .. EvidenceIn(items.FindAll(item => item.Evidence != Evidence.Error || part.Includes(item))), .. part.LastActions(items),
         ];
-        List<StoryItem> chosen = Choose(required, Best(items), traffic, linesMax - own.Length);
+        List<StoryItem> chosen = Choose(required, Best([.. items.Except(faults.Needless)]), traffic, linesMax - own.Length);
         List<StoryLine> lines = new StoryLayout(chosen, traffic, isCompact: false).Lines();
         lines = lines.Count + own.Length <= linesMax ? lines : new StoryLayout(chosen, traffic, isCompact: true).Lines();
         long? start = faults.Suspect?.Event ?? (own is [.., { Event: > 0 } last] ? last.Event : Likeliest(chosen, run.Need)?.Event);

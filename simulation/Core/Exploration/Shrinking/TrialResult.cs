@@ -1,4 +1,4 @@
-namespace SimGraph.Simulation.Exploration.Causes;
+namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>How a variant of a failing run has ended.</summary>
 internal enum TrialResult

@@ -5,9 +5,7 @@
 // came before, so bisection finds that one in a few runs. Removing an earlier fault changes all that follows, and a rare failure then
 // disappears by chance. So that comes last. The search may end after any trial, and its properties state only what a trial has shown.
 
-using SimGraph.Simulation.Exploration.Shrinking;
-
-namespace SimGraph.Simulation.Exploration.Causes;
+namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>Searches for the faults that one failure needs. No trial runs twice.</summary>
 /// <param name="faults">The faults of the failing run, earliest first.</param>
@@ -41,6 +39,10 @@ internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList
         && Known(fewer) is TrialResult.Passes or TrialResult.FailsOtherwise);
 
     public TrialResult TryWithoutAny() => Try([]);
+
+    /// <summary>Whether the run fails in the same way with all faults but these. <see cref="Kept"/> may change.</summary>
+    public bool FailsWithout(IReadOnlyList<T> some) =>
+        Try(Array.FindAll(_all, index => !some.Contains(faults[index]))) == TrialResult.FailsAlike;
 
     /// <summary>Searches for a passing run that differs little. Each trial omits one fault, or all from one on.</summary>
     /// <param name="suspect">The position of the fault that is tried first.</param>

@@ -1,7 +1,7 @@
-using SimGraph.Simulation.Exploration.Causes;
+using SimGraph.Simulation.Exploration.Shrinking;
 using Xunit;
 
-namespace SimGraph.Tests.Causes;
+namespace SimGraph.Tests.Shrinking;
 
 public sealed class FaultSearchTests
 {
