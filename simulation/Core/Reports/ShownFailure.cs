@@ -28,7 +28,8 @@ internal sealed record ShownFailure(RecordedRun Run)
     public ShownFailure With(string name, string? text) => text is null ? this : this with { Notes = [.. Notes, new(name, text)] };
 
     /// <summary>Warns if shrinking has replaced the run by an unrelated one.</summary>
-    public ShownFailure WithOrigin(ShrinkReport report) => With("note", report.IsOfOtherSchedule ? ShrinkReport.OtherScheduleWarning : null);
+    public ShownFailure WithOrigin(ShrinkReport report) =>
+        With("note", report.IsOfOtherSchedule ? ShrinkReport.OtherScheduleWarning : null);
 
     /// <summary>Establishes whether the failure needs its faults, by running variants of it.</summary>
     /// <param name="repeat">See <see cref="SimilarRunSearch"/>.</param>

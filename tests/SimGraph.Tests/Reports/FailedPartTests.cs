@@ -40,7 +40,8 @@ public sealed partial class FailedPartTests
         Assert.Contains("indexer: idle", report, StringComparison.Ordinal);
         Assert.DoesNotContain("writer-", report, StringComparison.Ordinal);
         Assert.Matches(
-            @"indexer main, since 0.0\d\d s: FailedPartTests.IndexAsync \(FailedPartTests.cs:\d+\) → FailedPartTests.GiveUpAsync \(.*:\d+\)",
+            @"indexer main, since 0.0\d\d s: FailedPartTests.IndexAsync \(FailedPartTests.cs:\d+\) → "
+                + @"FailedPartTests.GiveUpAsync \(.*:\d+\)",
             report);
     }
 

@@ -73,7 +73,8 @@ internal static partial class LogItems
 
     // A node usually logs the role that the next event states.
     private static bool AnnouncesRole(TraceRecord happened, IReadOnlyList<TraceRecord> events) =>
-        happened is { Kind: TraceKind.Note, Level: not >= LogLevel.Warning } && happened.Text?.Contains(": ", StringComparison.Ordinal) == true
+        happened is { Kind: TraceKind.Note, Level: not >= LogLevel.Warning }
+        && happened.Text?.Contains(": ", StringComparison.Ordinal) == true
         && events.ElementAtOrDefault((int)happened.Number) is { Kind: TraceKind.Role } role && role.Step == happened.Step
         && happened.Text.Contains(role.Text?.Split(',', '-')[0] ?? string.Empty, StringComparison.OrdinalIgnoreCase);
 

@@ -77,8 +77,8 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
 
     // These faults have their own events if they occur, so the plan's description alone means that nothing happened.
     [GeneratedRegex(
-        @"^([\d.]+s )?(any fault|crash|wipe|power-?loss|stop|pause|suspend|lose-?in-?flight|disk-?(full|stall)|(read|write)-?error|failed-?flush"
-            + @"|failing-?device|(failed|slow)-?disk-?call|starve)\b",
+        @"^([\d.]+s )?(any fault|crash|wipe|power-?loss|stop|pause|suspend|lose-?in-?flight|disk-?(full|stall)|(read|write)-?error"
+            + @"|failed-?flush|failing-?device|(failed|slow)-?disk-?call|starve)\b",
         RegexOptions.IgnoreCase)]
     private static partial Regex PlannedFault();
 

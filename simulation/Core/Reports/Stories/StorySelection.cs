@@ -131,7 +131,8 @@ internal static class StorySelection
         double scoreMin = Math.Min(StoryWeights.Fault, ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max());
         return items.Where(item => item.Score > scoreMin && item.Evidence is not (Evidence.Switch or Evidence.Overlap))
             .OrderByDescending(static item => item.Score)
-            .DistinctBy(static item => item.Evidence is Evidence.Exception or Evidence.Error ? item.Text : (object)item).Take(CandidatesMax);
+            .DistinctBy(static item => item.Evidence is Evidence.Exception or Evidence.Error ? item.Text : (object)item)
+            .Take(CandidatesMax);
     }
 
     private static List<StoryItem> Choose(StoryItem[] required, IEnumerable<StoryItem> best, Traffic traffic, int linesMax)
