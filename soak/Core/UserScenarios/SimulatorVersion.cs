@@ -1,5 +1,5 @@
-// A user's assembly runs with this program's copy of the simulator, so both must have the same code. Equal versions show that. But only
-// packages have a version from git: a clone and the action build the same commit as 0.2.0-dev. So equal sources count too.
+// A user's assembly runs with this program's copy of the simulator, so both must have the same code. Versions cannot show that. Only
+// packages have one from git, so all clones are 0.2.0-dev, and two branches can have the same number. So a hash of the sources decides.
 
 using System.Diagnostics;
 using System.Reflection;
@@ -25,9 +25,11 @@ internal static class SimulatorVersion
         }
 
         (string version, string wanted) = (VersionOf(own.Location), VersionOf(theirs));
-        return wanted == version || SourceHashOf(theirs) == SourceHashOf(own) ? null
-            : $"was built with {name} {wanted}, and this is simgraph {version}, which has other code; build both from one commit, "
-                + $"or install that version: dotnet tool update --global simgraph --version {wanted} --allow-downgrade";
+        bool fits = SourceHashOf(theirs) is { } hash ? hash == SourceHashOf(own) : wanted == version;
+        string install = wanted == version ? string.Empty
+            : $", or install that version: dotnet tool update --global simgraph --version {wanted} --allow-downgrade";
+        return fits ? null
+            : $"was built with {name} {wanted}, and this is simgraph {version}, which has other code; build both from one commit{install}";
     }
 
     /// <summary>The version of a package, without the commit.</summary>

@@ -83,6 +83,19 @@ public sealed class UserScenarioTests
         Assert.Equal((hasSameSources ? 0 : 1, !hasSameSources), (run.ExitCode, run.Error.Contains("other code", StringComparison.Ordinal)));
     }
 
+    /// <summary>All clones have one version, and so can the packages of two branches.</summary>
+    [Fact]
+    public void The_same_version_of_the_simulator_is_refused_with_other_sources()
+    {
+        using var folder = new TemporaryFolder();
+        using ModuleDefinition other = ModuleDefinition.ReadModule(typeof(IScenario).Assembly.Location);
+        other.Resources.Remove(other.Resources.Single(static one => one.Name == "SourceHash"));
+        other.Resources.Add(new EmbeddedResource("SourceHash", ManifestResourceAttributes.Public, "other"u8.ToArray()));
+        other.Write(Path.Combine(folder.Path, other.Name));
+
+        Refuse(UserAssembly.Write(folder.Path, "First"), "which has other code; build both from one commit");
+    }
+
     private static void Refuse(string assembly, string problem)
     {
         foreach (string command in (string[])["run", "explore", "repro 1", "shrink 1", "cause 1", "scenarios"])
