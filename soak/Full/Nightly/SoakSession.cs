@@ -156,7 +156,8 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
                 // Operating systems limit the length of a variable.
                 ["SIMGRAPH_MESSAGE"] = SafeText.Of(message[..Math.Min(message.Length, 16_000)]),
                 ["SIMGRAPH_ORIGIN"] = diagnosis.Origin,
-                ["SIMGRAPH_REPRODUCE"] = new LocalCommands(programs.Scenarios, programs.Tests, options.Assembly).Of(failure),
+                ["SIMGRAPH_REPRODUCE"] = diagnosis.NeedsEarlierRuns ? string.Empty
+                    : new LocalCommands(programs.Scenarios, programs.Tests, options.Assembly).Of(failure),
             },
         };
         if (await ChildProcess.RunAsync(command, cancellation) is { Succeeded: false } result)

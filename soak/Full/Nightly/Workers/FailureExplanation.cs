@@ -31,12 +31,10 @@ internal sealed class FailureExplanation(IScenario scenario, WorkerRequest work)
 
     public Diagnosis Write()
     {
+        // Any run needs the limit: it may loop after it has failed another check, or only in a new process.
         var sampler = new LoopSampler();
-        if (_wanted.Name != StepWatchdog.ViolationName)
-        {
-            Repeat();
-        }
-        else if (sampler.Interrupt(Repeat, _wanted.Step, work.RunTimeout + EndlessStep.Grace))
+        long? endlessStep = _wanted.Name == StepWatchdog.ViolationName ? _wanted.Step : null;
+        if (sampler.Interrupt(Repeat, endlessStep, work.RunTimeout + EndlessStep.Grace))
         {
             return sampler.Stack is [_, ..] stack ? ShowLoop(stack) : new Diagnosis(string.Empty);
         }

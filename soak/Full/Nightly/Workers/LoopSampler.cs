@@ -28,9 +28,9 @@ internal sealed class LoopSampler
 
     /// <summary>Returns false if the run ends by itself.</summary>
     /// <param name="run">Repeats the run.</param>
-    /// <param name="step">The step that did not end.</param>
+    /// <param name="step">The step that did not end; null if none is known.</param>
     /// <param name="limit">The time after which any step counts as endless.</param>
-    public bool Interrupt(Action run, long step, TimeSpan limit)
+    public bool Interrupt(Action run, long? step, TimeSpan limit)
     {
         // It is not disposed, because the aborted thread never leaves its registration.
 #pragma warning disable CA2000
@@ -65,12 +65,12 @@ internal sealed class LoopSampler
         return true;
     }
 
-    private static bool WaitUntilStuck(Thread thread, long step, WorkLimit ofRun)
+    private static bool WaitUntilStuck(Thread thread, long? step, WorkLimit ofRun)
     {
         WorkLimit? ofStep = null;
         while (!thread.Join(Interval))
         {
-            ofStep = StepWatchdog.PositionOf(thread)?.Step == step ? ofStep ?? new WorkLimit(TimeInStep) : null;
+            ofStep = step is not null && StepWatchdog.PositionOf(thread)?.Step == step ? ofStep ?? new WorkLimit(TimeInStep) : null;
             if (ofRun.IsReached() || ofStep?.IsReached() is true || StepWatchdog.FindStuckRun(thread) is not null)
             {
                 return true;

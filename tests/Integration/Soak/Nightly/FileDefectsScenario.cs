@@ -55,6 +55,8 @@ public sealed class FileDefectsScenario : IScenario
             {
                 world.Fail(ViolationClass.Safety, $"test.{defect}", Message);
             }
+
+            Sleep(isForever: defect == "stuck");
         }).Run(request);
     }
 

@@ -51,11 +51,11 @@ public sealed class NightResultTests : IDisposable
 
         // The repetition of the known failure is the first run of the process.
         _project.Write("1.defect", "leftover");
-        string output = await _project.SoakAsync(2, "--on-new", "echo \"$SIMGRAPH_MESSAGE\" > told");
+        string output = await _project.SoakAsync(2, "--on-new", "echo \"$SIMGRAPH_MESSAGE [$SIMGRAPH_REPRODUCE]\" > told");
 
         Assert.Matches(@"(?s)New: test.leftover.*Seed \d+ of the profile brutal passes in a new process", output);
         Assert.DoesNotContain("reproduce", output);
-        Assert.Contains("passes in a new process", _project.Read("told"));
+        Assert.Matches(@"(?s)passes in a new process.* \[\]\n$", _project.Read("told"));
     }
 
     [Fact]
@@ -70,6 +70,14 @@ public sealed class NightResultTests : IDisposable
 
         Assert.Matches(@"a step of task \S+ of world loops", output);
         Assert.Matches($@"FileDefectsScenario\.Sleep \(FileDefectsScenario\.cs:{line}\)", output);
+    }
+
+    [Fact]
+    public async Task A_run_that_loops_after_its_failure_does_not_hold_up_the_session()
+    {
+        _project.Write("1.defect", "stuck");
+
+        Assert.Matches(@"(?s)New: test.stuck.*the run was at:.*FileDefectsScenario\.cs:\d+", await _project.SoakAsync(2));
     }
 
     private IEnumerable<RunArtifact> Recordings() =>
