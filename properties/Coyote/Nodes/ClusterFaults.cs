@@ -29,6 +29,7 @@ internal sealed class ClusterFaults(ThreeNodes cluster)
     /// <summary>One, two or all three.</summary>
     internal ClusterMember[] ChooseMembers()
     {
+        // A bit for each member, and at least one is set.
         int chosen = 1 + cluster.Driver.Choose((1 << cluster.Members.Length) - 1);
         return cluster.Members.Where((_, index) => (chosen & (1 << index)) != 0).ToArray();
     }
@@ -67,9 +68,11 @@ internal sealed class ClusterFaults(ThreeNodes cluster)
         Progress progress = cluster.Driver.Choose(5) switch { < 2 => Progress.Elected, < 4 => Progress.OneAppend, _ => Progress.Committed };
         cluster.History.Note("a partition");
         (_links.Isolated, _links.Muted) = (leader.Address.Host, null);
-        LogPosition[] logs = cluster.Members.Select(member => Checkers.Logs.LastOf(member.Id)).ToArray();
+        LogPosition[] logsBefore = cluster.Members.Select(member => Checkers.Logs.LastOf(member.Id)).ToArray();
         bool HasAppended(ClusterMember member) => member != cluster.Leader && member.State.Term == cluster.History.Term
-            && Checkers.Logs.LastOf(member.Id) != logs[member.Id.Value - 1];
+            && Checkers.Logs.LastOf(member.Id) != logsBefore[member.Id.Value - 1];
+
+        // The successor must be cut off in the step in which it gets that far. The main task would run too late, after further messages.
         cluster.History.OnChanged = () =>
         {
             bool isDue = _links.Muted is null && cluster.History.Term > term && progress switch

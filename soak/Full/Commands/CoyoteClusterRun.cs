@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Suites;
@@ -19,6 +20,11 @@ internal sealed class CoyoteClusterRun(SuiteProgram program, IReadOnlyList<Clust
         await search.RunAsync(time, jobs, firstSeed, terminal.Interrupted);
         return Report(search);
     }
+
+    private static int StatesOf(IEnumerable<ScheduleContent> schedules) =>
+        schedules.SelectMany(static one => one.NewStates).Distinct().Count();
+
+    private static IEnumerable<ScheduleContent> WithoutLastQuarter(ImmutableList<ScheduleContent> all) => all.Take(all.Count * 3 / 4);
 
     private int Report(ClusterSearch search)
     {
@@ -44,16 +50,20 @@ internal sealed class CoyoteClusterRun(SuiteProgram program, IReadOnlyList<Clust
 
     private void WriteStates(ClusterSearch search)
     {
-        static int StatesOf(IEnumerable<ScheduleContent> schedules) => schedules.SelectMany(static one => one.NewStates).Distinct().Count();
         WriteRow(string.Empty, "schedules", "distinct states", "found late", "CPU time", "tests");
         List<string> growing = [];
         foreach (ClusterSubject subject in subjects)
         {
             TurnResult result = search.ResultOf(subject);
             int states = StatesOf(result.Schedules);
-            int late = states - StatesOf(
-                subject.Tests.Select(test => search.ResultOf(test).Schedules).SelectMany(static all => all.Take(all.Count * 3 / 4)));
-            growing.AddRange(late > 0 ? [subject.Name] : []);
+            int late = states - StatesOf(subject.Tests.SelectMany(test => WithoutLastQuarter(search.ResultOf(test).Schedules)));
+
+            // After a violation or an interrupt, a subject may have no finished schedule. Then all its states are still to be found.
+            if (late > 0 || states == 0)
+            {
+                growing.Add(subject.Name);
+            }
+
             WriteRow(
                 subject.Name, Quantity.Count(result.Runs), Quantity.Count(states), Quantity.Count(late), Quantity.Time(result.CpuTime),
                 string.Join(", ", subject.Tests));

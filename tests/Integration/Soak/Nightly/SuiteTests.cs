@@ -107,6 +107,7 @@ public sealed class SuiteTests : IDisposable
         CoyoteClusterRun run = await SearchOfAsync("planted-lost-wakeup", output, TestContext.Current.CancellationToken);
         Assert.Equal(3, await run.ExploreAsync(TimeSpan.FromHours(1), jobs: 2, firstSeed: 1));
         Assert.Equal(2, Directory.GetFiles(PathOf("artifacts"), "*.trace").Length);
+        Assert.DoesNotContain("No new states", output.ToString());
 
         MatchCollection repeats = Regex.Matches(output.ToString(), @" repro (\S+)( --scenario \S+)?");
         Assert.Equal(2, repeats.Count);
