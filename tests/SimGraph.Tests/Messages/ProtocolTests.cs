@@ -123,6 +123,16 @@ public sealed class ProtocolTests
         Redis.Lines);
 
     [Fact]
+    public void A_binary_key_of_sixteen_bytes_belongs_to_the_application_unless_a_driver_checks_the_role_with_it()
+    {
+        string key = Hex("000102030405060708090a0b0c0d0e0f");
+        Conversation conversation = new Conversation().Client(Resp("SET", key, "replica_read_only", "PX", "1", "NX"))
+            .Client(Resp("GET", key)).Client(Resp("EXISTS", key)).Client(Resp("SET", key, "7"));
+
+        Assert.Equal([true, false, false, false], conversation.Messages.Select(static message => message.IsRoutine));
+    }
+
+    [Fact]
     public void Only_the_messages_of_a_client_expect_an_answer() =>
         Assert.All(Redis.Messages, static message => Assert.Equal(message.From == "me", message.ExpectsAnswer));
 

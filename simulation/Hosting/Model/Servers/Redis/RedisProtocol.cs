@@ -29,13 +29,13 @@ internal sealed partial class RedisProtocol : IProtocol
             string text = TextOf(name = name.ToUpperInvariant(), value, out bool hasSecrets);
             commands.Add(new Command(name, value.Length - 1, hasSecrets));
 
-            // StackExchange.Redis probes a server with a random binary key.
-            bool isProbe = name is "EXISTS" or "GET" or "SET" && value.Elements is [_, { Text: null, Length: 16 }, ..];
+            // StackExchange.Redis may ask whether a server is a replica by setting a random key for a millisecond.
+            bool isRoleCheck = name is "SET" && value.Elements is [_, { Length: 16 }, _, { Text: "PX" }, { Text: "1" }, { Text: "NX" }];
             messages.Add(new ProtocolMessage(true, reader.Position, MessageText.Line(text) + (reader.IsCut ? " (incomplete)" : null))
             {
                 Command = name,
                 IsCut = reader.IsCut,
-                IsRoutine = isProbe || Housekeeping().IsMatch(text),
+                IsRoutine = isRoleCheck || Housekeeping().IsMatch(text),
             });
         }
 
