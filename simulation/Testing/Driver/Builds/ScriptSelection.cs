@@ -23,7 +23,7 @@ internal sealed partial class ScriptSelection
             [.. scripts.Where(script => services.Any(service => SharedFolders(script, service) > SharedFolders(script, project)))];
         _schemaFolder = Path.GetDirectoryName(scripts.Except(ofOthers).FirstOrDefault(CreatesTables));
         ILookup<string?, string> byReason = scripts.ToLookup(script =>
-            otherSetUp ?? (ofOthers.Contains(script) ? "another web project is nearer to that folder" : ReasonToOmit(script)));
+            otherSetUp ?? (ofOthers.Contains(script) ? "another web project is nearer to that folder" : ReasonToOmit(script, scripts)));
 
         // Numbered files run in their order, V2 before V10. Of the others, those with tables come first.
         Selected =
@@ -52,9 +52,14 @@ internal sealed partial class ScriptSelection
     [GeneratedRegex(@"\d+")]
     private static partial Regex Number { get; }
 
-    // Flyway begins such a name with U.
-    [GeneratedRegex(@"^U\d|(^|[._-])(down|undo|rollback)[._-]", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex Undoes { get; }
+    [GeneratedRegex(@"\d+([._]\d+)*")]
+    private static partial Regex Version { get; }
+
+    // The word begins or ends the name, apart from its version. Flyway begins such a name with U.
+    [GeneratedRegex(
+        @"^U\d|^(V?[\d._-]+)?(down|undo|rollback)[._-]|[._-](down|undo|rollback)([._-]\d+)*\.sql$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex UndoingName { get; }
 
     [GeneratedRegex(@"\bCREATE\s+(\w+\s+)?TABLE\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex TableDefinition { get; }
@@ -87,11 +92,19 @@ internal sealed partial class ScriptSelection
     private static bool Has(string script, Regex statement) =>
         new FileInfo(script).Length > 0 && !IsTooLarge(script) && statement.IsMatch(File.ReadAllText(script));
 
-    private string? ReasonToOmit(string script) => script switch
+    // A script with a version of its own is a migration, even if it is called 004_add_cool_down.sql or 005_undo_prices.sql.
+    private static bool Undoes(string script, string[] all)
+    {
+        static (string?, string) VersionOf(string file) => (Path.GetDirectoryName(file), Version.Match(Path.GetFileName(file)).Value);
+        bool sharesVersion = all.Any(other => other != script && VersionOf(other) == VersionOf(script));
+        return UndoingName.IsMatch(Path.GetFileName(script)) && (sharesVersion || !IsNumbered(script));
+    }
+
+    private string? ReasonToOmit(string script, string[] all) => script switch
     {
         _ when IsTooLarge(script) => $"a script must be smaller than {MebibytesMax} MiB",
         _ when Path.GetDirectoryName(script) != _schemaFolder => "it uses only the nearest folder that has a CREATE TABLE",
-        _ when Undoes.IsMatch(Path.GetFileName(script)) => "such a name marks a script that undoes a migration",
+        _ when Undoes(script, all) => "such a name marks a script that undoes a migration",
         _ when !IsNumbered(script) && !Has(script, Addition) => "a script without a number needs a CREATE, an ALTER or an INSERT",
         _ => null,
     };

@@ -34,6 +34,21 @@ public sealed class ScriptSelectionTests : IDisposable
     public void Each_other_script_is_named_with_its_reason(string expected) =>
         Assert.Single(Select(otherSetUp: null).Omissions, line => line.Contains(expected, StringComparison.Ordinal));
 
+    [Theory]
+    [InlineData("V4__add_cool_down_period.sql", true)]
+    [InlineData("V4__add_cool_down.sql", true)]
+    [InlineData("V4__undo_prices.sql", true)]
+    [InlineData("cool_down_period.sql", true)]
+    [InlineData("V2__no_index.down.sql", false)]
+    [InlineData("V2_rollback_no_index.sql", false)]
+    [InlineData("rollback.sql", false)]
+    public void A_word_such_as_down_marks_only_a_script_that_has_no_version_of_its_own(string name, bool runs)
+    {
+        Write($"shop/db/{name}", "ALTER TABLE orders ADD pause");
+
+        Assert.Equal(runs, Select(otherSetUp: null).Selected.Select(Path.GetFileName).Contains(name));
+    }
+
     [Fact]
     public void A_folder_that_is_left_out_wholly_is_named_once()
     {
