@@ -36,6 +36,11 @@ internal sealed class ContextDatabase(object context)
             // The migrations are older than the model.
             return false;
         }
+        catch (DbException) when (!((IEnumerable<string>)CallExtension("GetAppliedMigrations")!).Any())
+        {
+            // The first migration expects the tables of an older database. After a later one, the tables would have outdated columns.
+            return false;
+        }
     }
 
     /// <summary>Creates all tables. Returns false, and does nothing, if the database has any table, even one of another library.</summary>
