@@ -72,9 +72,10 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         return text;
     }
 
-    // The services of ASP.NET Core do not touch the application's rows.
+    // The services of ASP.NET Core do not touch the application's rows, and ours only create its tables.
     private static string? WorkerIn(IServiceProvider services) => services.GetServices<IHostedService>()
         .Select(static service => service.GetType())
+        .Where(static type => type.Assembly != typeof(TrialSession).Assembly)
         .FirstOrDefault(static type => type.Namespace?.StartsWith("Microsoft.", StringComparison.Ordinal) != true)?.Name;
 
     private void End()

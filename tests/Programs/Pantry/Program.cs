@@ -60,6 +60,12 @@ app.MapPost("/jars/{id}/grab", static async (int id, PantryDb db) =>
 app.MapPost("/jars/{id}/take", static async (int id, string code, PantryDb db) => code == Code
     ? Results.Ok(await db.Jars.Where(jar => jar.Id == id).ExecuteUpdateAsync(set => set.SetProperty(j => j.Cookies, j => j.Cookies - 1)))
     : Results.BadRequest());
+app.MapPost("/jars/pair", static async (PantryDb db) =>
+{
+    db.Jars.Add(new() { Cookies = 1 });
+    await db.SaveChangesAsync();
+    await db.Jars.Where(static jar => jar.Id == 1).ExecuteUpdateAsync(static set => set.SetProperty(j => j.Cookies, j => j.Cookies - 1));
+});
 app.MapPost("/orders", async () =>
 {
     using var client = new HttpClient();

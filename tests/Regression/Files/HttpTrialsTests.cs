@@ -33,6 +33,14 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
         Assert.False(Directory.Exists(Path.GetDirectoryName(new SqliteConnectionStringBuilder(_scratch).DataSource)));
     }
 
+    [Fact]
+    public async Task A_partial_write_is_a_finding_although_the_application_creates_its_own_tables()
+    {
+        FindingException finding = await Assert.ThrowsAsync<FindingException>(() => RunAsync("POST /jars/pair", SetupOf("configured")));
+
+        Assert.Contains("partial write", finding.Message, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("in code")]
     [InlineData("without context")]
