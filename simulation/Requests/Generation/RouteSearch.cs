@@ -264,15 +264,32 @@ internal sealed class RouteSearch
         return admitsGuest && asGuest!.Statements.SequenceEqual(shortest.Statements) ? asGuest : shortest;
     }
 
+    // Branches with a new statement come first. Others only lack one, such as the insert of a row that exists already.
     private void FindBranches(SearchedRoute route)
     {
-        foreach (RequestStep branch in _proposals.Branches(route.Successes[0]).TakeWhile(_ => route.Successes.Count < SequencesPerRoute))
+        List<Attempt> others = [];
+        bool HasRoom() => route.Successes.Count < SequencesPerRoute;
+        foreach (RequestStep branch in _proposals.Branches(route.Successes[0]).TakeWhile(_ => HasRoom()))
         {
-            if (Try(StepProposals.Renamed(branch)) is { Reaches: true } attempt
-                && attempt.Statements.Except(route.Successes.SelectMany(static known => known.Statements)).Any())
+            if (Try(StepProposals.Renamed(branch)) is not { Reaches: true } attempt)
+            {
+                continue;
+            }
+
+            if (attempt.Statements.Except(route.Successes.SelectMany(static known => known.Statements)).Any())
             {
                 Accept(attempt);
             }
+            else
+            {
+                others.Add(attempt);
+            }
+        }
+
+        bool IsNew(Attempt attempt) => !route.Successes.Exists(known => known.Statements.ToHashSet().SetEquals(attempt.Statements));
+        if (HasRoom() && others.Find(IsNew) is { } shorter && Try(StepProposals.Renamed(shorter.Step)) is { Reaches: true } renamed)
+        {
+            Accept(renamed);
         }
     }
 

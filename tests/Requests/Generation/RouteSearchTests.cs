@@ -51,6 +51,16 @@ public sealed class RouteSearchTests
         Search().Files.Select(static file => file.Name).Where(static name => name.Contains('.')).Order(StringComparer.Ordinal));
 
     [Fact]
+    public void A_branch_that_only_lacks_a_statement_gets_a_file_of_its_own()
+    {
+        RouteShape[] shapes = [new("POST", "/list/open", "/list/open"), new("POST", "/list/milk", "/list/milk")];
+        var search = new RouteSearch(shapes, [], new SequenceRunner(_application, environment: null));
+        search.Run([]);
+
+        Assert.Contains(search.Result().Files, static file => file.Name == "post-list-milk.2");
+    }
+
+    [Fact]
     public void A_kept_file_opens_further_routes_and_its_secret_is_not_copied()
     {
         _application.Files["own.http"] = Encoding.UTF8.GetBytes($"GET /audit\nKey: {ApiKey}");
@@ -113,6 +123,7 @@ public sealed class RouteSearchTests
         {
             ["boxes"] when !request.Text.Contains("Small", StringComparison.Ordinal) => Refuse(400, "Size must be one of: Small, Large."),
             ["boxes"] => CreateBox($"{++_lastKey}"),
+            ["list", var action] => UseList(action),
             [_, var id, _] when !_rows.Contains($"boxes {id}") => Refuse(404, string.Empty, "boxes"),
             [_, var id, "items"] when _rows.Contains($"seals {id}") => Refuse(409, string.Empty, "boxes"),
             [_, var id, "items"] => Write(_rows.Contains($"items {id}") ? "UPDATE" : "INSERT INTO", "items", id),
@@ -127,6 +138,20 @@ public sealed class RouteSearchTests
         {
             Calls = [.. tables.Select(static table => new ObservedCall($"SELECT FROM {table}", string.Empty))],
         };
+
+        Exchange UseList(string action)
+        {
+            Exchange[] steps =
+            [
+                Refuse(200, string.Empty, "lists"), .. _rows.Contains("lists 1") ? (Exchange[])[] : [Write("INSERT INTO", "lists", "1")],
+                .. action == "milk" && !_rows.Contains("entries 1") ? (Exchange[])[Write("INSERT INTO", "entries", "1")] : [],
+            ];
+            return steps[0] with
+            {
+                Calls = [.. steps.SelectMany(static step => step.Calls)],
+                Rows = [.. steps.SelectMany(static step => step.Rows)],
+            };
+        }
 
         Exchange CreateBox(string key)
         {
