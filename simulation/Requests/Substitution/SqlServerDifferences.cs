@@ -2,12 +2,12 @@ using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Requests.Substitution;
 
 // A doubt says that a design may be sound although the trial is possible. This class says that the trial itself may be impossible with
 // SQL Server. So it comes after the judge, and applies to every rule. An error stays one if another trial shows it without a difference.
+// A query is taken not to wait for an uncommitted write: EF Core turns READ_COMMITTED_SNAPSHOT on in each database that it creates.
 /// <summary>Lowers a verdict to a warning if its trial depends on a difference between PostgreSQL and SQL Server.</summary>
 /// <param name="report">What the run of the trial has met.</param>
 /// <param name="handlers">The application's uses of <c>SqlException</c>.</param>
@@ -48,31 +48,6 @@ internal sealed class SqlServerDifferences(SubstitutionReport report, IReadOnlyL
         return isConcurrent && level is not null ? $"it takes other locks at the isolation level {level}" : null;
     }
 
-    // Which rows a query touches depends on its plan, so any read of the table counts.
-    private static string? FindPassingReader(ObservedCall[] calls, RequestTrial trial)
-    {
-        IEnumerable<string> tables =
-            from write in calls
-            where !write.IsError && write.Fault is not (MachineFaultKind.RequestLost or MachineFaultKind.TransientError)
-            from table in TableNames.WrittenBy(write)
-            let end = EndOfTransaction(write)
-            from read in calls
-            where SessionOf(read) != SessionOf(write) && TableNames.IsRead(table, read)
-            where ExecutionOf(write) <= ExecutionOf(read) && ExecutionOf(read) < end
-            select table;
-        return tables.FirstOrDefault() is not { } passed ? null
-            : $"a query of {passed} may wait there for the uncommitted write, unless READ_COMMITTED_SNAPSHOT is on";
-
-        long ExecutionOf(ObservedCall call) => trial.Part == CallPart.Request ? call.ReleaseStep ?? call.Step : call.Step;
-
-        long EndOfTransaction(ObservedCall write)
-        {
-            ObservedCall last = calls.SkipWhile(call => !ReferenceEquals(call, write)).Skip(1)
-                .Where(call => SessionOf(call) == SessionOf(write)).TakeWhile(static call => call.IsInTransaction).LastOrDefault(write);
-            return trial.Part == CallPart.Commit ? last.ReleaseStep ?? last.Step : ExecutionOf(last);
-        }
-    }
-
     private static (int Owner, bool IsOfReplica) SessionOf(ObservedCall call) => (call.Owner, call.IsOfReplica);
 
     private string? Find(TrialResult trial)
@@ -89,7 +64,7 @@ internal sealed class SqlServerDifferences(SubstitutionReport report, IReadOnlyL
             Array.FindAll(calls, call => call.IsError || (call.Fault is not null && trial.Trial.Kind is not OverlapTrial));
         return FindRefusal(trial.First.Step) ?? FindHandler(handler => failed.Any(handler.Covers))
             ?? FindOmission([.. involved.SelectMany(TableNames.WrittenBy)])
-            ?? FindIsolation(involved) ?? FindPassingReader(involved, trial.Trial);
+            ?? FindIsolation(involved);
     }
 
     private string? FindRefusal(long sinceStep) => report.Refused.Where(use => use.Step >= sinceStep)

@@ -13,13 +13,9 @@ public sealed class SqlServerDifferencesTests
 {
     private static SubstitutionReport Plain => new("Shop.dll", []);
 
-    [Theory]
-    [InlineData("SELECT FROM stock", 25, "a query of stock may wait")]
-    [InlineData("SELECT FROM stock", 5, null)]
-    [InlineData("SELECT FROM stock", 35, null)]
-    [InlineData("SELECT FROM prices", 25, null)]
-    public void Only_a_query_between_a_write_and_its_commit_would_have_waited(string query, int step, string? difference) =>
-        Expect(difference, [Own("UPDATE stock", 10), Own("COMMIT", 20) with { ReleaseStep = 30 }, Other(query, step)]);
+    [Fact]
+    public void A_query_between_a_write_and_its_commit_makes_no_difference() =>
+        Expect(difference: null, [Own("UPDATE stock", 10), Own("COMMIT", 20) with { ReleaseStep = 30 }, Other("SELECT FROM stock", 25)]);
 
     [Theory]
     [InlineData("READ COMMITTED", null)]

@@ -15,10 +15,10 @@ internal static class SqlServerFindings
         report.Shows(
             "^error: POST /parts/take has a lost update",
             @"^warning: POST /parts/register.*(\n.+)*Program.cs:\d+ looks for a SqlException",
-            @"^warning: POST /tills/open.*(\n.+)*a query of Till may wait",
+            "^error: POST /tills/open",
             "^not reached: POST /parts/archive.*real SQL Server",
             $"^{Replaced}");
-        report.Lacks("^error: POST /(tills|parts/register.*overlap)");
+        report.Lacks("^error: POST /parts/register.*overlap");
         Assert.All(report.Findings, static finding => Assert.Contains(Replaced, finding, StringComparison.Ordinal));
         await tool.AssertReplaysAsync(2, report.Recordings[0]);
     }
