@@ -244,7 +244,7 @@ test('the report of tests has the state of each route under each fault', () => i
     assert.match(await page.textContent('#content h1'), /1 error, 0 warnings/);
     assert.equal(await cell('POST /shows', 'overlap'), 'error');
     assert.equal(await cell('POST /shows', 'transient error'), 'passed');
-    assert.deepEqual([await cell('GET /<b>', 'overlap'), await cell('GET /<b>', 'coverage')], ['–', 'not reached']);
+    assert.deepEqual([await cell('GET /<b>', 'overlap'), await cell('GET /<b>', 'coverage')], ['–', 'not tried']);
 }));
 
 test('the report of tests opens with its findings, and says what each rests on', () => inPage(report, async page => {

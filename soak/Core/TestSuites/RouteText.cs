@@ -31,7 +31,7 @@ internal static class RouteText
             $"Faults at {Quantity.Count(search.Calls, "call")} of {tried} of {Quantity.Count(routes.Count, "route")}: "
                 + $"{Quantity.Count(search.Trials, "trial")} in {Quantity.Count(search.Runs, "run")}.",
             $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
-                + $"{states[RouteState.NotReached].Count()} not reached{unselected}{elsewhere}.",
+                + $"{states[RouteState.NotReached].Count()} not tried{unselected}{elsewhere}.",
             .. unchanged is [] ? [] : Listed("Unchanged, so their results are reused unless you pass --no-cache", unchanged),
             .. Reruns(routes),
             .. Passes(routes),

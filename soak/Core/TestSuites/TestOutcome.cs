@@ -76,7 +76,7 @@ internal static class TestOutcome
             Title = $"{route.Route}",
             SkipReason = route.State switch
             {
-                RouteState.NotReached => "not reached: no test has sent it a request",
+                RouteState.NotReached => "not tried: no test that has run has sent it a request",
                 RouteState.PartlyChecked => $"partly checked: {string.Join(' ', gaps)}",
                 _ => null,
             },

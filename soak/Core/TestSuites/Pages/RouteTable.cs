@@ -58,7 +58,7 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
             RouteState.PartlyChecked when route is { Trials: > 0, FinishedPass: not Pass.Last } =>
                 $"partly checked: finished {RouteText.Describe(route.FinishedPass)}",
             RouteState.PartlyChecked => "partly checked",
-            _ => "not reached",
+            _ => "not tried",
         };
         return new PageRoute($"{route.Route}", state)
         {

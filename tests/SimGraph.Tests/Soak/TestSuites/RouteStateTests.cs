@@ -20,10 +20,10 @@ public sealed class RouteStateTests
         XElement routes = XElement.Parse(JUnitReport.Write(TestOutcome.Of(report))).Elements().Last();
 
         Assert.Contains(
-            "Routes: 1 checked, 2 partly checked, 1 not reached.\nPartly checked (2 routes): POST /b, POST /c\n  Why.\n  How.\n",
+            "Routes: 1 checked, 2 partly checked, 1 not tried.\nPartly checked (2 routes): POST /b, POST /c\n  Why.\n  How.\n",
             TextOf(report), StringComparison.Ordinal);
         Assert.Equal(
-            [null, "partly checked: Why. How.", "partly checked: Why. How.", "not reached: no test has sent it a request"],
+            [null, "partly checked: Why. How.", "partly checked: Why. How.", "not tried: no test that has run has sent it a request"],
             routes.Elements().Select(static route => route.Element("skipped")?.Attribute("message")?.Value));
         Assert.Contains("orders.id", routes.Elements().First().Value, StringComparison.Ordinal);
     }
@@ -41,7 +41,7 @@ public sealed class RouteStateTests
             [$"Finished {Second} (1 route): POST /b", "Finished all passes (1 route): POST /a"],
             RouteText.Lines(report with { Search = search }).Where(static line => line.StartsWith("Finished", StringComparison.Ordinal)));
         Assert.Equal(
-            ["checked", $"partly checked: finished {Second}", "partly checked", "not reached"],
+            ["checked", $"partly checked: finished {Second}", "partly checked", "not tried"],
             new RouteTable(search, []).Rows().Select(static row => row.State));
     }
 
