@@ -12,10 +12,29 @@ internal static class CollectionHooks
     internal static bool Counts(MethodReference called) => called is { Name: "get_Count", DeclaringType.Namespace: Collections }
         or { Name: "Count" or "Any", DeclaringType.FullName: "System.Linq.Enumerable", Parameters.Count: 1 };
 
+    /// <summary>Whether it is a method of a collection that may not overlap a change.</summary>
+    internal static bool UsesInstance(MethodReference called) => called is { HasThis: true, Name: not ".ctor" }
+        && called.DeclaringType is { IsValueType: false } type && type.Namespace switch
+        {
+            Collections => true,
+
+            // Some reads of these are safe at any time, such as those of a Hashtable or of SyncRoot.
+            "System.Collections" or "System.Collections.ObjectModel" or "System.Collections.Specialized" =>
+                Changes(called) && type.Resolve() is { IsInterface: false },
+            _ => false,
+        };
+
+    // SortedSet.Reverse returns a sequence, and changes nothing.
+    internal static bool Changes(MethodReference called) => AccessHooks.Mutates(called)
+        || called.Name is "UnionWith" or "ExceptWith" or "IntersectWith" or "SymmetricExceptWith" or "TrimExcess" or "EnsureCapacity"
+        || called is { Name: "Reverse", ReturnType.MetadataType: MetadataType.Void };
+
+    internal static string NameOf(MethodReference called) => $"{called.DeclaringType.Name.Split('`')[0]}.{called.Name.TrimStart('.')}";
+
     /// <summary>The code to insert before the call. It is empty if the call uses no collection.</summary>
     internal static Instruction[] For(MethodDefinition method, MethodReference called, Func<string> place)
     {
-        bool isOwn = called is { HasThis: true, Name: not ".ctor", DeclaringType: { IsValueType: false, Namespace: Collections } };
+        bool isOwn = UsesInstance(called);
         ParameterDefinition[] passed = UsesArguments(called) ? [.. called.Parameters.Where(IsCollection)] : [];
         if (!isOwn && passed.Length == 0)
         {
@@ -25,8 +44,7 @@ internal static class CollectionHooks
         TypeSystem types = method.Module.TypeSystem;
         Instruction[] Report(Instruction load, bool isWrite) =>
         [
-            load, Instruction.Create(OpCodes.Ldstr, $"{called.DeclaringType.Name.Split('`')[0]}.{called.Name.TrimStart('.')}"),
-            Instruction.Create(OpCodes.Ldstr, place()),
+            load, Instruction.Create(OpCodes.Ldstr, NameOf(called)), Instruction.Create(OpCodes.Ldstr, place()),
             CodeEdits.CallHook(method.Module, isWrite ? "ChangeCollection" : "ReadCollection", types.Object, types.String, types.String),
         ];
 
@@ -43,11 +61,6 @@ internal static class CollectionHooks
             .. arguments.Select(static one => Instruction.Create(OpCodes.Ldloc, one)),
         ];
     }
-
-    // SortedSet.Reverse returns a sequence, and changes nothing.
-    private static bool Changes(MethodReference called) => AccessHooks.Mutates(called)
-        || called.Name is "UnionWith" or "ExceptWith" or "IntersectWith" or "SymmetricExceptWith" or "TrimExcess" or "EnsureCapacity"
-        || called is { Name: "Reverse", ReturnType.MetadataType: MetadataType.Void };
 
     // A query such as Where, and a view such as AsReadOnly, read the collection only when they are used.
     private static bool UsesArguments(MethodReference called) =>

@@ -97,8 +97,15 @@ internal sealed class Rewriting(string output, string[] files)
         {
             using var copy = new ModuleFile(Path.Join(_output, file));
             bool isOfUser = file is not (Package or Runtime);
-            Action<ModuleDefinition> addPoints = isOfUser ? SchedulingPoints.AddTo : SchedulingPoints.AddHiddenTo;
-            addPoints(copy.Module);
+            if (isOfUser)
+            {
+                SchedulingPoints.AddTo(copy.Module, new OtherUses(files));
+            }
+            else
+            {
+                SchedulingPoints.AddHiddenTo(copy.Module);
+            }
+
             if (file != Package)
             {
                 EndHooks.TrackTasks(copy.Module);

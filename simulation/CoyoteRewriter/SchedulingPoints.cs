@@ -17,8 +17,9 @@ internal static class SchedulingPoints
 
     private static readonly Instruction[] Nothing = [];
 
-    internal static void AddTo(ModuleDefinition module)
+    internal static void AddTo(ModuleDefinition module, OtherUses others)
     {
+        var delegates = new CollectionDelegates(module);
         foreach (MethodDefinition method in CodeEdits.MethodsOf(module))
         {
             if (method is { IsConstructor: true, IsStatic: true })
@@ -27,10 +28,13 @@ internal static class SchedulingPoints
             }
             else
             {
-                (Instruction Place, Instruction[] Added)[] hooks = [.. method.Body.Instructions.Select(one => (one, HookFor(method, one)))];
+                (Instruction Place, Instruction[] Added)[] hooks =
+                    [.. method.Body.Instructions.Select(one => (one, HookFor(method, one, others)))];
                 CodeEdits.InsertBefore(method.Body, Array.FindAll(hooks, static one => one.Added.Length > 0));
                 MarkStarts(method);
             }
+
+            delegates.AddTo(method.Body);
         }
     }
 
@@ -71,7 +75,7 @@ internal static class SchedulingPoints
         body.OptimizeMacros();
     }
 
-    private static Instruction[] HookFor(MethodDefinition method, Instruction instruction)
+    private static Instruction[] HookFor(MethodDefinition method, Instruction instruction, OtherUses others)
     {
         TypeReference text = method.Module.TypeSystem.String;
         Instruction[] Step(string hook, string subject) =>
@@ -85,9 +89,10 @@ internal static class SchedulingPoints
             return Step(hook, subject);
         }
 
+        Instruction[] use = others.ActionOf(method, instruction) is { } other ? Step("Use", other) : [];
         if (instruction is not { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called })
         {
-            return [];
+            return use;
         }
 
         // The process would outlive the schedule, and no patched method sees its start.
@@ -99,9 +104,11 @@ internal static class SchedulingPoints
         TypeReference? constraint = instruction.Previous is { OpCode.Code: Code.Constrained, Operand: TypeReference type } ? type : null;
         return
         [
+            .. use,
             .. constraint is null ? CollectionHooks.For(method, called, () => PlaceOf(method, instruction)) : [],
             .. SynchronizingCalls.ActionOf(called) is { } action ? Step("Synchronize", action) : [],
             .. SynchronizingCalls.MayDisposeSharedObject(called, constraint) ? [CodeEdits.CallHook(method.Module, "Switch")] : Nothing,
+            .. SynchronizingCalls.LeavesLock(called, constraint) ? [CodeEdits.CallHook(method.Module, "LeaveLock")] : Nothing,
         ];
     }
 

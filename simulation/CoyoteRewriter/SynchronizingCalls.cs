@@ -26,6 +26,13 @@ internal static class SynchronizingCalls
         };
     }
 
+    /// <summary>Whether the call frees a monitor or a <see cref="Lock"/>.</summary>
+    /// <param name="called">The method.</param>
+    /// <param name="constraint">The type in the prefix of the call, which a struct has.</param>
+    internal static bool LeavesLock(MethodReference called, TypeReference? constraint) =>
+        ((constraint ?? called.DeclaringType).FullName, called.Name)
+            is (Threading + ".Monitor" or Threading + ".Lock", "Exit") or (Threading + ".Lock/Scope", "Dispose");
+
     /// <summary>Whether the call ends a <c>using</c> block of a class or of a token's registration.</summary>
     /// <param name="called">The method.</param>
     /// <param name="constraint">The type in the prefix of the call, which a struct has.</param>

@@ -40,5 +40,7 @@ internal static class ScheduleMethods
         new(Interrupt, Thread, "Interrupt", []),
         new(RegisterWait, $"{Threading}.RegisteredWaitHandle", ".ctor", []),
         new(GetProcessorCount, "System.Environment", "get_ProcessorCount", []),
+        new(IsPoolThread, Thread, "get_IsThreadPoolThread", [0]),
+        new(NotifyBlocked, $"{Threading}.ThreadPool", "NotifyThreadBlocked", []),
     ];
 }

@@ -98,10 +98,70 @@ public sealed class BlockingTests
         Assert.False(Monitor.IsEntered(gate));
         Parallel.For(0, 2, _ =>
         {
-            Assert.True(Monitor.TryEnter(gate));
-            Assert.True(Monitor.IsEntered(gate));
-            Monitor.Exit(gate);
+            // Nothing that happens under the lock is a step.
+            object own = gate;
+            bool isTaken = Monitor.TryEnter(own);
+            if (isTaken)
+            {
+                Monitor.Exit(own);
+            }
+
+            Assert.True(isTaken);
         });
+    }), StringComparison.Ordinal);
+
+    [Fact]
+    public void A_timer_signals_the_end_of_its_last_callback() => Holds(static () =>
+    {
+        using ManualResetEvent isRunning = new(false), hasEnded = new(false);
+        var timer = new Timer(_ => Thread.Sleep(isRunning.Set() ? Limit : 0), null, 0, Timeout.Infinite);
+        isRunning.WaitOne();
+        timer.Dispose(hasEnded);
+        hasEnded.WaitOne();
+    });
+
+    [Fact]
+    public void A_thread_that_ends_abandons_its_mutex() => Holds(static () =>
+    {
+        using var mutex = new Mutex();
+        var owner = new Thread(() => Thread.Sleep(mutex.WaitOne() ? 2 * Limit : 0));
+        owner.Start();
+        Thread.Sleep(Limit);
+        Assert.Throws<AbandonedMutexException>(() => mutex.WaitOne());
+        mutex.ReleaseMutex();
+    });
+
+    [Fact]
+    public void Only_work_items_run_on_the_pool() => Holds(static () =>
+    {
+        static bool IsOfPool() => Thread.CurrentThread.IsThreadPoolThread;
+        Assert.True(Task.Run(IsOfPool).Result);
+        Assert.False(Task.Factory.StartNew(IsOfPool, default, TaskCreationOptions.LongRunning, TaskScheduler.Default).Result);
+        var thread = new Thread(static () => Assert.False(IsOfPool()));
+        thread.Start();
+        thread.Join();
+    });
+
+    [Fact]
+    public void Threads_that_nothing_joins_must_not_deadlock()
+    {
+        static void Start(bool isInverted)
+        {
+            (object first, object second) = (new(), new());
+            new Thread(() => Locked(first, () => Locked(second, static () => Thread.Sleep(2 * Limit)))).Start();
+            new Thread(() => Locked(isInverted ? second : first, () => Locked(first, static () => { }))).Start();
+            Thread.Sleep(Limit);
+        }
+
+        Holds(static () => Start(isInverted: false));
+        Assert.Contains("Deadlock", FailureOf(static () => Start(isInverted: true)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_monitor_that_waits_is_named() => Assert.Contains("monitor cannot wait", FailureOf(static () =>
+    {
+        Specification.RegisterMonitor<Tally>();
+        Specification.Monitor<Tally>(new Closed());
     }), StringComparison.Ordinal);
 
     [Fact]
@@ -289,13 +349,18 @@ public sealed class BlockingTests
 
     private sealed class Sold : SpecificationMonitor.Event;
 
+    private sealed class Closed : SpecificationMonitor.Event;
+
     private sealed class Tally : SpecificationMonitor
     {
         private int _sales;
 
         private void Count() => Assert(++_sales <= 2);
 
+        private void Pause() => Task.Delay(1 + _sales).Wait();
+
         [Start]
+        [OnEventDoAction(typeof(Closed), nameof(Pause))]
         [OnEventDoAction(typeof(Sold), nameof(Count))]
         private sealed class Open : State;
     }

@@ -66,6 +66,15 @@ public sealed class TimeTests
     }
 
     [Fact]
+    public void Work_that_counts_as_polling_is_told_to_raise_the_step_limit() => Assert.Matches(
+        "(?s)TimeoutException.*counts as polling.*StepLimit",
+        Failures.Of(static async _ =>
+        {
+            int count = 0;
+            await Task.Run(() => Enumerable.Range(0, 400).Sum(_ => count++)).WaitAsync(Hour);
+        }));
+
+    [Fact]
     public async Task A_trace_repeats_its_stalls_and_random_numbers_in_a_new_process()
     {
         string report = Failures.Of(

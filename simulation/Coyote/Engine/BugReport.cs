@@ -23,7 +23,8 @@ internal static class BugReport
         }
         else if (lines[0].StartsWith("Deadlock detected.", StringComparison.Ordinal))
         {
-            lines[0] = "Deadlock: every task waits, and no timer is set.";
+            lines[0] = Schedule.Latest?.Locks.HasDeadlock == true ? "Deadlock: threads wait for each other's locks."
+                : "Deadlock: every task waits, and no timer is set.";
         }
         else if (lines[0].Contains($"{nameof(TestEnds)} detected ", StringComparison.Ordinal))
         {
@@ -31,12 +32,14 @@ internal static class BugReport
                 + "The platform's timers fire only when all tasks wait.";
         }
 
-        if (Schedule.Latest?.Time.Stalled is { Ticks: > 0 } stalled)
+        if (Schedule.Latest?.Time is { Stalled.Ticks: > 0 } time)
         {
+            string reason = time.HasExceededStall
+                ? $"Work of more than {stepLimit / 2} steps counts as polling. If it is none, raise {nameof(CoyoteTestOptions.StepLimit)}."
+                : $"{nameof(CoyoteTestOptions)}.{nameof(CoyoteTestOptions.LongestStall)} limits that.";
             lines.Add(string.Create(
                 CultureInfo.InvariantCulture,
-                $"In this schedule, timers overtake running work by {stalled.TotalMilliseconds} ms, as on a busy machine. "
-                + $"{nameof(CoyoteTestOptions)}.{nameof(CoyoteTestOptions.LongestStall)} limits that."));
+                $"In this schedule, timers overtake running work by {time.Stalled.TotalMilliseconds} ms, as on a busy machine. {reason}"));
         }
 
         if (StepLog.Describe() is [_, ..] steps)

@@ -74,6 +74,7 @@ internal sealed class PlatformScenario
         _hasEnded = true;
         await time;
         CheckForgottenTasks();
+        Specification.Assert(!schedule.Locks.HasDeadlock, "Deadlock detected.");
 
         // A task that has only signalled the test, and takes no further step, does no harm.
         Specification.Assert(

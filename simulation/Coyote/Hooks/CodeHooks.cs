@@ -17,6 +17,33 @@ internal static class CodeHooks
 
     public static void ChangeCollection(object? collection, string method, string place) => Call(collection, isWrite: true, method, place);
 
+    /// <summary>Precedes the call of a collection through a delegate.</summary>
+    public static void UseCollection(object? collection, bool isWrite, string method)
+    {
+        if (!IsFormer())
+        {
+            Call(collection, isWrite, method, "a delegate");
+        }
+    }
+
+    /// <summary>Precedes any other use of state that threads may share, such as the call of a package.</summary>
+    public static void Use(string action, string place)
+    {
+        if (!IsFormer() && CanSwitch() && StepLog.TryCountUse(action, place))
+        {
+            Access(StepKind.Use, action, place);
+        }
+    }
+
+    /// <summary>If nothing under a lock has been a step, no attempt to enter it could ever fail.</summary>
+    public static void LeaveLock()
+    {
+        if (ScheduleThread.Current is { } thread && thread.StepOfSynchronization == thread.Schedule.Steps)
+        {
+            Switch();
+        }
+    }
+
     /// <summary>Precedes the call of a lock, an atomic operation or another object that is made for threads.</summary>
     public static void Synchronize(string action, string place)
     {
@@ -29,7 +56,7 @@ internal static class CodeHooks
         {
             Access(StepKind.Wait, action, place);
             thread.Schedule.Threads.JoinEnded();
-            thread.IsCalledByUser = true;
+            (thread.IsCalledByUser, thread.StepOfSynchronization) = (true, thread.Schedule.Steps);
         }
     }
 

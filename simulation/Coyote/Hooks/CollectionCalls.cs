@@ -26,6 +26,10 @@ internal static class CollectionCalls
         { Namespace: "System.Collections.Generic", Name: "KeyCollection" or "ValueCollection" } type =>
             FieldOf(type, "_dictionary")?.GetValue(target) ?? target,
         { Namespace: "System.Collections.Generic" } => target,
+
+        // The synchronized wrappers are not public. Traces without a seed have no steps at these collections.
+        { Namespace: "System.Collections" or "System.Collections.ObjectModel" or "System.Collections.Specialized", IsPublic: true }
+            when !CodeHooks.IsFormer() => target,
         _ => null,
     };
 

@@ -59,6 +59,10 @@ internal static class CoyoteInternals
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "RuntimeLock")]
     internal static extern ref object LockOf([UnsafeAccessorType(Runtime)] object runtime);
 
+    /// <summary>Whether a specification monitor is handling an event.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "IsSpecificationInvoked")]
+    internal static extern ref bool IsInMonitor([UnsafeAccessorType(Runtime)] object runtime);
+
     /// <summary>Whether the code under test has called <c>SchedulingPoint.Suppress</c>.</summary>
     internal static bool IsSuppressed(object runtime) => SuppressionsOf(runtime) > 0;
 

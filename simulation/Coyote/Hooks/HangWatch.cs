@@ -19,6 +19,8 @@ internal sealed class HangWatch : IDisposable
     private const string Report = "The schedule hangs: for 3 seconds, a thread has waited for something outside the test, such as a lock "
         + $"that another test holds. Coyote cannot control that. {Refusal.Advice}";
 
+    private const string ReportOfMonitor = "A specification monitor cannot wait, because no other thread runs while it handles an event.";
+
     private readonly ManualResetEventSlim _stop = new();
     private readonly Thread _watcher;
     private volatile Thread? _interrupted;
@@ -65,7 +67,7 @@ internal sealed class HangWatch : IDisposable
             _interrupted = null;
             try
             {
-                Specification.Assert(false, Report);
+                Specification.Assert(false, CoyoteInternals.IsInMonitor(Schedule.Latest!.Runtime) ? ReportOfMonitor : Report);
             }
             catch (ThreadInterruptedException)
             {

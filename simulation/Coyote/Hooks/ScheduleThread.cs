@@ -25,6 +25,15 @@ internal sealed class ScheduleThread(Schedule schedule)
     /// <summary>Whether rewritten code is about to call .NET, and no patched method has been reached since.</summary>
     internal bool IsCalledByUser { get; set; }
 
+    /// <summary>The schedule's count of steps when rewritten code last called a lock or a similar object on this thread.</summary>
+    internal int StepOfSynchronization { get; set; } = -1;
+
+    /// <summary>Whether it would be a thread of the pool outside of a schedule.</summary>
+    internal bool IsOfPool { get; set; }
+
+    /// <summary>The lock for which it waits without a limit, or null.</summary>
+    internal object? AwaitedLock { get; set; }
+
     /// <summary>The locks that it held at its last step, and those that it has entered since.</summary>
     internal List<object> Locks { get; } = [];
 

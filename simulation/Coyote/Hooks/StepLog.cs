@@ -9,18 +9,21 @@ namespace SimGraph.Coyote.Hooks;
 internal static class StepLog
 {
     private const int StepsShown = 24;
+    private const int UsesPerLineMax = 16;
 
     private static readonly Queue<Step> Steps = [];
     private static readonly HashSet<ulong> Approaching = [];
     private static readonly Dictionary<string, string> Awaits = [];
     private static readonly List<(Task Task, string Place)> Starts = [];
+    private static readonly Dictionary<(string Action, string Place), int> Uses = [];
 
     private static Step _last;
 
     /// <summary>Whether two threads have been about to use memory or a lock at once, in any schedule since it was cleared.</summary>
     internal static bool HasOverlapped { get; set; }
 
-    internal static int Count => Steps.Count;
+    /// <summary>The steps that certainly concern shared state.</summary>
+    internal static int Count => Steps.Count(static step => step.Kind != StepKind.Use);
 
     /// <summary>The source line of the latest step, or null.</summary>
     internal static string? LastPlace => _last.Place;
@@ -41,6 +44,7 @@ internal static class StepLog
         Approaching.Clear();
         Awaits.Clear();
         Starts.Clear();
+        Uses.Clear();
         _last = default;
         FailedStack = string.Empty;
         ((ICoyoteRuntime)runtime).OnFailure += static _ => FailedStack = new StackTrace(fNeedFileInfo: true).ToString();
@@ -55,6 +59,10 @@ internal static class StepLog
             Steps.Enqueue(_last = new Step(operation, kind, subject, place));
         }
     }
+
+    /// <summary>Returns false if this use has been a step often enough. A long loop of calls must not exhaust the steps.</summary>
+    internal static bool TryCountUse(string action, string place) =>
+        (Uses[(action, place)] = Uses.GetValueOrDefault((action, place)) + 1) <= UsesPerLineMax;
 
     /// <summary>Notes that this thread is about to use memory or a lock, until its next step.</summary>
     internal static void Approach()
@@ -108,7 +116,7 @@ internal static class StepLog
 
     // The set-up of a test writes much that its tasks only read later, and that explains nothing.
     private static bool IsContended(IEnumerable<Step> accesses) =>
-        accesses.Any(static step => step is { Kind: StepKind.Write, Operation: not 0 })
+        accesses.Any(static step => step is { Kind: StepKind.Write or StepKind.Use, Operation: not 0 })
         && accesses.DistinctBy(static step => step.Operation).Skip(1).Any();
 
     private static string LineOf(Step step) => $"task {step.Operation} ".PadRight(9) + $"{step.Place} ".PadRight(26)

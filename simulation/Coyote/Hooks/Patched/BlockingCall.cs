@@ -24,4 +24,6 @@ internal enum BlockingCall
     Interrupt,
     RegisterWait,
     GetProcessorCount,
+    IsPoolThread,
+    NotifyBlocked,
 }

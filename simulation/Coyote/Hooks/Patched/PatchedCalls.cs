@@ -50,6 +50,7 @@ internal static class PatchedCalls
             return null;
         }
 
+        // A nested call comes from Coyote, from a hook or from a specification monitor, and not from the code under test.
         bool isNested = thread.IsInScheduler;
         using ScheduleThread.Scope scheduler = thread.EnterScheduler();
         if (!thread.Schedule.IsRunning)
@@ -101,6 +102,7 @@ internal static class PatchedCalls
 
     private static object? Answer(ScheduleThread thread, BlockingCall call, object? first, object? second, object? third) => call switch
     {
+        // Once no paused thread holds the lock, .NET takes it as usual.
         BlockingCall.EnterMonitor => thread.Schedule.Locks.Enter(thread, first, Timeout.Infinite) ? null : false,
         BlockingCall.TryEnterMonitor => thread.Schedule.Locks.Enter(thread, first, second as int? ?? 0) ? null : false,
         BlockingCall.EnterLock => thread.Schedule.Locks.Enter(thread, first, (int)second!) ? null : ScheduleLocks.NoOwner,
@@ -114,10 +116,16 @@ internal static class PatchedCalls
         BlockingCall.SignalAndWait => thread.Schedule.Handles.SignalAndWait((WaitHandle?)first, (WaitHandle?)second, (int)third!),
         BlockingCall.Join => thread.Schedule.Threads.Join((Thread)first!, (int)second!),
         BlockingCall.Yield => thread.Schedule.Waits.Sleep(thread, 0),
+
+        // .NET's own waits spin briefly before they block, and pass a negative threshold for sleeping.
         BlockingCall.Spin => thread.Schedule.Waits.Spin(thread, mayLast: (int)first! >= 0),
         BlockingCall.Interrupt => Refusal.Of("Thread.Interrupt"),
         BlockingCall.RegisterWait => Refusal.Of("ThreadPool.RegisterWaitForSingleObject"),
         BlockingCall.GetProcessorCount => Processors,
+        BlockingCall.IsPoolThread when thread.IsOfPool && first == Thread.CurrentThread => true,
+
+        // The real pool must not replace a thread that only seems to be its own.
+        BlockingCall.NotifyBlocked => false,
         _ => null,
     };
 
@@ -125,6 +133,7 @@ internal static class PatchedCalls
     private static object? AnswerAfterEnd(int call, object? first, object? third, bool isNested) =>
         ((InterceptedCall)call, (BlockingCall)call) switch
         {
+            // Work is dropped, unless it is Coyote's own. A wait would never end, so it throws. The two enums have no value in common.
             (InterceptedCall.QueueWork or InterceptedCall.ChangeTimer, _) => CoyoteInternals.HoldsRuntimeLock ? null : Done,
             _ when isNested => null,
             (InterceptedCall.StartThread, _) or (_, BlockingCall.WaitForPulse or BlockingCall.WaitMultiple or BlockingCall.Join) =>

@@ -1,5 +1,6 @@
 // The handles are the real ones, and are only ever asked with a limit of zero. A signal is offered to the waiters at once, as the system
-// does: two calls of Set release two waiters of an AutoResetEvent, even if neither has run in between.
+// does: two calls of Set release two waiters of an AutoResetEvent, even if neither has run in between. .NET also sets
+// handles without the patched methods, as in Timer.Dispose, so each step repeats that offer.
 
 using Microsoft.Coyote.Rewriting;
 
@@ -24,10 +25,17 @@ internal sealed class ScheduleHandles(Schedule schedule)
         }
 
         var waiter = new Waiter([.. handles], needsAll);
+        bool TryTake()
+        {
+            // A mutex is abandoned only when the real thread of its owner has ended.
+            schedule.Threads.JoinEnded();
+            return waiter.TryTake();
+        }
+
         _waiters.Add(waiter);
         try
         {
-            schedule.Waits.Until(waiter.TryTake, () => waiter.IsWoken, milliseconds);
+            schedule.Waits.Until(TryTake, waiter.Poll, milliseconds);
             return waiter.Result;
         }
         finally
@@ -53,6 +61,9 @@ internal sealed class ScheduleHandles(Schedule schedule)
     internal object? SignalAndWait(WaitHandle? signalled, WaitHandle? awaited, int milliseconds) =>
         signalled is null || awaited is null || Signal(signalled, count: 1) is null ? null : WaitOne(awaited, milliseconds);
 
+    /// <summary>Lets all waiters try again, because a thread that ends abandons its mutexes.</summary>
+    internal void WakeAll() => _waiters.ForEach(static waiter => waiter.IsWoken = true);
+
     private static object Release(Mutex mutex)
     {
         mutex.ReleaseMutex();
@@ -63,7 +74,7 @@ internal sealed class ScheduleHandles(Schedule schedule)
     {
         internal int Result { get; private set; } = WaitHandle.WaitTimeout;
 
-        internal bool IsWoken { get; private set; }
+        internal bool IsWoken { get; set; }
 
         internal bool TryTake()
         {
@@ -75,13 +86,17 @@ internal sealed class ScheduleHandles(Schedule schedule)
             return IsWoken = Result != WaitHandle.WaitTimeout;
         }
 
-        // A mutex belongs to the thread that takes it, and the exception for a closed handle belongs to the waiter.
         internal void Offer(WaitHandle signalled)
         {
             if (Array.IndexOf(handles, signalled) >= 0)
             {
-                IsWoken = Array.Exists(handles, static handle => handle is Mutex || handle.SafeWaitHandle.IsClosed) || TryTake();
+                IsWoken = NeedsOwnThread() || TryTake();
             }
         }
+
+        internal bool Poll() => IsWoken || (!NeedsOwnThread() && TryTake());
+
+        // A mutex belongs to the thread that takes it, and the exception for a closed handle belongs to the waiter.
+        private bool NeedsOwnThread() => Array.Exists(handles, static handle => handle is Mutex || handle.SafeWaitHandle.IsClosed);
     }
 }

@@ -17,6 +17,9 @@ internal sealed class ScheduleLocks(Schedule schedule)
     private readonly Dictionary<object, ScheduleThread> _owners = new(ReferenceEqualityComparer.Instance);
     private readonly List<Waiter> _waiters = [];
 
+    /// <summary>Whether some threads wait for each other's locks. Coyote notices that only if the test waits for them.</summary>
+    internal bool HasDeadlock => _owners.Values.Any(WaitsInCircle);
+
     /// <summary>Frees the real locks of an operation that ends. They stay taken for its schedule, but not for later ones.</summary>
     internal static void Abandon(ScheduleThread thread)
     {
@@ -39,7 +42,7 @@ internal sealed class ScheduleLocks(Schedule schedule)
             return true;
         }
 
-        if (_owners.GetValueOrDefault(gate, thread) != thread && !WaitUntilFree(gate, milliseconds))
+        if (_owners.GetValueOrDefault(gate, thread) != thread && !WaitUntilFree(thread, gate, milliseconds))
         {
             return false;
         }
@@ -126,7 +129,27 @@ internal sealed class ScheduleLocks(Schedule schedule)
         return entries;
     }
 
-    private bool WaitUntilFree(object gate, int milliseconds) => schedule.Waits.Until(() => !_owners.ContainsKey(gate), milliseconds);
+    private bool WaitUntilFree(ScheduleThread thread, object gate, int milliseconds)
+    {
+        thread.AwaitedLock = milliseconds == Timeout.Infinite ? gate : null;
+        bool isFree = schedule.Waits.Until(() => !_owners.ContainsKey(gate), milliseconds);
+        thread.AwaitedLock = null;
+        return isFree;
+    }
+
+    private bool WaitsInCircle(ScheduleThread thread)
+    {
+        HashSet<ScheduleThread> seen = [];
+        for (ScheduleThread? next = thread; next?.AwaitedLock is { } gate; next = _owners.GetValueOrDefault(gate))
+        {
+            if (!seen.Add(next))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
 
     private sealed class Waiter(object gate)
     {

@@ -19,7 +19,7 @@ internal sealed class ScheduleThreads(Schedule schedule)
 
         // The item brings its own context.
         using AsyncFlowControl flow = ExecutionContext.SuppressFlow();
-        CoyoteInternals.StartOperation(schedule.Runtime, () => LocalPoolQueue.Execute(item), isContinuation: !isNewTask);
+        CoyoteInternals.StartOperation(schedule.Runtime, () => Execute(item), isContinuation: !isNewTask);
         return PatchedCalls.Done;
     }
 
@@ -52,15 +52,11 @@ internal sealed class ScheduleThreads(Schedule schedule)
             : null;
 
     /// <summary>A thread outlives its operation for a moment, which <see cref="Thread.IsAlive"/> must not show.</summary>
-    internal void JoinEnded()
+    internal void JoinEnded() => _started.ForEach(static started => started.JoinIfEnded());
+
+    private static void Execute(object item)
     {
-        foreach (StartedThread started in _started)
-        {
-            if (started.HasEnded && started.Thread.IsAlive)
-            {
-                using ScheduleThread.Scope real = ScheduleThread.Current!.EnterScheduler();
-                started.Thread.Join();
-            }
-        }
+        ScheduleThread.Current!.IsOfPool = item is not Task task || !task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning);
+        LocalPoolQueue.Execute(item);
     }
 }

@@ -32,6 +32,8 @@ internal sealed class ScheduleTime
     {
         (_schedule, _clock, _chance) = (schedule, clock, new Random((int)(seed >> 33)));
         (LongestStall, _stepLimit) = (options.LongestStall, options.StepLimit);
+
+        // None in half of the schedules, and else 1, 2, 4 or 8.
         _stallsLeft = _chance.Next(2) << _chance.Next(4);
     }
 
@@ -39,6 +41,9 @@ internal sealed class ScheduleTime
 
     /// <summary>The time that has passed while threads could run.</summary>
     internal TimeSpan Stalled { get; private set; }
+
+    /// <summary>Whether a timer has overtaken running work by more than its stall allows, to end what seemed to be polling.</summary>
+    internal bool HasExceededStall { get; private set; }
 
     internal TimeSpan Now => TimeSpan.FromTicks(_clock.GetTimestamp());
 
@@ -52,11 +57,13 @@ internal sealed class ScheduleTime
                 return false;
             }
 
-            // A thread that stays busy for long may be polling for the effect of a timer.
+            // A thread that stays busy for long may be polling for the effect of a timer. Before it runs out of steps, any timer fires.
             int busySteps = _schedule.Steps - _busySinceStep;
             bool isPolling = busySteps > Math.Max(BusyStepsMin, _stepLimit / 20);
+            bool runsOutOfSteps = busySteps > _stepLimit / 2;
             bool isChosen = _stallsLeft > 0 && _schedule.Steps >= _nextStallStep;
-            return left == TimeSpan.Zero || busySteps > _stepLimit / 2 || (left <= stall - Stalled && (isChosen || isPolling));
+            bool fitsIntoStall = left <= stall - Stalled;
+            return left == TimeSpan.Zero || runsOutOfSteps || (fitsIntoStall && (isChosen || isPolling));
         }
     }
 
@@ -75,8 +82,9 @@ internal sealed class ScheduleTime
     internal Action[] Advance(bool isOvertaking)
     {
         using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
-        if (isOvertaking && _clock.Earliest is ({ Ticks: > 0 } left, _))
+        if (isOvertaking && _clock.Earliest is ({ Ticks: > 0 } left, TimeSpan stall))
         {
+            HasExceededStall |= left > stall - Stalled;
             Stalled += left;
             _stallsLeft--;
             StepLog.Add(StepKind.Wait, "lets a timer overtake running work", "the clock");

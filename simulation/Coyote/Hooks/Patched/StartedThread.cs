@@ -12,6 +12,9 @@ internal sealed class StartedThread
     private readonly Delegate _start;
     private readonly object? _argument;
 
+    // The system abandons the mutexes of a thread a moment after Join has returned. This one shows when that has happened.
+    private Mutex? _lastMutex;
+
     private StartedThread(Thread thread, object settings)
     {
         (Thread, _settings) = (thread, settings);
@@ -45,12 +48,37 @@ internal sealed class StartedThread
         return Thread;
     }
 
+    /// <summary>If its delegate has returned, blocks until the real thread is gone too.</summary>
+    internal void JoinIfEnded()
+    {
+        if (Interlocked.Exchange(ref _lastMutex, null) is not { } last)
+        {
+            return;
+        }
+
+        using ScheduleThread.Scope real = ScheduleThread.Current!.EnterScheduler();
+        Thread.Join();
+        try
+        {
+            last.WaitOne();
+        }
+        catch (AbandonedMutexException)
+        {
+            last.ReleaseMutex();
+            last.Dispose();
+        }
+    }
+
     private FieldInfo FieldOf(string name) => RuntimeMembers.Field(_settings.GetType(), name);
 
     private void Run()
     {
         (_start as ThreadStart)?.Invoke();
         (_start as ParameterizedThreadStart)?.Invoke(_argument);
-        HasEnded = true;
+        (_lastMutex, HasEnded) = (new Mutex(initiallyOwned: true), true);
+        if (ScheduleThread.Current is { Schedule.IsRunning: true } thread)
+        {
+            thread.Schedule.Handles.WakeAll();
+        }
     }
 }
