@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Microsoft.Coyote.Runtime;
 using SimGraph.Coyote;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
@@ -22,6 +24,38 @@ public sealed class ReportTests
             string place = Failures.Above(1).Replace(":", ":line ", StringComparison.Ordinal);
             Assert.Matches($"(?s)The schedule hangs.*simgraph test.*{place}", report);
         }
+    }
+
+    // That happens at any time with the locks of .NET's timers, which all threads of the process share.
+    [Fact]
+    public void A_lock_that_a_thread_outside_the_test_holds_for_a_moment_is_no_deadlock()
+    {
+        (Lock gate, StrongBox<Thread?> waiter) = (new(), new());
+        using var isHeld = new ManualResetEventSlim();
+        var holder = new Thread(() =>
+        {
+            using Lock.Scope held = gate.EnterScope();
+            isHeld.Set();
+            while (Volatile.Read(ref waiter.Value) is not { } thread || (thread.IsAlive && thread.ThreadState == ThreadState.Background))
+            {
+                Thread.Yield();
+            }
+        });
+        holder.Start();
+        isHeld.Wait(TestContext.Current.CancellationToken);
+        CoyoteTest.Run(
+            _ =>
+            {
+                // After the sleep, no other task can run, and this thread blocks only at the lock.
+                Thread.Sleep(Hour);
+                SchedulingPoint.Suppress();
+                waiter.Value = Thread.CurrentThread;
+                using Lock.Scope held = gate.EnterScope();
+                SchedulingPoint.Resume();
+                return Task.CompletedTask;
+            },
+            Failures.Few);
+        holder.Join();
     }
 
     [Fact]

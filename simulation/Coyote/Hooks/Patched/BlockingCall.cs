@@ -10,6 +10,7 @@ internal enum BlockingCall
     EnterMonitor = 100,
     TryEnterMonitor,
     EnterLock,
+    EnterHeldLock,
     WaitForPulse,
     Pulse,
     PulseAll,

@@ -53,9 +53,14 @@ internal static class PatchedCalls
         // A nested call comes from Coyote, from a hook or from a specification monitor, and not from the code under test.
         bool isNested = thread.IsInScheduler;
         using ScheduleThread.Scope scheduler = thread.EnterScheduler();
+        if ((BlockingCall)call == BlockingCall.EnterHeldLock)
+        {
+            return isNested ? null : ScheduleLocks.EnterHeld(first!, second, third);
+        }
+
         if (!thread.Schedule.IsRunning)
         {
-            return AnswerAfterEnd(call, first, third, isNested);
+            return AnswerAfterEnd(call, first, isNested);
         }
 
         if (thread.Schedule.IsFormer)
@@ -108,9 +113,7 @@ internal static class PatchedCalls
         BlockingCall.EnterLock => thread.Schedule.Locks.Enter(thread, first, (int)second!) ? null : ScheduleLocks.NoOwner,
         BlockingCall.WaitForPulse => thread.Schedule.Locks.WaitForPulse(thread, first, (int)second!),
         BlockingCall.Pulse or BlockingCall.PulseAll => thread.Schedule.Locks.Pulse(first, call == BlockingCall.PulseAll),
-
-        // With a third argument, a Lock waits for a thread outside the schedule.
-        BlockingCall.WaitOne => third is null ? thread.Schedule.Handles.WaitOne((WaitHandle)first!, (int)second!) : null,
+        BlockingCall.WaitOne => thread.Schedule.Handles.WaitOne((WaitHandle)first!, (int)second!),
         BlockingCall.WaitMultiple => thread.Schedule.Handles.Wait((WaitHandle[]?)first, (bool)second!, (int)third!),
         BlockingCall.Signal => thread.Schedule.Handles.Signal((WaitHandle)first!, second as int? ?? 1),
         BlockingCall.SignalAndWait => thread.Schedule.Handles.SignalAndWait((WaitHandle?)first, (WaitHandle?)second, (int)third!),
@@ -130,7 +133,7 @@ internal static class PatchedCalls
     };
 
     // Coyote interrupts the threads that are left, and they run their finally blocks. Nothing that they start may reach the next schedule.
-    private static object? AnswerAfterEnd(int call, object? first, object? third, bool isNested) =>
+    private static object? AnswerAfterEnd(int call, object? first, bool isNested) =>
         ((InterceptedCall)call, (BlockingCall)call) switch
         {
             // Work is dropped, unless it is Coyote's own. A wait would never end, so it throws. The two enums have no value in common.
@@ -139,7 +142,7 @@ internal static class PatchedCalls
             (InterceptedCall.StartThread, _) or (_, BlockingCall.WaitForPulse or BlockingCall.WaitMultiple or BlockingCall.Join) =>
                 throw new ThreadInterruptedException(),
             (InterceptedCall.Sleep, _) when first is not 0 => throw new ThreadInterruptedException(),
-            (_, BlockingCall.WaitOne) when third is null => throw new ThreadInterruptedException(),
+            (_, BlockingCall.WaitOne) => throw new ThreadInterruptedException(),
             _ => null,
         };
 

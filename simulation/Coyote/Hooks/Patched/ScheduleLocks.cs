@@ -1,6 +1,7 @@
 // The locks themselves are the real ones. This class only keeps a thread from blocking on one that a paused thread holds, since Coyote
 // would then run no other. A lock that a thread outside the schedule holds is simply waited for.
 
+using System.Reflection;
 using Microsoft.Coyote.Rewriting;
 using SimGraph.Simulation.Kernel;
 
@@ -14,11 +15,20 @@ internal sealed class ScheduleLocks(Schedule schedule)
     internal static readonly object NoOwner =
         Activator.CreateInstance(RuntimeMembers.Method(typeof(Lock), "TryEnter_Inlined").ReturnType)!;
 
+    private static readonly MethodInfo SlowPath = RuntimeMembers.Method(typeof(Lock), "TryEnterSlow");
+
     private readonly Dictionary<object, ScheduleThread> _owners = new(ReferenceEqualityComparer.Instance);
     private readonly List<Waiter> _waiters = [];
 
     /// <summary>Whether some threads wait for each other's locks. Coyote notices that only if the test waits for them.</summary>
     internal bool HasDeadlock => _owners.Values.Any(WaitsInCircle);
+
+    /// <summary>
+    /// Enters a <see cref="Lock"/> that this thread holds, or one outside the schedule. The lock waits for an event, which only that other
+    /// thread can set. As a nested call, that wait is a real one, and no step.
+    /// </summary>
+    internal static object? EnterHeld(object gate, object? milliseconds, object? threadId) =>
+        SlowPath.Invoke(gate, BindingFlags.DoNotWrapExceptions, binder: null, [milliseconds, threadId], culture: null);
 
     /// <summary>Frees the real locks of an operation that ends. They stay taken for its schedule, but not for later ones.</summary>
     internal static void Abandon(ScheduleThread thread)
