@@ -28,7 +28,8 @@ internal sealed class OtherUses(string[] rewritten)
 
     // These namespaces have values, queries and the compiler's helpers, or else objects whose calls have scheduling points already.
     private static bool IsCoveredOrLocal(TypeReference type) => type.GetElementType().DeclaringType is { } outer ? IsCoveredOrLocal(outer)
-        : type.Namespace.Split('.') is ["System"] or ["Microsoft", "Coyote", ..] or ["System", "Runtime", "CompilerServices"]
+        : type.Namespace.Split('.') is ["System"] or ["Microsoft", "Coyote", ..]
+            or ["System", "Runtime", "CompilerServices" or "ExceptionServices" or "InteropServices" or "Intrinsics", ..]
             or ["System", "Linq" or "Threading" or "Collections" or "Reflection" or "Numerics" or "Globalization", ..];
 
     private bool LeavesRewrittenCode(MethodReference called) =>

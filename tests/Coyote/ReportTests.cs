@@ -72,6 +72,24 @@ public sealed class ReportTests
     }
 
     [Fact]
+    public void Later_steps_do_not_push_a_lost_update_out_of_the_report()
+    {
+        string report = Failures.Of(static async _ =>
+        {
+            int count = 0;
+            await Task.WhenAll(Task.Run(() => count++), Task.Run(() => count++));
+            for (int round = 0; round < 30; round++)
+            {
+                await Task.Yield();
+                Stream.Null.WriteByte(0);
+            }
+
+            Assert.Equal(2, count);
+        });
+        Assert.Matches(@"(?s)reads count.*reads count.*writes count.*writes count\s+\.\.\..*awaits.*calls Stream.WriteByte", report);
+    }
+
+    [Fact]
     public void A_periodic_timer_must_be_disposed()
     {
         string report = Failures.Of(static platform => Task.FromResult(platform.Clock.CreateTimer(static _ => { }, null, Hour, Hour)));

@@ -9,6 +9,7 @@ namespace SimGraph.Coyote.Hooks;
 internal static class StepLog
 {
     private const int StepsShown = 24;
+    private const int UsesShown = 8;
     private const int UsesPerLineMax = 16;
 
     private static readonly Queue<Step> Steps = [];
@@ -106,12 +107,42 @@ internal static class StepLog
             .Where(IsContended).Select(static accesses => accesses.Key)];
         steps = [.. steps.Where(step => step.Kind == StepKind.Wait || shared.Contains(step.Subject))];
         steps = [.. steps.Where((step, index) => index == 0 || step != steps[index - 1])];
-        Step[] last = [.. steps.TakeLast(StepsShown)];
 
-        // A lost update begins with a read, after which its thread may pause for long.
-        string[] reads = [.. steps.SkipLast(StepsShown).Distinct()
-            .Where(step => step.Kind == StepKind.Read && last.Contains(step with { Kind = StepKind.Write })).Select(LineOf)];
-        return [.. reads, .. reads.Length > 0 ? ["..."] : (string[])[], .. last.Select(LineOf)];
+        // Uses have their own allowance, because most of them, such as logging, explain nothing.
+        int[] all = [.. Enumerable.Range(0, steps.Length)];
+        int start = all.Where(index => steps[index].Kind != StepKind.Use).SkipLast(StepsShown).LastOrDefault(-1) + 1;
+        IEnumerable<int> surplusUses = all.Where(index => steps[index].Kind == StepKind.Use).SkipLast(UsesShown);
+        Step[] last = [.. all[start..].Except(surplusUses).Select(index => steps[index])];
+
+        // A lost update begins with a read, after which its thread may pause for long. It may also be over long before the test fails.
+        IEnumerable<int> reads = all[..start].DistinctBy(index => steps[index])
+            .Where(index => steps[index].Kind == StepKind.Read && last.Contains(steps[index] with { Kind = StepKind.Write }));
+        string[] earlier =
+            [.. reads.Union(LastLostUpdate(steps)).Where(index => index < start).Order().Select(index => LineOf(steps[index]))];
+        return [.. earlier, .. earlier.Length > 0 ? ["..."] : (string[])[], .. last.Select(LineOf)];
+    }
+
+    // The positions of the last write that overwrites one which its operation has not seen, of that one, and of the reads before both.
+    private static int[] LastLostUpdate(Step[] steps)
+    {
+        Dictionary<(ulong Operation, string Subject), int> reads = [];
+        Dictionary<string, (int Read, int Write)> updates = [];
+        int[] lost = [];
+        foreach ((int index, Step step) in steps.Index())
+        {
+            if (step.Kind == StepKind.Read)
+            {
+                reads[(step.Operation, step.Subject)] = index;
+            }
+            else if (step.Kind == StepKind.Write && reads.Remove((step.Operation, step.Subject), out int read))
+            {
+                bool overwrites = updates.TryGetValue(step.Subject, out (int Read, int Write) other) && other.Write > read;
+                lost = overwrites ? [other.Read, other.Write, read, index] : lost;
+                updates[step.Subject] = (read, index);
+            }
+        }
+
+        return lost;
     }
 
     // The set-up of a test writes much that its tasks only read later, and that explains nothing.
