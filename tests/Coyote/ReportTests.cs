@@ -116,7 +116,7 @@ public sealed class ReportTests
         {
             _table ??= [1, 2, 3];
             var queue = new ConcurrentQueue<int>(_table[..2]);
-            bool isHarmless = Random.Shared.Next(4) > 0;
+            bool isHarmless = Random.Shared.Next(4) > 0; // Unseeded: the schedule seeds it.
             void Take() => Assert.True(queue.IsEmpty || queue.TryDequeue(out _) || isHarmless);
             await Task.WhenAll(Task.Run(Take), Task.Run(Take), Task.Run(Take));
         }, schedules: 500);

@@ -81,7 +81,8 @@ public sealed class TimeTests
             static async _ =>
             {
                 Task work = Task.Run(static () => Thread.Yield());
-                Assert.True(await Task.WhenAny(work, Task.Delay(10)) == work || Random.Shared.Next(4) > 0);
+                bool isInTime = await Task.WhenAny(work, Task.Delay(10)) == work;
+                Assert.True(isInTime || Random.Shared.Next(4) > 0); // Unseeded: the schedule seeds it.
                 await work;
             },
             schedules: 500);
@@ -133,7 +134,8 @@ public sealed class TimeTests
         {
             string drawn = string.Empty;
             CoyoteTest.Run(
-                _ => Task.FromResult(drawn += $"{Guid.NewGuid()} {Random.Shared.Next()} {RandomNumberGenerator.GetInt32(int.MaxValue)} "),
+                _ => Task.FromResult(drawn += $"{Guid.NewGuid()} {Random.Shared.Next()} " // Unseeded: the schedule seeds it.
+                    + $"{RandomNumberGenerator.GetInt32(int.MaxValue)} "),
                 new() { Schedules = 3 });
             return drawn;
         }
