@@ -119,11 +119,12 @@ internal sealed class ValueShape
     /// <summary>The type and its base classes.</summary>
     public static IEnumerable<Type> LevelsOf(Type? type) => type is null ? [] : LevelsOf(type.BaseType).Prepend(type);
 
-    /// <summary>Leaves out the compiler's caches of delegates.</summary>
+    /// <summary>Leaves out the compiler's caches of delegates, and the id that a task gets while anyone tracks tasks.</summary>
     public static FieldInfo[] FieldsOf(IEnumerable<Type> levels) =>
     [
         .. levels.Reverse().SelectMany(static level => level.GetFields(Own).OrderBy(static field => field.MetadataToken))
-            .Where(static field => !field.Name.StartsWith("<>9", StringComparison.Ordinal)),
+            .Where(static field => !field.Name.StartsWith("<>9", StringComparison.Ordinal))
+            .Where(static field => field.DeclaringType != typeof(Task) || field.Name != "m_taskId"),
     ];
 
     /// <param name="problem">What is wrong with the value.</param>

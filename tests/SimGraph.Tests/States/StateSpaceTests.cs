@@ -170,6 +170,9 @@ public sealed class StateSpaceTests
         {
             var arrived = new TaskCompletionSource();
             node.Send(0, 1);
+
+            // A simulation on another thread makes .NET number every task of the process.
+            _ = arrived.Task.Id;
             return (arrived, WaitAsync(arrived));
         }
 
