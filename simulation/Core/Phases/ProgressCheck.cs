@@ -27,7 +27,8 @@ internal sealed class ProgressCheck(World world, TimeProvider clock, TimeSpan ti
     {
         ArgumentNullException.ThrowIfNull(goal);
         ArgumentOutOfRangeException.ThrowIfNegative(goal.HoldAfter.Ticks, nameof(goal.HoldAfter));
-        _goals.Add((goal, new ProgressWatch(world, goal.Check, goal.HoldAfter + timeout, () => $"{goal.Problem}; {describe()}")));
+        TimeSpan limit = goal.HoldAfter + (goal.Timeout ?? timeout);
+        _goals.Add((goal, new ProgressWatch(world, goal.Check, limit, () => $"{goal.Problem}; {describe()}")));
     }
 
     /// <summary>Returns after the end of the faults, once no goal is stalled: healing would hide the cause of a stall.</summary>

@@ -12,4 +12,7 @@ public sealed record ProgressGoal(string Check, string Problem, Func<long> Progr
     /// more combinations of faults, and leaves less of the run for new faults.
     /// </summary>
     public TimeSpan HoldAfter { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>How long it may stall while the faults are held; null for the recovery time of the run.</summary>
+    internal TimeSpan? Timeout { get; init; }
 }

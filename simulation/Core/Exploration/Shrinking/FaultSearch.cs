@@ -63,7 +63,8 @@ internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList
     {
         if (TryWithoutAny() != TrialResult.FailsAlike)
         {
-            Try([FindLastNeeded(static trial => trial == TrialResult.FailsAlike)]);
+            // A trial that exceeds its steps is more likely a hang than a pass.
+            Try([FindLastNeeded(static trial => trial is TrialResult.FailsAlike or TrialResult.Unknown)]);
         }
     }
 

@@ -17,6 +17,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
@@ -24,7 +25,7 @@ internal sealed class ReplicaWorkload : Workload
 {
     private const string StrangerName = "newer";
     private const string ForeignerName = "foreign";
-    private const string NoConvergence = ReplicaStall.Check;
+    private const string NoConvergence = "fanout.no-convergence";
     private const string GoneName = "gone";
     private const int CentrePort = 9190;
     private const int ClosedPort = 9191;
@@ -32,6 +33,8 @@ internal sealed class ReplicaWorkload : Workload
     // The end of the faults and the start of an outage can each make one transfer useless.
     private const int StatesMax = 3;
 
+    /// <summary>A slow replica gets minutes, but one that does nothing fails sooner, because a long wait makes shrinking slow.</summary>
+    private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly FanoutPlan _plan;
@@ -170,9 +173,13 @@ internal sealed class ReplicaWorkload : Workload
         {
             int before = follower.StatesInstalled;
             bool Repeats() => follower.StatesInstalled - before > StatesMax;
-            var stall = new ReplicaStall(World, follower);
-            await waitWhile(() => follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats() || stall.Fails() ? null
-                : $"{follower.Machine.Name} does not catch up while the writers continue");
+            string lag = $"{follower.Machine.Name} does not catch up while the writers continue";
+            var watch = new ProgressWatch(World, NoConvergence, StallMax, () => lag);
+            await waitWhile(() =>
+            {
+                watch.Observe(isHealthy: true, follower.Progress);
+                return follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats() ? null : lag;
+            });
             if (Repeats())
             {
                 World.Fail(
@@ -264,9 +271,10 @@ internal sealed class ReplicaWorkload : Workload
 
         foreach (FanoutFollower follower in _followers)
         {
+            World.Trace.Triggers.Listen("fanout.state-receive.step", () => follower.Progress++, [follower.Machine]);
             Run.AddGoal(
-                NoConvergence, $"{follower.Machine.Name} applies none of the entries that it lacks",
-                () => (long)follower.AppliedIndex, () => follower.AppliedIndex < _checker.Newest && Run.CanServe(follower.Machine));
+                NoConvergence, $"{follower.Machine.Name} applies none of the entries that it lacks", () => follower.Progress,
+                () => follower.AppliedIndex < _checker.Newest && Run.CanServe(follower.Machine), StallMax);
         }
     }
 
