@@ -26,6 +26,10 @@ public sealed class UnvariedFaultTests
     public void Listed_faults_are_varied_even_if_each_one_suffices() => Assert.StartsWith(
         "The failure needs no particular fault", CauseOf(new OutagePlan(0, IsCounted: true, Listed: [1, 2]))[^1], StringComparison.Ordinal);
 
+    [Fact]
+    public void No_fault_is_ruled_out_if_a_needed_part_of_the_plan_may_inject_it() => Assert.StartsWith(
+        "The failure needs 7", CauseOf(new OutagePlan(0, IsCounted: true, Listed: [7]))[^1], StringComparison.Ordinal);
+
     private static IReadOnlyList<string> CauseOf(OutagePlan plan) => CauseText.Of(
         new CauseSearch(new OutageScenario(), FailingCase.Of(1, plan), new CauseOptions { Time = TimeSpan.FromHours(1) })
             .Run(TestContext.Current.CancellationToken)!);

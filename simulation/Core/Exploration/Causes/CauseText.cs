@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
 using static System.FormattableString;
 
@@ -9,6 +10,7 @@ public static class CauseText
 {
     private const int NeedsMax = 8;
     private const int PhrasesMax = 3;
+    private const int SubjectLengthMax = 80;
 
     /// <summary>Lists what the failure needs and when it was decided. The last line is one sentence that says what to check.</summary>
     public static IReadOnlyList<string> Of(CauseReport report)
@@ -120,12 +122,19 @@ public static class CauseText
             return "The search ended before it found a cause: shrink the run first, or allow more time.";
         }
 
+        // An option or an operation may be what injects the faults. Long phrases come last, because a group lists all its parts.
+        string subjects = string.Join(
+            " and ", needed.Select(static need => need.Subject).OrderBy(static subject => subject.Length > SubjectLengthMax)
+                .Take(PhrasesMax).Select(static subject => StoryText.Printable(subject, SubjectLengthMax)));
+        if (needed.Length > 0 && !report.FailsWithoutFaults && report.Unvaried is [] && report.Needs.All(static need => need.Fault is null))
+        {
+            return $"The failure needs {subjects}{Decision(report, run, context)}.";
+        }
+
         string start = report.FailsWithoutFaults ? "The failure needs no fault"
             : report.Unvaried.Count > 0 ? "The failure may need a fault that could not be varied"
             : report.IsFinished ? "The failure needs no particular fault" : "None of the faults tried so far is needed";
-        string options = needed.Length == 0 ? string.Empty
-            : $", {(report.Unvaried is [] ? "but" : "and")} it needs "
-                + $"{string.Join(" and ", needed.Take(PhrasesMax).Select(static need => need.Subject))}";
+        string options = needed.Length == 0 ? string.Empty : $", {(report.Unvaried is [] ? "but" : "and")} it needs {subjects}";
         return $"{start}{options}{Decision(report, run, context)}.";
     }
 
