@@ -19,7 +19,8 @@ internal sealed class ContextDatabase(object context)
     public static bool IsContext(Type? type) => type is not null && (type.FullName == $"{Library}.DbContext" || IsContext(type.BaseType));
 
     /// <summary>Returns false if the context has no usable migrations.</summary>
-    public bool TryMigrate()
+    /// <param name="onFailure">Receives the error of migrations that have failed without leaving a table.</param>
+    public bool TryMigrate(Action<string> onFailure)
     {
         if (!((IEnumerable<string>)CallExtension("GetMigrations")!).Any())
         {
@@ -36,9 +37,10 @@ internal sealed class ContextDatabase(object context)
             // The migrations are older than the model.
             return false;
         }
-        catch (DbException) when (!((IEnumerable<string>)CallExtension("GetAppliedMigrations")!).Any())
+        catch (DbException error) when (!((IEnumerable<string>)CallExtension("GetAppliedMigrations")!).Any())
         {
             // The first migration expects the tables of an older database. After a later one, the tables would have outdated columns.
+            onFailure(error.Message.Split('\n')[0]);
             return false;
         }
     }

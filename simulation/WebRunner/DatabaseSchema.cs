@@ -57,7 +57,8 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
                where database.IsRelational
                select database,
         ];
-        ContextDatabase[] migrated = setup.CreatesOwnSchema ? [] : Array.FindAll(databases, static database => database.TryMigrate());
+        void Report(string error) => setup.Replaced($"the migrations, which fail ({error})");
+        ContextDatabase[] migrated = setup.CreatesOwnSchema ? [] : Array.FindAll(databases, database => database.TryMigrate(Report));
         Array.ForEach(migrated, database => _scripts.RunOnce(database.Connection, isMigrated: true));
         foreach (ContextDatabase database in databases.Except(migrated))
         {

@@ -16,8 +16,10 @@ public sealed class FailingMigrationTests
         connection.Open();
         using var context = new NotesDb(connection);
         var database = new ContextDatabase(context);
+        List<string> errors = [];
 
-        Assert.False(database.TryMigrate());
+        Assert.False(database.TryMigrate(errors.Add));
+        Assert.Contains("Memos", Assert.Single(errors), StringComparison.Ordinal);
         Assert.Equal(["\"Notes\""], database.CreateMissingTables());
         Assert.Empty(context.Set<Note>());
     }

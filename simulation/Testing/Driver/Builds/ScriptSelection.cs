@@ -52,14 +52,17 @@ internal sealed partial class ScriptSelection
     [GeneratedRegex(@"\d+")]
     private static partial Regex Number { get; }
 
-    [GeneratedRegex(@"\d+([._]\d+)*")]
+    [GeneratedRegex(@"\d+([._]\d+)*(?=[._-])")]
     private static partial Regex Version { get; }
 
-    // The word begins or ends the name, apart from its version. Flyway begins such a name with U.
+    [GeneratedRegex(@"[._-](down|undo|rollback)[._-]", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex UndoWord { get; }
+
+    // The word begins the name, stands between dots, or ends a name without a number. Flyway begins such a name with U.
     [GeneratedRegex(
-        @"^U\d|^(V?[\d._-]+)?(down|undo|rollback)[._-]|[._-](down|undo|rollback)([._-]\d+)*\.sql$",
+        @"^U\d|^(down|undo|rollback)[._-]|\.(down|undo|rollback)\.|^\D*[_-](down|undo|rollback)\.",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex UndoingName { get; }
+    private static partial Regex UndoName { get; }
 
     [GeneratedRegex(@"\bCREATE\s+(\w+\s+)?TABLE\b", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex TableDefinition { get; }
@@ -97,7 +100,8 @@ internal sealed partial class ScriptSelection
     {
         static (string?, string) VersionOf(string file) => (Path.GetDirectoryName(file), Version.Match(Path.GetFileName(file)).Value);
         bool sharesVersion = all.Any(other => other != script && VersionOf(other) == VersionOf(script));
-        return UndoingName.IsMatch(Path.GetFileName(script)) && (sharesVersion || !IsNumbered(script));
+        string name = Path.GetFileName(script);
+        return UndoName.IsMatch(name) || (UndoWord.IsMatch(name) && IsNumbered(script) && sharesVersion);
     }
 
     private string? ReasonToOmit(string script, string[] all) => script switch

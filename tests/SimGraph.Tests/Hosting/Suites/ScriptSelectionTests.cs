@@ -41,6 +41,10 @@ public sealed class ScriptSelectionTests : IDisposable
     [InlineData("cool_down_period.sql", true)]
     [InlineData("V2__no_index.down.sql", false)]
     [InlineData("V2_rollback_no_index.sql", false)]
+    [InlineData("V2__no_index_rollback_script.sql", false)]
+    [InlineData("V7__prices.down.pg.sql", false)]
+    [InlineData("rollback_v7.sql", false)]
+    [InlineData("prices_down.sql", false)]
     [InlineData("rollback.sql", false)]
     public void A_word_such_as_down_marks_only_a_script_that_has_no_version_of_its_own(string name, bool runs)
     {

@@ -37,9 +37,6 @@ internal sealed class FanoutFollower(
     /// <summary>The number of states that all processes of this machine have installed.</summary>
     public int StatesInstalled { get; private set; }
 
-    /// <summary>The number of entries that it has applied and of chunks that it has received.</summary>
-    public long Progress { get; set; }
-
     /// <summary>The members' newest entry at the moment when the last state was installed.</summary>
     public ulong NewestAtInstall { get; private set; }
 
@@ -136,7 +133,6 @@ internal sealed class FanoutFollower(
     private void Reached(ReplicatedStateMachine state, string how)
     {
         _state = state;
-        Progress++;
         AppliedIndex = state.AppliedIndex;
         HighestIndex = Math.Max(HighestIndex, AppliedIndex);
         checker.Reached(machine.Name, state, how);
