@@ -46,6 +46,7 @@ internal sealed class ReplicaWorkload : Workload
     private readonly FanoutStranger? _stranger;
     private readonly FanoutForeigner? _foreigner;
     private readonly TimeSpan _nameLatency;
+    private long _chunksSent;
 
     private ReplicaWorkload(ClusterRun run)
         : base(run)
@@ -177,7 +178,7 @@ internal sealed class ReplicaWorkload : Workload
             var watch = new ProgressWatch(World, NoConvergence, StallMax, () => lag);
             await waitWhile(() =>
             {
-                watch.Observe(isHealthy: true, follower.Progress);
+                watch.Observe(isHealthy: true, ActivityOf(follower));
                 return follower.AppliedIndex >= Math.Max(newest, follower.NewestAtInstall) || Repeats() ? null : lag;
             });
             if (Repeats())
@@ -269,14 +270,18 @@ internal sealed class ReplicaWorkload : Workload
                 () => Acknowledged.ElementAt(_plan.EvictsSessions ? 0 : at), () => Run.CanServe(writer.Machine));
         }
 
+        World.Trace.Triggers.Listen("fanout.state-send.step", () => _chunksSent++, [.. Cluster.Nodes.Select(static node => node.Machine)]);
         foreach (FanoutFollower follower in _followers)
         {
-            World.Trace.Triggers.Listen("fanout.state-receive.step", () => follower.Progress++, [follower.Machine]);
-            Run.AddGoal(
-                NoConvergence, $"{follower.Machine.Name} applies none of the entries that it lacks", () => follower.Progress,
-                () => follower.AppliedIndex < _checker.Newest && Run.CanServe(follower.Machine), StallMax);
+            string problem = $"{follower.Machine.Name} applies none of the entries that it lacks";
+            bool Lags() => follower.AppliedIndex < _checker.Newest && Run.CanServe(follower.Machine);
+            Run.AddGoal(NoConvergence, problem, () => (long)follower.AppliedIndex, Lags);
+            Run.AddGoal(NoConvergence, problem, () => ActivityOf(follower), Lags, StallMax);
         }
     }
+
+    // Any transfer of a state counts, because a replica may have to wait for that of another.
+    private long ActivityOf(FanoutFollower follower) => (long)follower.AppliedIndex + _chunksSent;
 
     private PublisherOptions PublisherOptionsOf(ClusterNode node)
     {
