@@ -13,8 +13,10 @@ public sealed record CauseNeed(string Without, bool FailsAtOnce, int Failing, in
     /// <summary>The fault that the element stands for; null for an option or an operation.</summary>
     internal OccurredFault? Fault { get; init; }
 
-    /// <summary>Whether the fault is needed only among the fewest faults: with all others, the run fails without it too.</summary>
-    internal bool HasSubstitute { get; init; }
+    /// <summary>How the run ends without a needed fault, but with all that are not needed; null if there are none.</summary>
+    internal Shrinking.TrialResult? WithAllOthers { get; init; }
+
+    internal bool HasSubstitute => WithAllOthers == Shrinking.TrialResult.FailsAlike;
 
     /// <summary>An option with its value, or an item of a list, as a noun phrase.</summary>
     internal string Subject { get; init; } = Without;

@@ -179,9 +179,9 @@ public sealed class CauseSearch
                 : Test(name, plan, PlanWith(kept.Except(left)), [.. _kept.Except(left.OfType<RandomFault>())])
                     ?? (left.Any(search.IsNeeded) ? new CauseNeed(name, FailsAtOnce: false, 0, 0) : null);
             object[] meant = need is { IsNeeded: true } ? left : [.. element];
-            bool hasSubstitute = need is { IsNeeded: true } && kept.Count < all.Length && search.FailsWithout(left);
+            TrialResult? withOthers = need is { IsNeeded: true } && kept.Count < all.Length ? search.TryWithout(left) : null;
             OccurredFault fault = FaultOf(meant[^1]) with { Count = meant.Length };
-            _needs.AddRange(need is null ? [] : [need with { Fault = fault, HasSubstitute = hasSubstitute }]);
+            _needs.AddRange(need is null ? [] : [need with { Fault = fault, WithAllOthers = withOthers }]);
         }
 
         return plan;

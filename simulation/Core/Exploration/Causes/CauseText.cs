@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
@@ -61,7 +62,12 @@ public static class CauseText
     {
         string others = need.Tried > 0 ? Invariant($", nor with {need.Tried} other seeds") : string.Empty;
         string time = need.Fault?.Event is { } happened ? Invariant($", at {happened.At.TotalSeconds:0.000} s") : string.Empty;
-        string proof = need.HasSubstitute ? "faults that are not needed can take its place" : $"this seed does not fail otherwise{others}";
+        string proof = need.WithAllOthers switch
+        {
+            TrialResult.FailsAlike => "other faults of this run can take its place",
+            TrialResult.Unknown => $"with fewer faults, this seed does not fail otherwise{others}",
+            _ => $"this seed does not fail otherwise{others}",
+        };
         return need.Fault is { } fault ? $"{context.Of(fault).Phrase}{time}: {proof}" : $"{need.Without}: nothing fails{others}";
     }
 
@@ -105,15 +111,17 @@ public static class CauseText
     private static string Conclusion(CauseReport report, CauseNeed[] needed, RecordedRun run, FaultContext context)
     {
         (string Phrase, string Advice)[] faults = [.. needed.Select(static need => need.Fault).OfType<OccurredFault>().Select(context.Of)];
+        bool hasSeveralCauses = needed.Any(static need => need.HasSubstitute);
         if (faults.Length > PhrasesMax)
         {
-            return Invariant($"This run needs {faults.Length} of its faults, and last of all {faults[^1].Phrase}: ")
+            return Invariant($"This run {(hasSeveralCauses ? "fails with" : "needs")} {faults.Length} of its faults, ")
+                + Invariant($"and last of all {faults[^1].Phrase}: ")
                 + $"shrink it to find a run with fewer, and {faults[^1].Advice}.";
         }
 
         if (faults.Length > 0)
         {
-            string verb = needed.Any(static need => need.HasSubstitute) ? "has several causes. One is" : "needs";
+            string verb = hasSeveralCauses ? "has several causes. One is" : "needs";
             return $"The failure {verb} {string.Join(", and ", faults.Select(static fault => fault.Phrase))}: {faults[^1].Advice}.";
         }
 
@@ -126,9 +134,11 @@ public static class CauseText
         string subjects = string.Join(
             " and ", needed.Select(static need => need.Subject).OrderBy(static subject => subject.Length > SubjectLengthMax)
                 .Take(PhrasesMax).Select(static subject => StoryText.Printable(subject, SubjectLengthMax)));
-        if (needed.Length > 0 && !report.FailsWithoutFaults && report.Unvaried is [] && report.Needs.All(static need => need.Fault is null))
+        bool mayInjectFaults = report.Needs.All(static need => need.Fault is null) && report.Needs.Any(static need => need.IsNeeded);
+        if (mayInjectFaults && !report.FailsWithoutFaults && report.Unvaried is [])
         {
-            return $"The failure needs {subjects}{Decision(report, run, context)}.";
+            string claim = needed is [] ? "may need a fault that an option injects" : $"needs {subjects}";
+            return $"The failure {claim}{Decision(report, run, context)}.";
         }
 
         string start = report.FailsWithoutFaults ? "The failure needs no fault"

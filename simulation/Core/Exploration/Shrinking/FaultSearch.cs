@@ -40,9 +40,8 @@ internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList
 
     public TrialResult TryWithoutAny() => Try([]);
 
-    /// <summary>Whether the run fails in the same way with all faults but these. <see cref="Kept"/> may change.</summary>
-    public bool FailsWithout(IReadOnlyList<T> some) =>
-        Try(Array.FindAll(_all, index => !some.Contains(faults[index]))) == TrialResult.FailsAlike;
+    /// <summary>Runs a trial with all faults but these. <see cref="Kept"/> may change.</summary>
+    public TrialResult TryWithout(IReadOnlyList<T> some) => Try(Array.FindAll(_all, index => !some.Contains(faults[index])));
 
     /// <summary>Searches for a passing run that differs little. Each trial omits one fault, or all from one on.</summary>
     /// <param name="suspect">The position of the fault that is tried first.</param>
