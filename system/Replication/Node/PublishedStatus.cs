@@ -24,6 +24,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
     private int _waitingRequests;
     private bool _isStateStalled;
     private TimeSpan? _turnBegan;
+    private TimeSpan? _turnEnded;
     private TimeSpan? _logFullSince;
 
     /// <summary>A turn that waits for the disk publishes nothing, so only its beginning shows the wait.</summary>
@@ -41,6 +42,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
         lock (_gate)
         {
             _turnBegan = null;
+            _turnEnded = now;
             _logFullSince = !core.IsLogFull ? null : core.Start == _logStart ? _logFullSince ?? now : now;
             _role = core.Role;
             _term = core.Term;
@@ -80,6 +82,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
                 IsLogFull = now - _logFullSince >= stallLimit,
                 IsStateStalled = _isStateStalled,
                 IsDiskStalled = now - _turnBegan >= stallLimit,
+                IsOutdated = now - _turnEnded >= stallLimit,
                 WaitingRequests = _waitingRequests,
                 QueuedEvents = queuedEvents,
                 QueuedBytes = queuedBytes,

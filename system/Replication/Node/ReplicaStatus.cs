@@ -50,6 +50,9 @@ public sealed record ReplicaStatus
     /// <summary>Whether the event loop has waited for the disk for several seconds. The other values are that old.</summary>
     public bool IsDiskStalled { get; init; }
 
+    /// <summary>Whether the node's loop has finished no turn for so long that its leader may have changed.</summary>
+    internal bool IsOutdated { get; init; }
+
     /// <summary>Events queued for the loop.</summary>
     public int QueuedEvents { get; init; }
 

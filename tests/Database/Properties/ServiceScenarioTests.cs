@@ -76,4 +76,16 @@ public sealed class ServiceScenarioTests
         Assert.True(result.Violation is null, result.Violation?.Message);
         Assert.Equal(1, result.Faults["lasting"]);
     }
+
+    [Fact]
+    public void A_read_replica_leaves_a_member_whose_disk_stalls()
+    {
+        var stall = new MachineFault(TimeSpan.FromSeconds(2), MachineFaultKind.DiskStall, 0, 0, TimeSpan.FromSeconds(50));
+        var plan = new FanoutPlan { Members = 3, Replicas = 3, SafetyTime = TimeSpan.FromSeconds(15), Faults = [stall] };
+
+        RunResult result = new FanoutScenario().Run(new ScenarioRequest { Seed = 1 }, plan).Result;
+
+        Assert.True(result.Violation is null, result.Violation?.Message);
+        Assert.True(result.Probes["fanout.source-without-leader"].Hits > 0);
+    }
 }

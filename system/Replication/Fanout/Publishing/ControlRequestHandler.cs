@@ -115,7 +115,9 @@ internal sealed class ControlRequestHandler(
         HistoryPosition history = feed.Recall(report.Applied.Index) with { Cluster = node.Cluster };
         replies.TryPost(
             HistoryFrame.Answer(replica, report.Number, history, new StandingMessage(report.Number, last, after.Health).Encode()));
-        if (node.Status.Leader is null)
+
+        // A node whose loop hangs, as on a stalled disk, gets no further entries either, but cannot notice that.
+        if (node.Status is { Leader: null } or { IsOutdated: true })
         {
             replies.TryPost(new Message(replica, RefusalMessage.NoLeader.Encode()));
         }
