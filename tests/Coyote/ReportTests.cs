@@ -55,6 +55,9 @@ public sealed class ReportTests
                 return Task.CompletedTask;
             },
             Failures.Few);
+
+        // When simgraph only collects the tests, no schedule has run.
+        waiter.Value ??= Thread.CurrentThread;
         holder.Join();
     }
 

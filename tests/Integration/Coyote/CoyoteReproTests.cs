@@ -54,13 +54,17 @@ public sealed class CoyoteReproTests
         const string Test = "RaceTests.A_lost_update_is_reported_with_its_line";
         await RunAsync(program, $"SimGraph.Tests.CoyotePackage.{Test}", folder.Path);
 
-        CommandRun replayed = CommandRun.Of([], "repro", Path.Join(folder.Path, $"{Test}.trace"), "--assembly", program);
-        Assert.Equal((2, string.Empty), (replayed.ExitCode, replayed.Error));
-        Assert.Contains("writes count", replayed.Out, StringComparison.Ordinal);
+        // The patched runtime needs all files of the tool, and its copy beside these tests lacks those that ASP.NET Core replaces.
+        Task<(int ExitCode, string Out, string Error)> ReproAsync(params string[] arguments) =>
+            TestProcess.RunAsync(TestProcess.Dotnet(BuiltPrograms.Of("soak", "simgraph"), ["repro", .. arguments, "--assembly", program]));
 
-        CommandRun batch = CommandRun.Of([], "repro", "7", "--scenario", "coyote/RaceTests.Locked_updates_hold", "--assembly", program);
-        Assert.Equal((0, string.Empty), (batch.ExitCode, batch.Error));
-        Assert.Contains("40 Coyote schedules", batch.Out, StringComparison.Ordinal);
+        (int exitCode, string output, string error) = await ReproAsync(Path.Join(folder.Path, $"{Test}.trace"));
+        Assert.Equal((2, string.Empty), (exitCode, error));
+        Assert.Contains("writes count", output, StringComparison.Ordinal);
+
+        (exitCode, output, error) = await ReproAsync("7", "--scenario", "coyote/RaceTests.Locked_updates_hold");
+        Assert.Equal((0, string.Empty), (exitCode, error));
+        Assert.Contains("40 Coyote schedules", output, StringComparison.Ordinal);
     }
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
