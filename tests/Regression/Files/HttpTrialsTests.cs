@@ -76,7 +76,7 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
         var failure = await Assert.ThrowsAsync<InconclusiveException>(() => RunAsync("POST /orders", setup));
 
         Assert.False(supplier.Pending());
-        Assert.Contains("jars.http:13: got 500", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("jars.http:16: got 500", failure.Message, StringComparison.Ordinal);
         Assert.Contains("HTTP calls to 127.0.0.1, which fail", failure.Message, StringComparison.Ordinal);
     }
 
