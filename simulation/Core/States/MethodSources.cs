@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.States;
 
-#pragma warning disable RS0030 // A search is not simulated.
+#pragma warning disable RS0030 // It reads the model's source files, outside of any simulated run.
 
 /// <summary>Finds the text of methods through their symbols, including the statements that have left no IL.</summary>
 internal sealed class MethodSources
@@ -79,7 +79,7 @@ internal sealed class MethodSources
         }
     }
 
-    /// <summary>Looks for the member behind the first mention of its type. A lambda can be anywhere in the rest of that file.</summary>
+    /// <summary>Searches the text after the first mention of the method's type. A lambda can be anywhere in that text.</summary>
     private IEnumerable<(SourceLines.Line Line, string Text)> ExpressionBodyIn(string file, MethodBase method)
     {
         (Type type, string name) = ModelCode.SourceOf(method);

@@ -49,7 +49,7 @@ internal sealed class ModelCode(Type model)
 
     /// <summary>
     /// Whether an assembly is the user's. The others, called libraries here, are the framework and packages such as those for assertions:
-    /// somebody else has signed them, and no build has put their symbols beside them.
+    /// they are signed with another key, and have no symbol file next to them.
     /// </summary>
     public bool IsOwn(Assembly assembly) => _isOwn.TryGetValue(assembly, out bool known) ? known
         : _isOwn[assembly] = assembly.GetName().GetPublicKey() is not [_, ..] key || key.SequenceEqual(_signer) || HasSymbolFile(assembly);
@@ -113,7 +113,7 @@ internal sealed class ModelCode(Type model)
         while (_read < Methods.Count);
     }
 
-#pragma warning disable RS0030 // A search is not simulated.
+#pragma warning disable RS0030 // It looks for a real symbol file, outside of any simulated run.
     private static bool HasSymbolFile(Assembly assembly) => File.Exists(Path.ChangeExtension(assembly.Location, ".pdb"));
 #pragma warning restore RS0030
 

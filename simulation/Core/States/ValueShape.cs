@@ -73,9 +73,9 @@ internal sealed class ValueShape
             : [];
         IsMutable = !type.IsValueType && (Array.Exists(Fields, static field => !field.IsInitOnly)
             || (HasItems && type.Namespace != typeof(ImmutableArray).Namespace));
-        HasIdentity = type.IsClass && !type.IsArray && !isOfSearch && (type == typeof(object) || !IsOfFramework(type))
-            && !type.IsDefined(typeof(CompilerGeneratedAttribute))
-            && type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType == typeof(object);
+        bool isDeclaredClass = type.IsClass && !type.IsArray && !type.IsDefined(typeof(CompilerGeneratedAttribute));
+        bool isUsersClass = isDeclaredClass && !isOfSearch && (type == typeof(object) || !IsOfFramework(type));
+        HasIdentity = isUsersClass && type.GetMethod(nameof(Equals), [typeof(object)])?.DeclaringType == typeof(object);
         GroupKey = HasItems ? type.GetInterface(typeof(IGrouping<,>).Name)?.GetProperty(nameof(IGrouping<,>.Key)) : null;
         Comparer = (Generic == typeof(PriorityQueue<,>) ? type : collection)?.GetProperties()
             .FirstOrDefault(static property => property.Name is "Comparer" or "KeyComparer");

@@ -5,8 +5,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Cluster.Presets;
 
 /// <summary>
-/// Plans that disturb the flushes and compactions of a node's state. The node keeps running, because a restart would repair work that has
-/// got stuck, and delete files that were left behind.
+/// Plans that disturb the flushes and compactions of a node's state. The node keeps running, because a restart would hide stuck work and
+/// leaked files.
 /// </summary>
 internal static class StorageUpkeep
 {

@@ -130,10 +130,12 @@ public static class CauseText
             return "The search ended before it found a cause: shrink the run first, or allow more time.";
         }
 
-        // An option or an operation may be what injects the faults. Long phrases come last, because a group lists all its parts.
+        // Long phrases come last, because a group lists all its parts.
         string subjects = string.Join(
             " and ", needed.Select(static need => need.Subject).OrderBy(static subject => subject.Length > SubjectLengthMax)
                 .Take(PhrasesMax).Select(static subject => StoryText.Printable(subject, SubjectLengthMax)));
+
+        // If no fault could be removed by itself, a needed option or operation may be what injects the faults.
         bool mayInjectFaults = report.Needs.All(static need => need.Fault is null) && report.Needs.Any(static need => need.IsNeeded);
         if (mayInjectFaults && !report.FailsWithoutFaults && report.Unvaried is [])
         {

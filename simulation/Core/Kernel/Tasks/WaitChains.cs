@@ -22,7 +22,7 @@ internal static class WaitChains
 
     /// <summary>Returns a line for each task that ignores a stop, and then for the tasks that have missed the most steps.</summary>
     /// <param name="processes">All running processes.</param>
-    /// <param name="isNamed">Selects the machines that come first. The others follow, because a message may name only who waits.</param>
+    /// <param name="isNamed">Selects the machines that come first. Others follow, since a message may name only the client.</param>
     public static IEnumerable<string> Of(IEnumerable<Incarnation> processes, Func<Machine, bool> isNamed)
     {
         HashSet<object> seen = new(ReferenceEqualityComparer.Instance);
@@ -43,7 +43,7 @@ internal static class WaitChains
     public static string StackOf(SimulatedTask? task) =>
         string.Join('\n', FramesOf(task?.Body, seen: []).Reverse().Select(static frame => $"    {frame}"));
 
-    /// <summary>The steps that a task would have taken during its present wait, at its usual rate. An idle task has missed few.</summary>
+    /// <summary>A task's steps, times the share of its life that it has spent in its present wait. That is high for a stuck loop.</summary>
     private static double MissedStepsOf(SimulatedTask task)
     {
         long now = task.Incarnation.World.Now.Ticks;

@@ -63,7 +63,8 @@ internal sealed class ScheduleTime
             bool runsOutOfSteps = busySteps > _stepLimit / 2;
             bool isChosen = _stallsLeft > 0 && _schedule.Steps >= _nextStallStep;
             bool fitsIntoStall = left <= stall - Stalled;
-            return left == TimeSpan.Zero || runsOutOfSteps || (fitsIntoStall && (isChosen || isPolling));
+            bool overtakesRunningWork = fitsIntoStall && (isChosen || isPolling);
+            return left == TimeSpan.Zero || runsOutOfSteps || overtakesRunningWork;
         }
     }
 
