@@ -51,6 +51,16 @@ internal static class HiddenEffects
         _ => false,
     };
 
+    /// <summary>Whether a call can run code or reach a field that the IL does not name. A report gives it as an example.</summary>
+    public static bool UsesReflection(MethodBase callee) => NameOf(callee) switch
+    {
+        ("System.Reflection", _) or ("System", "Type" or "Activator" or "Delegate") =>
+            Begins(callee, "Invoke", "GetValue", "SetValue", "CreateInstance", "CreateDelegate"),
+        ("System.Linq.Expressions", _) => callee.Name == "Compile",
+        ("Microsoft.CSharp.RuntimeBinder", _) => true,
+        _ => false,
+    };
+
     private static bool StartsWork(MethodBase callee, ModelCode code) => NameOf(callee) switch
     {
         ("System.Threading.Tasks", "Task") => callee.Name is "Run" or "Start" or "Delay" or "Yield" or "ContinueWith",

@@ -38,6 +38,10 @@ internal sealed class ModelCode(Type model)
 
     public List<(MethodBase Caller, MethodBase Callee)> LibraryCalls { get; } = [];
 
+    /// <summary>The libraries that it calls, except those of .NET and SimGraph's own.</summary>
+    public IEnumerable<Assembly> Packages => _calledLibraries.Where(static library => library != typeof(ModelCode).Assembly
+        && library != typeof(object).Assembly && !library.Location.StartsWith(DotNetCode.Folder, StringComparison.Ordinal));
+
     /// <summary>The class and the method in the source. The compiler puts that name in angle brackets, for the members it makes.</summary>
     public static (Type Type, string Name) SourceOf(MethodBase method)
     {

@@ -12,6 +12,9 @@ internal sealed record ModelVerdict(ViolationClass? Class, string Summary)
     /// <summary>The steps of an execution, and as comments the states that they lead to.</summary>
     public IReadOnlyList<string> Story { get; init; } = [];
 
+    /// <inheritdoc cref="StateScript.MustContinue"/>
+    public bool MustContinue { get; init; }
+
     /// <summary>Whether <see cref="Story"/> is a script that replays a violation.</summary>
     public bool HasScript => Class is ViolationClass.Safety or ViolationClass.Liveness or ViolationClass.Unhandled;
 

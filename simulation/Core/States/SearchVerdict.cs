@@ -5,7 +5,7 @@ namespace SimGraph.Simulation.States;
 /// <summary>Decides whether a search that has found no violation is a pass.</summary>
 internal static class SearchVerdict
 {
-    public static ModelVerdict Of(StateSearchResult result, bool declaresEnds, IEnumerable<string> coverage, ModelSurroundings surroundings)
+    public static ModelVerdict Of(StateSearchResult result, IEnumerable<string> coverage, ModelSurroundings surroundings)
     {
         string size = $"{ModelVerdict.Count(result.States, "state", "states")}, depth {result.Depth}";
         string? obstacle = result switch
@@ -16,8 +16,8 @@ internal static class SearchVerdict
             { End: SearchEnd.Depth } => "the executions seem to be endless; bound each counter and each exchange of messages",
             { States: 1 } => "nothing happens, because no step changes the first state",
             { HasReachedGoal: false } => "IsGoal holds in no state, so the invariants may hold only because nothing is achieved",
-            { Ends: > 0, HasEndAfterGoal: false } when !declaresEnds =>
-                "this looks like a deadlock, because the model can stop, and it stops only before its goal",
+            { End: SearchEnd.PossibleDeadlock } =>
+                "this looks like a deadlock, because the model can stop before its goal, and keeps a timer set after it",
             _ when surroundings.Code.DescribeCall(HiddenEffects.IsRandom) is { } random =>
                 $"{random}, and the search sees only some of its results. Make each choice a step, or keep a seeded Random in the state",
             _ => surroundings.Obstacle,
@@ -30,6 +30,7 @@ internal static class SearchVerdict
         }
 
         List<string> lines = [$"no violation in all {size}.", .. coverage, .. removed!.Gaps, .. surroundings.Gaps];
+        lines.Add(UnseenBy(surroundings.Code));
         if (surroundings.Code.DescribeCall(HiddenEffects.ReadsClockOrId) is { } clock)
         {
             lines.Add($"Assumed: no step depends on a clock or a new id, although {clock}. Each step has given the same result twice.");
@@ -41,5 +42,14 @@ internal static class SearchVerdict
         }
 
         return new ModelVerdict(null, string.Join("\n  ", lines));
+    }
+
+    private static string UnseenBy(ModelCode code)
+    {
+        string[] packages = [.. code.Packages.Select(static package => package.GetName().Name!).Order(StringComparer.Ordinal)];
+        return "Not watched: the static fields and threads of .NET and of strong-named packages"
+            + (packages is [] ? string.Empty : $" (the model calls {string.Join(", ", packages)})")
+            + ", and what is reached only by reflection"
+            + (code.DescribeCall(HiddenEffects.UsesReflection) is { } call ? $" ({call})." : ".");
     }
 }

@@ -11,9 +11,17 @@ internal sealed record StateScript(string Model, IReadOnlyList<string> Steps)
 
     private const string Header = "# SimGraph states 1";
     private const string ModelPrefix = "protocol ";
+    private const string Continuation = "# a step must follow";
+
+    /// <summary>Whether the last state is a deadlock if it has no step, although the model has no <c>IsValidEnd</c>.</summary>
+    public bool MustContinue { get; init; }
 
     public static string TextOf(string model, ModelVerdict verdict) => string.Join(
-        '\n', [Header, .. verdict.Summary.Split('\n').Select(static line => $"# {line}"), ModelPrefix + model, .. verdict.Story, ""]);
+        '\n',
+        [
+            Header, .. verdict.Summary.Split('\n').Select(static line => $"# {line}"), ModelPrefix + model, .. verdict.Story,
+            verdict.MustContinue ? Continuation + '\n' : string.Empty,
+        ]);
 
     /// <exception cref="UsageException">The text is not a script.</exception>
     public static StateScript Parse(IEnumerable<TextLine> text)
@@ -26,7 +34,7 @@ internal sealed record StateScript(string Model, IReadOnlyList<string> Steps)
 
         string[] commands = Array.FindAll(lines, static line => line[0] != '#');
         return commands is [var first, .. var steps] && first.StartsWith(ModelPrefix, StringComparison.Ordinal)
-            ? new StateScript(first[ModelPrefix.Length..].Trim(), steps)
+            ? new StateScript(first[ModelPrefix.Length..].Trim(), steps) { MustContinue = lines[^1] == Continuation }
             : throw new UsageException($"the first line after the comments must be '{ModelPrefix}NAME'");
     }
 }

@@ -125,7 +125,25 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
             }
         }
 
-        return SearchEnd.Complete;
+        return JudgeUndeclaredEnds(cancellation);
+    }
+
+    /// <summary>A model that is meant to keep running has a deadlock if it stops before its goal.</summary>
+    private SearchEnd JudgeUndeclaredEnds(CancellationToken cancellation)
+    {
+        if (_user is not { DeclaresEnds: false } || !_hasReachedGoal || _shownEnd is null || _hasEndAfterGoal)
+        {
+            return SearchEnd.Complete;
+        }
+
+        _path = _shownEnd.Path;
+        return new GoalFutures<TState, TStep>(_user, options.TriesAllOrders).FindShortest(cancellation) switch
+        {
+            null => SearchEnd.Cancelled,
+            Future.Ends => SearchEnd.Complete,
+            Future.ReachesBound => SearchEnd.PossibleDeadlock,
+            _ => SearchEnd.Deadlock,
+        };
     }
 
     private IEnumerator<TStep> Begin(Visit visit)

@@ -13,8 +13,11 @@ internal enum SearchEnd
     /// <summary>A step depends on the order of a set, so the search must begin again with all orders.</summary>
     OrderMatters,
 
-    /// <summary>A state has no step, and is not a valid end.</summary>
+    /// <summary>A state has no step, and is not a valid end, or the model is not meant to stop.</summary>
     Deadlock,
+
+    /// <summary>No state is left. The model stops before its goal, and a bound hides whether it is meant to stop at all.</summary>
+    PossibleDeadlock,
 }
 
 /// <summary>The result of a <see cref="StateSearch{TState, TStep}"/>.</summary>

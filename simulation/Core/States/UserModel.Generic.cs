@@ -25,8 +25,8 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
             ?? Stuck with { Story = currentSteps.Value!() };
     }
 
-    public override ModelVerdict Replay(IReadOnlyList<string> steps, CancellationToken cancellation) =>
-        UserThread.Run(() => Take(steps, new ModelSurroundings(model)), cancellation) ?? Stuck;
+    public override ModelVerdict Replay(StateScript script, CancellationToken cancellation) =>
+        UserThread.Run(() => Take(script.Steps, script.MustContinue, new ModelSurroundings(model)), cancellation) ?? Stuck;
 
     private ModelVerdict Search(StateSearchOptions options, StrongBox<Func<string[]>> currentSteps, CancellationToken cancellation)
     {
@@ -72,11 +72,11 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
 
         if (result.Failure is not null || result.End == SearchEnd.Deadlock)
         {
-            return Confirm(result.Failure?.Message ?? "a deadlock", currentSteps.Value(), surroundings);
+            return Confirm(result, currentSteps.Value(), surroundings);
         }
 
-        ModelVerdict verdict = SearchVerdict.Of(result, space.DeclaresEnds, space.Coverage, surroundings);
-        return result.End == SearchEnd.Complete && search.ShownEnd() is { } end
+        ModelVerdict verdict = SearchVerdict.Of(result, space.Coverage, surroundings);
+        return result.End is SearchEnd.Complete or SearchEnd.PossibleDeadlock && search.ShownEnd() is { } end
             ? WithEnd(verdict, result, space, end, surroundings) : verdict;
     }
 
@@ -91,11 +91,11 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
             Summary = $"{verdict.Summary}\n  {count} without a step, {judgement}. For example, after {StepCount(end.Steps.Count)}:",
             Story = result.HasEndAfterGoal || space.DeclaresEnds
                 ? [.. space.Describe(end.State).Select(static part => $"#   {part}")]
-                : Take([.. end.Steps.Select(space.LineOf)], surroundings).Story,
+                : Take([.. end.Steps.Select(space.LineOf)], mustContinue: false, surroundings).Story,
         };
     }
 
-    private ModelVerdict Take(IReadOnlyList<string> steps, ModelSurroundings surroundings)
+    private ModelVerdict Take(IReadOnlyList<string> steps, bool mustContinue, ModelSurroundings surroundings)
     {
         using var guard = new ModelGuard(surroundings, isReplay: true);
         IUserSpace<TState, TStep> space = createSpace(guard);
@@ -117,11 +117,7 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
                 TStep[] possible = [.. space.Steps(state)];
                 if (taken == steps.Count)
                 {
-                    bool isDeadlock = space.DeclaresEnds && !space.HasStep(state) && !space.IsValidEnd(state);
-                    return (isDeadlock ? Deadlock(taken) : new(null, $"no violation in the script's {StepCount(taken)}.")) with
-                    {
-                        Story = story,
-                    };
+                    return JudgeEnd(space, state, taken, mustContinue) with { Story = story };
                 }
 
                 int index = Array.FindIndex(possible, step => space.LineOf(step) == steps[taken]);
@@ -142,8 +138,22 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
 
     private static string StepCount(int steps) => ModelVerdict.Count(steps, "step", "steps");
 
-    private static ModelVerdict Deadlock(int steps) =>
-        new(ViolationClass.Liveness, $"deadlock after {StepCount(steps)}: no step is possible, and IsValidEnd does not hold.");
+    private static ModelVerdict JudgeEnd(IUserSpace<TState, TStep> space, TState state, int steps, bool mustContinue)
+    {
+        string deadlock = $"deadlock after {StepCount(steps)}: no step is possible";
+        if (space.DeclaresEnds && !space.HasStep(state) && !space.IsValidEnd(state))
+        {
+            return new(ViolationClass.Liveness, $"{deadlock}, and IsValidEnd does not hold.");
+        }
+
+        const string Reason = "The model stops here before its goal, but can go on for ever after it.";
+        return mustContinue && !space.DeclaresEnds && !space.HasStep(state)
+            ? new(ViolationClass.Liveness, $"{deadlock}.\n  {Reason} If this end is intended, say so in IsValidEnd.")
+            {
+                MustContinue = true,
+            }
+            : new(null, $"no violation in the script's {StepCount(steps)}.");
+    }
 
     private static ModelVerdict Impure(ImpureStepException failure) =>
         new(ViolationClass.Nondeterminism, $"no verdict, because {failure.Message}");
@@ -178,11 +188,18 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
         .Where(frame => frame.GetMethod()?.Module.Assembly == model.GetType().Assembly && frame.GetFileName() is not null)
         .Select(static frame => FormattableString.Invariant($"{frame.GetFileName()}:line {frame.GetFileLineNumber()}")).FirstOrDefault();
 
-    private ModelVerdict Confirm(string failure, string[] steps, ModelSurroundings surroundings) =>
-        Take(steps, surroundings) is { Class: not (null or ViolationClass.Harness) } confirmed
-            ? confirmed
-            : Impure(new ImpureStepException(
-                $"these steps have failed in the search, but not when they were repeated: {failure}\n  "
+    private ModelVerdict Confirm(StateSearchResult result, string[] steps, ModelSurroundings surroundings) =>
+        Take(steps, mustContinue: result.Failure is null, surroundings) switch
+        {
+            // Only without IsValidEnd has the search visited all states.
+            { MustContinue: true } stop => stop with
+            {
+                Summary = $"{stop.Summary}\n  {ModelVerdict.Count(result.Ends, "state", "states")} without a step. For example:",
+            },
+            { Class: not (null or ViolationClass.Harness) } confirmed => confirmed,
+            _ => Impure(new ImpureStepException(
+                $"these steps have failed in the search, but not when they were repeated: {result.Failure?.Message ?? "a deadlock"}\n  "
                     + "The code must not use a clock, random numbers, or data outside the state, "
-                    + "and different steps must not have the same text.")) with { Story = steps };
+                    + "and different steps must not have the same text.")) with { Story = steps },
+        };
 }

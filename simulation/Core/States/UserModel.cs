@@ -36,7 +36,7 @@ internal abstract class UserModel
 
     /// <summary>Takes the steps of a script, and checks each state.</summary>
     /// <exception cref="UsageException">The model cannot be searched.</exception>
-    public abstract ModelVerdict Replay(IReadOnlyList<string> steps, CancellationToken cancellation);
+    public abstract ModelVerdict Replay(StateScript script, CancellationToken cancellation);
 
     private static Type? DefinitionOf(Type? type) => type is null ? null
         : IsInstanceOf(type, typeof(Protocol<,>)) ? type

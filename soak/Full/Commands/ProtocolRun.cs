@@ -55,7 +55,7 @@ internal sealed class ProtocolRun(string assembly, string? wanted, Terminal term
     {
         StateScript script = Read(path);
         Type type = Select(wanted ?? script.Model)[0];
-        ModelVerdict verdict = With(type, model => model.Replay(script.Steps, terminal.Interrupted));
+        ModelVerdict verdict = With(type, model => model.Replay(script, terminal.Interrupted));
         terminal.Out.WriteLine(verdict.TextFor(type.Name));
         if (verdict.Class is null)
         {

@@ -52,6 +52,18 @@ public sealed partial class SideEffectTests
     }
 
     [Fact]
+    public void A_pass_names_the_packages_and_the_reflection_that_it_has_not_watched()
+    {
+        Assert.Contains("Not watched: the static fields and threads of .NET", Search(static _ => { }).Summary);
+        Assert.Matches(
+            @"strong-named packages \(the model calls [^)]*Microsoft.Extensions.Primitives",
+            Search(static sold => _ = StringValues.IsNullOrEmpty($"{sold}")).Summary);
+        Assert.Matches(
+            @"by reflection \(SideEffectTests.\w+ can call PropertyInfo.SetValue\)",
+            Search(static sold => typeof(Generic<int>).GetProperty("Count")?.SetValue(null, sold)).Summary);
+    }
+
+    [Fact]
     public void Code_that_cannot_start_work_is_not_refused()
     {
         Assert.Null(Search(static sold => _ = new SocketException(sold)).Class);

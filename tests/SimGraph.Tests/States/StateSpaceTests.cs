@@ -3,6 +3,7 @@ using SimGraph.Runtime;
 using SimGraph.Simulation;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.States;
+using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 
@@ -12,26 +13,47 @@ namespace SimGraph.Tests.States;
 public sealed class StateSpaceTests
 {
     [Fact]
-    public void A_model_that_stops_only_before_its_goal_is_no_pass()
+    public void A_model_that_can_go_on_after_its_goal_has_a_deadlock_if_it_stops_before()
     {
         ModelVerdict verdict = Search(new OppositeLocks());
 
-        Assert.Equal(ViolationClass.Harness, verdict.Class);
-        Assert.Matches("(?s)looks like a deadlock.*1 state without a step", verdict.Summary);
+        Assert.Equal(ViolationClass.Liveness, verdict.Class);
+        Assert.Matches("(?s)^deadlock after 2 steps.*say so in IsValidEnd.*1 state without a step", verdict.Summary);
         Assert.Equal("#   (1, 1)", verdict.Story[^1]);
+
+        StateScript script = ScriptOf(verdict);
+        Assert.Equal(ViolationClass.Liveness, Replay(new OppositeLocks(), script).Class);
+        Assert.Null(Replay(new DeclaredLocks((1, 1)), script).Class);
+        Assert.Null(Replay(new OppositeLocks(), script with { MustContinue = false }).Class);
     }
+
+    // Each pair of letters is a step. The first state is A, and the goal is G.
+    [Theory]
+    [InlineData("AG GE", false)]
+    [InlineData("AF AG GE", false)]
+    [InlineData("AE AG GE", false)]
+    [InlineData("AE AG GE GG", false)]
+    [InlineData("AE AB BA BG GE", false)]
+    [InlineData("AG GA GE", false)]
+    [InlineData("AG GA", false)]
+    [InlineData("AE AG GA", true)]
+    [InlineData("AE AG GB BC CB", true)]
+    public void A_model_whose_work_ends_has_no_deadlock(string steps, bool hasDeadlock) =>
+        Assert.Equal(hasDeadlock ? ViolationClass.Liveness : null, Search(new Graph(steps.Split(' '))).Class);
+
+    [Fact]
+    public void A_stop_before_the_goal_is_no_pass_if_a_bound_hides_what_follows_the_goal() =>
+        Assert.Matches("(?s)^inconclusive.*looks like a deadlock.*without a step", Search(new Heartbeat { Crashes = 0 }).Summary);
 
     [Fact]
     public void A_state_without_a_step_is_a_deadlock_unless_it_is_a_valid_end()
     {
         Assert.Null(Search(new DeclaredLocks((1, 1))).Class);
 
-        var model = UserModel.Of(new DeclaredLocks((0, 0)), new ProtocolBounds());
-        ModelVerdict verdict = model.Search(new StateSearchOptions(), TestContext.Current.CancellationToken);
+        ModelVerdict verdict = Search(new DeclaredLocks((0, 0)));
         Assert.StartsWith("deadlock after 2 steps", verdict.Summary);
         Assert.True(verdict.HasScript);
-        string[] steps = [.. verdict.Story.Where(static line => line[0] != '#')];
-        Assert.Equal(ViolationClass.Liveness, model.Replay(steps, TestContext.Current.CancellationToken).Class);
+        Assert.Equal(ViolationClass.Liveness, Replay(new DeclaredLocks((0, 0)), ScriptOf(verdict)).Class);
     }
 
     [Fact]
@@ -92,6 +114,53 @@ public sealed class StateSpaceTests
 
     private static ModelVerdict Search(object model) =>
         UserModel.Of(model, new ProtocolBounds()).Search(new StateSearchOptions(), TestContext.Current.CancellationToken);
+
+    private static ModelVerdict Replay(object model, StateScript script) =>
+        UserModel.Of(model, new ProtocolBounds()).Replay(script, TestContext.Current.CancellationToken);
+
+    private static StateScript ScriptOf(ModelVerdict verdict) =>
+        StateScript.Parse(StateScript.TextOf("Model", verdict).Split('\n').Select(static text => new TextLine(1, text, default)));
+
+    private sealed class Graph(string[] steps) : IStateSpace<char, string>
+    {
+        public char Initial() => 'A';
+
+        public IEnumerable<string> Steps(char state) => steps.Where(step => step[0] == state);
+
+        public char Next(char state, string step) => step[1];
+
+        public void Check(char state) => Assert.InRange(state, 'A', 'G');
+
+        public bool IsGoal(char state) => state == 'G';
+    }
+
+    /// <summary>A node begins its heartbeats only if the message 1 comes first.</summary>
+    private sealed class Heartbeat : Protocol<int, int>
+    {
+        public override int Nodes => 1;
+
+        public override int OnStart(ProtocolNode<int> node)
+        {
+            node.Send(0, 1);
+            node.Send(0, 2);
+            return 0;
+        }
+
+        public override int OnMessage(ProtocolNode<int> node, int state, int from, int message) =>
+            state != 0 ? state : message == 1 ? OnTimer(node, message, "beat") : message;
+
+        public override int OnTimer(ProtocolNode<int> node, int state, string timer)
+        {
+            node.SetTimer(timer);
+            return state;
+        }
+
+        public override int OnRestart(ProtocolNode<int> node, int state) => state;
+
+        public override void Check(IReadOnlyList<int> nodes) => Assert.InRange(nodes[0], 0, 2);
+
+        public override bool IsGoal(IReadOnlyList<int> nodes) => nodes[0] == 1;
+    }
 
     /// <summary>Two threads take two locks in opposite orders. Each number counts the locks that a thread holds.</summary>
     private class OppositeLocks : IStateSpace<(int A, int B), char>

@@ -55,7 +55,8 @@ public sealed class UserModelTests
     public void A_crash_cancels_the_timers() =>
         Assert.Contains(
             "step 2 of the script is not possible",
-            ModelOf(new Ticker()).Replay(["crash n0", "timeout n0 \"tick\""], TestContext.Current.CancellationToken).Summary);
+            ModelOf(new Ticker())
+                .Replay(new(nameof(Ticker), ["crash n0", "timeout n0 \"tick\""]), TestContext.Current.CancellationToken).Summary);
 
     [Fact]
     public void A_shared_list_differs_from_a_copy_and_equally_named_messages_replay()
