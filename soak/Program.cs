@@ -17,4 +17,8 @@ using var signals = new StopSignals();
 // A minimal installation lacks this assembly.
 var full = Type.GetType("SimGraph.Soak.Commands.FullEdition, SimGraph.Soak.Full");
 IEdition edition = full is null ? new MinimalEdition() : (IEdition)Activator.CreateInstance(full)!;
-return new SimGraphApp(edition.Scenarios, edition, Terminal.OfProcess(signals.Interrupted)).Run(args);
+int result = new SimGraphApp(edition.Scenarios, edition, Terminal.OfProcess(signals.Interrupted)).Run(args);
+
+// A return would wait for the foreground threads that a user's tests, scenarios or models have left in this process.
+Environment.Exit(result);
+return result;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Sockets;
+using System.Reflection;
 using Microsoft.Coyote.Rewriting;
 using SimGraph.Coyote;
 using SimGraph.Runtime;
@@ -115,6 +116,18 @@ public sealed class RewrittenCopyTests(ITestOutputHelper output)
         });
         Assert.Null(result.Violation);
         Assert.Equal(StepsOf(alone), StepsOf(beside!));
+    }
+
+    // The tool calls every test while it looks for one. CoyoteReproTests would hang if this thread kept a process of the tool alive.
+    [Fact]
+    public void A_test_may_leave_a_foreground_thread_in_the_tool()
+    {
+        if (Assembly.GetEntryAssembly() != typeof(RewrittenCopyTests).Assembly)
+        {
+            new Thread(static () => new ManualResetEventSlim().Wait()).Start();
+        }
+
+        CoyoteTest.Run(static _ => Task.CompletedTask, Failures.Few);
     }
 
     [Fact]
