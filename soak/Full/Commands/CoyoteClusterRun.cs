@@ -80,11 +80,16 @@ internal sealed class CoyoteClusterRun(SuiteProgram program, IReadOnlyList<Clust
     private void WriteEvents(ScheduleContent[] schedules)
     {
         terminal.Out.WriteLine();
-        terminal.Out.WriteLine($"Of {Quantity.Count(schedules.Length, "finished schedule")}, so many contained:");
-        foreach ((string what, int count) in schedules.SelectMany(static one => one.Events).CountBy(static what => what)
-            .OrderByDescending(static one => one.Value).ThenBy(static one => one.Key, StringComparer.Ordinal))
+        KeyValuePair<string, int>[] events = [.. schedules.SelectMany(static one => one.Events).CountBy(static what => what)
+            .OrderByDescending(static one => one.Value).ThenBy(static one => one.Key, StringComparer.Ordinal)];
+        if (events is not [])
         {
-            terminal.Out.WriteLine($"{Quantity.Count(count),10}  {what}");
+            terminal.Out.WriteLine("Faults and events, each with the number of finished schedules in which it occurred:");
+        }
+
+        foreach ((string what, int count) in events)
+        {
+            terminal.Out.WriteLine($"{Quantity.Count(count),10} of {Quantity.Count(schedules.Length)}  {what}");
         }
 
         terminal.Out.WriteLine("Not injected: torn writes, errors of disks, drifting clocks, and changes of the membership.");

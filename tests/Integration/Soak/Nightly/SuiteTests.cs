@@ -96,7 +96,7 @@ public sealed class SuiteTests : IDisposable
         // The time is over before the first schedule ends, so each of the nine tests runs only one.
         Assert.Matches(@"(?m)^election +3 +\d{2,} .*\nreplication +3 +\d{2,} .*\nshutdown +3 +\d{2,} ", report);
         Assert.Contains("New states still appear", report);
-        Assert.Matches(@"Of 9 finished schedules, so many contained:(\n.*)*\n +[12]  a crash\n", report);
+        Assert.Matches(@"finished schedules in which it occurred:(\n.*)*\n +[12] of 9  a crash\n", report);
         Assert.Contains("The schedules are a sample", report);
     }
 
@@ -108,6 +108,7 @@ public sealed class SuiteTests : IDisposable
         Assert.Equal(3, await run.ExploreAsync(TimeSpan.FromHours(1), jobs: 2, firstSeed: 1));
         Assert.Equal(2, Directory.GetFiles(PathOf("artifacts"), "*.trace").Length);
         Assert.DoesNotContain("No new states", output.ToString());
+        Assert.DoesNotContain("Faults and events", output.ToString());
 
         MatchCollection repeats = Regex.Matches(output.ToString(), @" repro (\S+)( --scenario \S+)?");
         Assert.Equal(2, repeats.Count);
