@@ -51,7 +51,7 @@ internal static class SchedulingPoints
         }
     }
 
-    // A static constructor runs only in the first schedule, and under a lock of the runtime that Coyote does not see.
+    // A static constructor runs only in the first schedule, so a step in it would be missing from all later ones.
     private static void MarkInitializer(MethodBody body, ModuleDefinition module)
     {
         // It may throw, so the second hook is in a finally block.

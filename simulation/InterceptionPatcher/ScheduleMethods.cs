@@ -43,5 +43,6 @@ internal static class ScheduleMethods
         new(GetProcessorCount, "System.Environment", "get_ProcessorCount", []),
         new(IsPoolThread, Thread, "get_IsThreadPoolThread", [0]),
         new(NotifyBlocked, $"{Threading}.ThreadPool", "NotifyThreadBlocked", []),
+        new(InitializeClass, "System.Runtime.CompilerServices.InitHelpers", "InitClassSlow", [0]),
     ];
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -12,6 +13,8 @@ namespace SimGraph.Tests.CoyotePackage;
 /// <summary>A trace without a seed still replays. No current program writes one, so the scenario and its trace must not change.</summary>
 public sealed class FormerTraceTests
 {
+    private static readonly string Recorded = Path.Join(AppContext.BaseDirectory, "WithoutSeed.trace");
+
     [Fact]
     public async Task A_trace_without_a_seed_replays()
     {
@@ -21,8 +24,48 @@ public sealed class FormerTraceTests
         Assert.Contains("Expected: 2", Failures.Of(RaceAsync, schedules: 500), StringComparison.Ordinal);
         if (Environment.GetEnvironmentVariable(Failures.Replay) is null)
         {
-            await Failures.RunAgainAsync(Failures.Replay, Path.Join(AppContext.BaseDirectory, "WithoutSeed.trace"));
+            await Failures.RunAgainAsync(Failures.Replay, Recorded);
         }
+    }
+
+    [Fact]
+    public async Task A_trace_without_a_seed_replays_beside_the_real_threads_of_a_parallel_query()
+    {
+        Assert.Contains("Actual:   3", Failures.Of(static _ => SumInParallelAsync(expected: 0)), StringComparison.Ordinal);
+        await ReplayWithoutStepsAsync();
+    }
+
+    [Fact]
+    public async Task A_trace_that_lacks_the_steps_of_real_threads_does_not_pass()
+    {
+        if (Environment.GetEnvironmentVariable(Failures.Replay) is not null)
+        {
+            Assert.Contains("Run the test again", Failures.Of(static _ => SumInParallelAsync(expected: 3)), StringComparison.Ordinal);
+        }
+
+        await ReplayWithoutStepsAsync();
+    }
+
+    // Coyote chooses the steps that a trace lacks.
+    private static async Task ReplayWithoutStepsAsync([CallerMemberName] string test = "")
+    {
+        if (Environment.GetEnvironmentVariable(Failures.Replay) is null)
+        {
+            string recorded = await File.ReadAllTextAsync(Recorded, TestContext.Current.CancellationToken);
+            string trace = $"{recorded[..recorded.IndexOf("\"Steps\"", StringComparison.Ordinal)]}\"Steps\": [] }}"
+                .Replace(nameof(A_trace_without_a_seed_replays), test, StringComparison.Ordinal);
+            string file = Path.Join(AppContext.BaseDirectory, $"{test}.trace");
+            await File.WriteAllTextAsync(file, trace, TestContext.Current.CancellationToken);
+            await Failures.RunAgainAsync(Failures.Replay, file);
+        }
+    }
+
+    private static Task SumInParallelAsync(int expected)
+    {
+        int[] parts = new int[2];
+        ParallelEnumerable.Range(0, 2).WithDegreeOfParallelism(2).ForAll(index => parts[index] = index + 1);
+        Assert.Equal(expected, parts.Sum());
+        return Task.CompletedTask;
     }
 
     private static async Task RaceAsync(IPlatform platform)

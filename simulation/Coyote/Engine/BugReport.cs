@@ -7,6 +7,11 @@ namespace SimGraph.Coyote.Engine;
 /// <summary>Rewords Coyote's report for a user, who has neither its command nor its options, and adds the last steps.</summary>
 internal static class BugReport
 {
+    /// <summary>Replaces the pass of a replay in which <see cref="Schedule.HasRealThread"/>.</summary>
+    internal const string OfRealThread = "The failure did not come back, but this trace cannot show that it is gone. An earlier version "
+        + "has recorded it without the steps of some threads, such as those of PLINQ. Run the test again without the trace: Coyote "
+        + "controls those threads now, and the trace of a failure has their steps.";
+
     private const string Workaround = " As a workaround, ";
 
     internal static string Of(string bug, int stepLimit)
@@ -24,6 +29,8 @@ internal static class BugReport
         else if (lines[0].StartsWith("Deadlock detected.", StringComparison.Ordinal))
         {
             lines[0] = Schedule.Latest?.Locks.HasDeadlock == true ? "Deadlock: threads wait for each other's locks."
+                : Schedule.Latest?.Classes.AwaitedName is { } type
+                    ? $"Deadlock: a thread needs the class {type}, whose static constructor waits."
                 : "Deadlock: every task waits, and no timer is set.";
         }
         else if (lines[0].Contains($"{nameof(TestEnds)} detected ", StringComparison.Ordinal))

@@ -10,6 +10,7 @@ using System.Reflection;
 using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
 using Microsoft.Coyote.SystematicTesting;
+using SimGraph.Coyote.Hooks;
 using SimGraph.Simulation.Suites;
 
 namespace SimGraph.Coyote.Engine;
@@ -84,7 +85,8 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         }
 
         CoyoteOutcome search = SearchFrom(DefaultSeed, schedules);
-        return search.Trace == trace ? search : Replay(trace);
+        CoyoteOutcome warm = search.Trace == trace ? search : Replay(trace);
+        return warm.Bug is null && Schedule.Latest is { HasRealThread: true } ? warm with { Bug = BugReport.OfRealThread } : warm;
     }
 
     private SuiteBatch RunBatch(SuiteExploration session, uint seed, uint schedules)

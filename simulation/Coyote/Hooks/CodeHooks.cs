@@ -109,14 +109,23 @@ internal static class CodeHooks
 
     public static void EnterInitializer()
     {
-        ScheduleThread.Current?.Initializers += 1;
-        SchedulingPoint.Suppress();
+        CountInitializer(1);
+
+        // Coyote suppresses the steps of all threads, also of those that run while this one waits. Only its models need that.
+        if (IsFormer())
+        {
+            SchedulingPoint.Suppress();
+        }
     }
 
     public static void LeaveInitializer()
     {
-        SchedulingPoint.Resume();
-        ScheduleThread.Current?.Initializers -= 1;
+        if (IsFormer())
+        {
+            SchedulingPoint.Resume();
+        }
+
+        CountInitializer(-1);
     }
 
     /// <summary>A scheduling point that the report does not show.</summary>
@@ -125,6 +134,15 @@ internal static class CodeHooks
         if (CanSwitch())
         {
             SchedulingPoint.Interleave();
+        }
+    }
+
+    private static void CountInitializer(int change)
+    {
+        if (ScheduleThread.Current is { } thread)
+        {
+            thread.Initializers += change;
+            thread.Schedule.Classes.Count(thread, change);
         }
     }
 
@@ -138,7 +156,15 @@ internal static class CodeHooks
         // Coyote's runtime flows to the callbacks that a test has registered, but not to finalizers.
         if (Schedule.Latest is { IsRunning: true } schedule && schedule.Runtime == CoyoteInternals.RuntimeOfContext)
         {
-            Refusal.Of("a thread outside the test that calls its code");
+            // Coyote's models leave the work of PLINQ to the real pool, so their traces have no steps of it.
+            if (schedule.IsFormer)
+            {
+                schedule.HasRealThread = true;
+            }
+            else
+            {
+                Refusal.Of("a thread outside the test that calls its code");
+            }
         }
 
         return false;

@@ -4,6 +4,7 @@
 using System.Diagnostics;
 using System.Runtime.ExceptionServices;
 using Microsoft.Coyote.Rewriting;
+using Microsoft.Coyote.Runtime;
 using Microsoft.Coyote.Specifications;
 using SimGraph.Coyote.Hooks.Patched;
 using ThreadState = System.Threading.ThreadState;
@@ -20,6 +21,10 @@ internal sealed class HangWatch : IDisposable
         + $"that another test holds. Coyote cannot control that. {Refusal.Advice}";
 
     private const string ReportOfMonitor = "A specification monitor cannot wait, because no other thread runs while it handles an event.";
+
+    private const string ReportOfClass = "The schedule hangs: a static constructor waits, and another thread seems to need its class. "
+        + "Coyote cannot control that if reflection or a thread-static field is the first use of the class. Use the class once before "
+        + "the test starts its threads.";
 
     private readonly ManualResetEventSlim _stop = new();
     private readonly Thread _watcher;
@@ -40,22 +45,32 @@ internal sealed class HangWatch : IDisposable
         AppDomain.CurrentDomain.FirstChanceException -= OnException;
     }
 
+    private static bool MayWaitForClass(Schedule schedule, Thread running) =>
+        schedule.Classes.IsInitializingBeside(running) && NativeThreads.IsBlocked(running);
+
     private void Watch()
     {
         (Schedule?, int?) steps = default;
-        int blocked = 0;
+        int blocked = 0, blockedAtClass = 0;
         while (!_stop.Wait(SampleMilliseconds))
         {
             Schedule? schedule = Schedule.Latest;
             Thread? running = schedule is null ? null : CoyoteInternals.RunningThreadOf(schedule.Runtime);
-            blocked = steps != (schedule, schedule?.Steps) || running is null || Debugger.IsAttached ? 0
-                : blocked + (running.ThreadState.HasFlag(ThreadState.WaitSleepJoin) ? 1 : 0);
+            bool standsStill = steps == (schedule, schedule?.Steps) && running is not null && !Debugger.IsAttached;
+            bool isWaiting = standsStill && running!.ThreadState.HasFlag(ThreadState.WaitSleepJoin);
+            blocked = standsStill ? blocked + (isWaiting ? 1 : 0) : 0;
+            blockedAtClass = standsStill && !isWaiting && MayWaitForClass(schedule!, running!) ? blockedAtClass + 1 : 0;
             steps = (schedule, schedule?.Steps);
             if (blocked == Samples)
             {
                 blocked = 0;
                 _interrupted = running;
                 running!.Interrupt();
+            }
+            else if (blockedAtClass == Samples)
+            {
+                // No interrupt reaches the thread. The end of the schedule ends the constructor, and that frees it.
+                ((ICoyoteRuntime)schedule!.Runtime).Assert(false, "{0}", ReportOfClass);
             }
         }
     }

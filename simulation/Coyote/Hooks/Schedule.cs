@@ -21,7 +21,7 @@ internal sealed class Schedule
         IsFormer = seed is null;
         Random = new InterceptedRandom(seed ?? 0, () => Steps);
         Time = new ScheduleTime(this, clock, seed ?? 0, options);
-        (Timers, Waits, Locks, Handles, Threads) = (new(this), new(this), new(this), new(this), new(this));
+        (Timers, Waits, Locks, Handles, Threads, Classes) = (new(this), new(this), new(this), new(this), new(this), new(this));
     }
 
     /// <summary>Static, because rewritten code and Coyote have no other way to it. Tests run one at a time.</summary>
@@ -34,6 +34,9 @@ internal sealed class Schedule
 
     /// <summary>Whether it replays a trace without a seed, whose steps are those of Coyote's own models of tasks and locks.</summary>
     internal bool IsFormer { get; }
+
+    /// <summary>Whether a real thread of the pool has run code of the test. Only a trace without a seed allows that.</summary>
+    internal bool HasRealThread { get; set; }
 
     /// <summary>False while the threads of an ended schedule run their finally blocks.</summary>
     internal bool IsRunning => CoyoteInternals.IsRunning(Runtime);
@@ -53,6 +56,8 @@ internal sealed class Schedule
     internal ScheduleHandles Handles { get; }
 
     internal ScheduleThreads Threads { get; }
+
+    internal ScheduleClasses Classes { get; }
 
     /// <summary>Call it in the first operation of each schedule.</summary>
     /// <param name="clock">The clock of its platform.</param>

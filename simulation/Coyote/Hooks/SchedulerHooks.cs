@@ -26,6 +26,7 @@ internal static class SchedulerHooks
             PoolWork.BeginOperation();
         }
 
+        NativeThreads.AddCurrent();
         PatchedCalls.Install();
         schedule.AddOperation();
         ScheduleThread.Current = new ScheduleThread(schedule);

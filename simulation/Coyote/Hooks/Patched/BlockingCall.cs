@@ -27,4 +27,5 @@ internal enum BlockingCall
     GetProcessorCount,
     IsPoolThread,
     NotifyBlocked,
+    InitializeClass,
 }

@@ -52,6 +52,11 @@ internal static class PatchedCalls
 
         // A nested call comes from Coyote, from a hook or from a specification monitor, and not from the code under test.
         bool isNested = thread.IsInScheduler;
+        if ((BlockingCall)call == BlockingCall.InitializeClass)
+        {
+            return isNested ? null : thread.Schedule.Classes.Initialize(thread, (nint)first!);
+        }
+
         using ScheduleThread.Scope scheduler = thread.EnterScheduler();
         if ((BlockingCall)call == BlockingCall.EnterHeldLock)
         {
@@ -65,7 +70,7 @@ internal static class PatchedCalls
 
         if (thread.Schedule.IsFormer)
         {
-            return (BlockingCall)call == BlockingCall.WaitForTask && !isNested ? PauseUntilEnd((Task)first!) : null;
+            return (BlockingCall)call == BlockingCall.WaitForTask && !isNested ? PauseUntilEnd(thread, (Task)first!) : null;
         }
 
         // A specification monitor runs inside the scheduler. It may read the clock or complete a task, but cannot wait.
@@ -146,9 +151,14 @@ internal static class PatchedCalls
             _ => null,
         };
 
-    private static object? PauseUntilEnd(Task task)
+    // A trace without a seed has no step where a library, such as PLINQ, waits for a task of its own.
+    private static object? PauseUntilEnd(ScheduleThread thread, Task task)
     {
-        Operation.PauseUntil(() => task.IsCompleted);
+        if (CoyoteInternals.TasksOf(thread.Schedule.Runtime).Contains(task))
+        {
+            Operation.PauseUntil(() => task.IsCompleted);
+        }
+
         return null;
     }
 }
