@@ -13,6 +13,12 @@ public sealed class ApplicationOptions
     /// </summary>
     public string? DatabaseServer { get; init; } = Environment.GetEnvironmentVariable(ServerVariable);
 
+    /// <summary>
+    /// Whether SQLite replaces the database server, such as SQL Server, in each context of <c>AddDbContext</c>. The test project needs
+    /// the package <c>Microsoft.EntityFrameworkCore.Sqlite</c>. SQLite hides a defect that needs two open transactions.
+    /// </summary>
+    public bool UseSqlite { get; init; }
+
     /// <summary>Overrides the configuration, with keys such as <c>ConnectionStrings:Redis</c>. Null removes a value.</summary>
     public IDictionary<string, string?> Settings { get; } = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
 

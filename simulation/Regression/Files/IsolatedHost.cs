@@ -91,6 +91,11 @@ internal sealed class IsolatedHost(ReferencedProject project, Isolation isolatio
             services.AddSingleton(isolation).Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(isolation));
             new Replacements(setup).Apply(services);
             isolation.Options.ConfigureServices?.Invoke(services);
+            if (isolation.Options.UseSqlite)
+            {
+                new SqliteSubstitute(isolation).Register(services);
+            }
+
             Schema.Register(services);
         });
 

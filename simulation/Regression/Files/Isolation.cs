@@ -33,7 +33,7 @@ internal sealed class Isolation : IStartupFilter, IDisposable
         DiagnosticEvents.Subscribe("HttpHandlerDiagnosticListener", static name => name == HttpCall, OnHttp);
     }
 
-    public Isolation(ApplicationOptions options) => (Options, Databases) = (options, new(options.DatabaseServer, Refuse));
+    public Isolation(ApplicationOptions options) => (Options, Databases) = (options, new(options, Refuse));
 
     public ApplicationOptions Options { get; }
 
@@ -111,7 +111,8 @@ internal sealed class Isolation : IStartupFilter, IDisposable
         DbConnection? connection = context.Database.IsRelational() ? context.Database.GetDbConnection() : null;
         if (connection?.GetType().Name is not ("SqliteConnection" or "NpgsqlConnection" or "MySqlConnection"))
         {
-            throw Refuse($"There is no scratch database for {context.Database.ProviderName}, only for SQLite, PostgreSQL and MySQL.");
+            throw Refuse($"There is no scratch database for {context.Database.ProviderName}, only for SQLite, PostgreSQL and MySQL. "
+                + "ApplicationOptions.UseSqlite replaces a provider that AddDbContext selects.");
         }
 
         if (!Databases.Contains(connection.ConnectionString) && connection.State == ConnectionState.Closed)

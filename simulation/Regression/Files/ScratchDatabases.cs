@@ -4,9 +4,9 @@ using System.Text;
 namespace SimGraph.Regression.Files;
 
 /// <summary>Gives each database of an application an empty substitute with a random name, and deletes only those at the end.</summary>
-/// <param name="server">See <see cref="ApplicationOptions.DatabaseServer"/>.</param>
+/// <param name="options">They say where a database of a server gets its substitute.</param>
 /// <param name="refuse">Creates the exception that ends the test.</param>
-internal sealed class ScratchDatabases(string? server, Func<string, Exception> refuse) : IDisposable
+internal sealed class ScratchDatabases(ApplicationOptions options, Func<string, Exception> refuse) : IDisposable
 {
     private static readonly string[] FileKeys = ["Data Source", "DataSource", "Filename"], NameKeys = ["Database", "Initial Catalog", "DB"];
 
@@ -34,7 +34,8 @@ internal sealed class ScratchDatabases(string? server, Func<string, Exception> r
         lock (_names)
         {
             _names.TryAdd(NameIn(parts), $"{_prefix}_{_names.Count}");
-            return isOnServer ? OnServer(_names[NameIn(parts)]) : InFolder(_names[NameIn(parts)], parts);
+            string name = _names[NameIn(parts)];
+            return isOnServer && !options.UseSqlite ? OnServer(name) : InFolder(name, isOnServer ? [] : parts);
         }
     }
 
@@ -116,7 +117,7 @@ internal sealed class ScratchDatabases(string? server, Func<string, Exception> r
         return With(parts, FileKeys, Path.Join(_folder.FullName, $"{name}.db"));
     }
 
-    private string OnServer(string name) => Parse(server) is { Count: > 0 } parts
+    private string OnServer(string name) => Parse(options.DatabaseServer) is { Count: > 0 } parts
         ? With(parts, NameKeys, name)
         : throw refuse("The application uses a database server, and a test never opens the configured database. Set "
             + $"{ApplicationOptions.ServerVariable} or ApplicationOptions.DatabaseServer to the connection string of a server on which "

@@ -34,6 +34,19 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
     }
 
     [Fact]
+    public async Task SQLite_replaces_a_server_on_request()
+    {
+        var setup = new ApplicationOptions
+        {
+            UseSqlite = true,
+            Settings = { ["Way"] = "PostgreSql", ["Escaped"] = Uri.EscapeDataString("Host=/no/such/socket;Database=pantry") },
+        };
+
+        await Assert.ThrowsAsync<FindingException>(() => RunAsync(Faulty, setup));
+        Assert.Contains("Replaced: the database server, by SQLite", await RunAsync(Sound, setup), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_partial_write_is_a_finding_although_the_application_creates_its_own_tables()
     {
         FindingException finding = await Assert.ThrowsAsync<FindingException>(() => RunAsync("POST /jars/pair", SetupOf("configured")));

@@ -2,6 +2,8 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Regressions;
@@ -31,11 +33,7 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
             return ObstacleOf(run, result) is { } obstacle ? PrintedTest.None(obstacle) : null;
         }
 
-        if (result.Substitution is not null)
-        {
-            return PrintedTest.None("it was found with PostgreSQL in place of SQL Server, on which the same trial may pass");
-        }
-
+        bool needsSqlite = result.Substitution is not null;
         PrintedTest own = Of(new FailedTrial([.. run.Tests.Select(static test => test.Name)], shown));
         return own.Code is not null ? own
             : others.Where(other => other.Finding.Verdict.Cause == shown.Verdict.Cause).Select(Of)
@@ -44,8 +42,9 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
         PrintedTest Of(FailedTrial trial) => new RealTimeView(trial.Finding, shown.Verdict) switch
         {
             { Obstacle: { } obstacle } => PrintedTest.None(obstacle),
+            _ when needsSqlite && ObstacleOfSqlite(trial.Finding.Result, shown.Verdict) is { } obstacle => PrintedTest.None(obstacle),
             var view when files is null => AroundTests(trial, view, SecretValues.None.WithFiles(result.SecretFiles)),
-            var view => AroundFile(trial, view, files),
+            var view => AroundFile(trial, view, files, needsSqlite),
         };
     }
 
@@ -66,12 +65,13 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
         view.Partner is { } partner ? $"OverlapsWith = {CSharpText.NameLiteral($"{partner.Route}")}" : null,
         view.FailOn is { } rule ? $"FailOn = [{CSharpText.NameLiteral(rule)}]" : null);
 
-    private static string SetupOf(HttpSuite suite)
+    private static string SetupOf(HttpSuite suite, bool needsSqlite)
     {
         string scripts = string.Join(", ", suite.SqlScripts.Select(CSharpText.NameLiteral));
         string settings = string.Join(", ", suite.WithheldSettings.Select(static key => $"[{CSharpText.NameLiteral(key)}] = null"));
         return Initializer(
             "setup: ",
+            needsSqlite ? "UseSqlite = true" : null,
             suite.Environment is { } name ? $"HttpEnvironment = {CSharpText.NameLiteral(name)}" : null,
             scripts is [] ? null : $"SqlScripts = [{scripts}]",
             settings is [] ? null : $"Settings = {{ {settings} }}");
@@ -81,6 +81,24 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
     {
         string[] parts = test.Split('.', 2);
         return HttpSuite.IsGenerated(new TestMethod(parts[0], parts[1])) ? ($"{parts[1]}.http", true) : (parts[1], false);
+    }
+
+    // The package has no scratch database for SQL Server. SQLite shows the same trial unless that depends on the server or its provider.
+    private string? ObstacleOfSqlite(TrialResult trial, RequestVerdict shown)
+    {
+        IReadOnlyList<ObservedCall> calls = trial.First.Calls;
+        ObservedCall? faulted = trial.First.FaultedCall;
+        bool isRepeated = calls.SkipWhile(static call => call.Fault is null).Skip(1).Any(call => call.Name == faulted!.Name);
+        return trial.Trial.Kind switch
+        {
+            _ when files is null => "its test selects SQL Server itself, and SQLite can replace that only for an .http file",
+            _ when files.SqlScripts is not [] => "its scripts are for SQL Server, and a test would run on SQLite",
+            _ when shown is { IsError: false, Doubts: [] } => "it may not occur with SQL Server",
+            OverlapTrial when calls.Any(static call => call is { Fault: not null, IsInTransaction: true }) =>
+                "it needs an overlap inside a transaction, which SQLite in place of SQL Server prevents",
+            CallFailureTrial when isRepeated => "the failed call is repeated, which SQLite in place of SQL Server may not do",
+            _ => null,
+        };
     }
 
     private PrintedTest AroundTests(FailedTrial trial, RealTimeView view, SecretValues secrets)
@@ -121,7 +139,7 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
         return printed with { Instructions = [place, .. printed.Instructions, .. additions, .. database] };
     }
 
-    private PrintedTest AroundFile(FailedTrial trial, RealTimeView view, HttpSuite suite)
+    private PrintedTest AroundFile(FailedTrial trial, RealTimeView view, HttpSuite suite, bool needsSqlite)
     {
         if (view.Calls.FirstOrDefault(static call => !call.Protocol.IsSql) is { } outside)
         {
@@ -136,7 +154,12 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
             instructions.Add($"Append the request {partner.Route} of {FileOf(sender).Path} to {file}, with those that prepare it.");
         }
 
-        if (view.Calls.Any(static call => call.Protocol != CallProtocol.Sqlite))
+        if (needsSqlite)
+        {
+            instructions.Add("Add the package Microsoft.EntityFrameworkCore.Sqlite, in the application's version of EF Core.");
+            instructions.Add("SQLite replaces SQL Server, and hides overlaps of transactions. So check a repair with simgraph repro too.");
+        }
+        else if (view.Calls.Any(static call => call.Protocol != CallProtocol.Sqlite))
         {
             instructions.Add("Set SIMGRAPH_DATABASE_SERVER to the connection string of a server where it may create a scratch database.");
         }
@@ -145,8 +168,8 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
         return new PrintedTest
         {
             Code = $"[Xunit.Fact] public System.Threading.Tasks.Task {TakeName(trial.Finding, [])}() => "
-                + $"{PrintedTest.Package}.HttpTrials.RunAsync({arguments}{OptionsOf(view, isDisposable: false)}{SetupOf(suite)}); "
-                + PrintedTest.Warning,
+                + $"{PrintedTest.Package}.HttpTrials.RunAsync({arguments}{OptionsOf(view, isDisposable: false)}"
+                + $"{SetupOf(suite, needsSqlite)}); {PrintedTest.Warning}",
             Instructions = instructions,
             GeneratedFile = isGenerated ? file : null,
         };

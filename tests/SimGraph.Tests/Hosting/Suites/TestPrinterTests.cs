@@ -102,6 +102,22 @@ public sealed class TestPrinterTests
     }
 
     [Fact]
+    public void A_finding_under_the_stand_in_gets_a_test_on_SQLite_or_the_reason_why_not()
+    {
+        var ofFiles = new TestPrinter("/app/Shop.dll", new HttpSuite());
+        RequestFinding found = Found();
+        RequestOutcome first = found.Result.First;
+        PrintedTest Under(TestPrinter printer, RequestFinding finding) => printer.Print(
+            new([new("generated", "post")], 0), new TestRunResult { Finding = finding, Substitution = new("Shop.dll", []) }, [])!;
+        RequestOutcome retried = first with { Calls = [.. first.Calls, first.Calls[^1] with { Fault = null }] };
+
+        Assert.Contains("setup: new() { UseSqlite = true }", Under(ofFiles, found).Code, StringComparison.Ordinal);
+        Assert.Matches("is repeated", Under(ofFiles, found with { Result = found.Result with { First = retried } }).Obstacle);
+        Assert.Matches("may not occur", Under(ofFiles, found with { Verdict = found.Verdict with { IsError = false } }).Obstacle);
+        Assert.Matches("selects SQL Server itself", Under(_printer, found).Obstacle);
+    }
+
+    [Fact]
     public void The_page_says_why_a_finding_has_no_test() =>
         Assert.Matches("no test for this finding, because .* Dapper", Assert.Single(ReportPage.Of(_report).Findings[0].TestObstacles));
 
