@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Rules;
 
@@ -11,9 +12,9 @@ internal sealed class UnrelatedException : RequestRule
 {
     public override string Name => "unrelated-exception";
 
-    public override string Claim => "A failed call causes no programming error, such as a null reference.";
+    public override string Claim => "A fault causes no programming error, such as a null reference.";
 
-    public override string Assumption => "This exception is not an accepted way to report the failure.";
+    public override string Assumption => "This exception is not an accepted way to report a failure or a conflict.";
 
     public override string Predicate => "throws an unrelated exception";
 
@@ -32,6 +33,12 @@ internal sealed class UnrelatedException : RequestRule
         {
             Subject = evidence.IsBackground ? "Background work" : null,
             Exception = unrelated,
+            Repair = evidence.Kind switch
+            {
+                CallFailureTrial or TimeoutTrial or CancellationTrial => null,
+                OverlapTrial => "The other request changes a row between two calls. Answer with 404 or 409 if a result is missing.",
+                _ => "No call has failed, so let the code that throws expect this data and this order of events.",
+            },
             SharedCause = $"{FamilyOf(evidence)} {unrelated.Signature}",
         };
 
