@@ -242,14 +242,25 @@ test('the report of tests has the state of each route under each fault', () => i
     const columns = await textsOf(page, '.routes th');
     const cell = (route, column) => page.locator('.routes tr', { hasText: route }).locator('td').nth(columns.indexOf(column)).textContent();
     assert.match(await page.textContent('#content h1'), /1 error, 0 warnings/);
-    assert.equal(await cell('POST /shows', 'overlap'), 'error');
-    assert.equal(await cell('POST /shows', 'transient error'), 'passed');
+    assert.equal(await cell('POST /shows', 'overlap'), 'E');
+    assert.equal(await cell('POST /shows', 'transient error'), '✓');
     assert.deepEqual([await cell('GET /<b>', 'overlap'), await cell('GET /<b>', 'coverage')], ['–', 'not tried']);
+}));
+
+test('a table with twenty faults and long texts fits 1,400 pixels', () => inPage(report, async page => {
+    await page.setViewportSize({ width: 1400, height: 900 });
+    await page.locator('.routes tr').evaluateAll(rows => rows.forEach(row => {
+        const cells = [...row.children], widest = cells.find(cell => cell.querySelector('a')) ?? cells[1];
+        for (let count = cells.length - 2; count < 20; count++) widest.after(widest.cloneNode(true));
+        cells[0].append('/a'.repeat(60));
+        cells.at(-1).append(' finished pass 1 of 4, with a concurrent duplicate and a failure at each call');
+    }));
+    assert.ok(await page.locator('html').evaluate(root => root.scrollWidth <= root.clientWidth));
 }));
 
 test('the report of tests opens with its findings, and says what each rests on', () => inPage(report, async page => {
     assert.deepEqual(await textsOf(page, '#content h2'), ['witnessed error 1', 'Routes and faults', 'What was checked']);
-    assert.match(await page.textContent('h1 + h2 + .card'), /lost update.*BoxOffice.cs:\d+Witnessed: .*Repair: Shows.FreeSeats/);
+    assert.match(await page.textContent('h1 + h2 + .card'), /lost update.*BoxOffice.cs:\d+Shows 1 .* → 99; in sequence 98Repair: /);
     await page.click('.card a');
     await page.locator('.sequence').waitFor();
 }));

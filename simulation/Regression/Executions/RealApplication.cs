@@ -112,7 +112,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
     }
 
     private string ConditionOf(RequestTrial trial) => TrialText.ConditionOf(trial, call: null, TrialText.PartnerOf(trial, job.Plan))
-        + (trial.Call is [] ? null : $" at '{RequestStory.Shortened(trial.Call)}'");
+        + (trial.Call is [] ? null : $" at '{new CallText().Shorten(trial.Call)}'");
 
     private RequestOutcome Repeat(TrialState state, RequestPlan plan, int number)
     {
@@ -143,7 +143,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
             effects.CheckCopy(_state);
             return group.UnorderedCall is not { Observed.Name: var call } ? result : throw new InconclusiveException(
                 $"{job.Plan.Route} makes database calls in parallel, or responds without awaiting a write, so their order depends on the "
-                + $"machine's speed. One is '{RequestStory.Shortened(call)}'. Await each call in turn, or run simgraph test --faults.");
+                + $"machine's speed. One is '{new CallText().Shorten(call)}'. Await each call in turn, or run simgraph test --faults.");
         }
         catch (TimeoutException hang)
         {

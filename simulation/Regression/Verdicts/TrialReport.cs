@@ -88,7 +88,8 @@ internal sealed class TrialReport(TrialOptions options)
         }
 
         string[] basis = verdict.IsError ? [verdict.Basis.ToString()] : [];
-        string[] details = [.. finding.Story().Lines(), .. verdict.Explanation.Split('\n'), .. basis, .. verdict.Advice];
+        IEnumerable<string> explanation = verdict.Explanation.Split('\n').Where(line => line != verdict.Values);
+        string[] details = [verdict.Values, .. finding.Story().Lines(), .. explanation, .. basis, .. verdict.Advice];
         return [$"{(verdict.IsError ? "error" : "warning")}: {verdict.Title}", .. details.Select(static line => $"  {line}"), string.Empty];
     }
 }

@@ -11,6 +11,7 @@ internal static class EffectText
     private const int PartsMax = 5;
     private const int CellsMax = 3;
     private const int KeyEndLength = 8;
+    private const string Arrow = " → ";
 
     /// <param name="effect">The effect.</param>
     /// <param name="other">What it is compared with. Where text is omitted, the differences remain.</param>
@@ -46,6 +47,24 @@ internal static class EffectText
             [{ IsDeletion: true }] => "deleted",
             var parts => Of(new Effect(parts), other),
         };
+    }
+
+    /// <summary>Describes such a place in two phrases. The second has only what differs from the first, such as a number.</summary>
+    public static (string Actual, string Expected) Contrast(EffectPart place, Effect actual, Effect expected)
+    {
+        (int count, int usual) = (actual.At(place).Count(), expected.At(place).Count());
+        bool isCounted = place.IsInsertion || place.IsCall;
+        if (isCounted && count != usual)
+        {
+            string subject = place.IsInsertion ? $"{MessageText.Count(count, "new row")} in {place.Subject}"
+                : $"{count} × {Describe([place], Effect.None)}";
+            return (subject, $"{usual}");
+        }
+
+        RowTable.Row row = RowOf(place, actual.Without(expected), expected.Without(actual));
+        bool sharesOldValue = row.Actual.Split(Arrow)[0] == row.Expected.Split(Arrow)[0];
+        return isCounted ? (row.Actual, row.Expected)
+            : ($"{$"{row.Name} {row.Column}".TrimEnd()} {row.Actual}", sharesOldValue ? row.Expected.Split(Arrow, 2)[^1] : row.Expected);
     }
 
     private static bool IsAmong(Cell cell, IReadOnlyList<Cell> others) =>

@@ -36,7 +36,10 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     public IReadOnlyList<SourceFrame> BlamedFrames => Verdict.Harm == Harm.LateException ? Verdict.ExceptionFrames : [];
 
     /// <summary>Selects the calls that a report shows.</summary>
-    public RequestStory Story() => new(Result);
+    public RequestStory Story() => new(this);
+
+    /// <summary>Shortens its calls around the rows that are wrong.</summary>
+    public CallText CallText() => new([.. Verdict.Tables, .. Verdict.Rows?.Rows.Select(static row => row.Column).Except([""]) ?? []]);
 
     /// <summary>Whether the repair of this finding also repairs another, which then needs no report.</summary>
     /// <remarks>A witnessed error is never left to one with an assumption, which a team may let pass.</remarks>

@@ -1,11 +1,8 @@
-using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
 using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
-using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Requests.Findings;
 
@@ -13,18 +10,23 @@ namespace SimGraph.Hosting.Requests.Findings;
 // writes, and then the nearest reads, and counts the rest. A held call is listed where it arrives, so that the order is the server's. The
 // terminal prints the entries as lines, and the page draws them as a diagram.
 /// <summary>The calls of a trial around its fault, with their source lines.</summary>
-internal sealed partial class RequestStory
+internal sealed class RequestStory
 {
-    private const int TextLengthMax = 140;
-    private const int AnswerLengthMax = 50;
+    private const int AnswerLengthMax = 50, BriefCallsMax = 5;
 
     private readonly List<StoryEntry> _lines = [];
     private readonly RequestTrial _trial;
     private readonly ObservedCall[] _calls;
+    private readonly CallText _text;
+    private readonly int? _width;
 
-    public RequestStory(TrialResult result, int callsMax = 12)
+    /// <param name="finding">The finding whose trial it tells.</param>
+    /// <param name="callsMax">The number of calls that it shows.</param>
+    /// <param name="width">The columns of a brief story, which prefers the calls about the wrong rows; null for a whole one.</param>
+    public RequestStory(RequestFinding finding, int callsMax = 12, int? width = null)
     {
-        _trial = result.Trial;
+        TrialResult result = finding.Result;
+        (_trial, _text, _width) = (result.Trial, finding.CallText(), width);
 
         // Without a fault, the two requests in sequence are the story.
         bool isSequence = _trial is { Kind: UndisturbedTrial, EndsWithRead: false };
@@ -48,17 +50,19 @@ internal sealed partial class RequestStory
             _ => _calls,
         };
         int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
+        bool IsCentral(int index) => width is null ? Math.Abs(index - fault) <= 1
+            : finding.Verdict.Tables.Any(table => TableNames.IsRead(table, _calls[index]) || TableNames.IsWritten(table, _calls[index]));
         int previous = -1;
         foreach (int index in Enumerable.Range(0, _calls.Length)
-            .OrderBy(index => (Math.Abs(index - fault) > 1 && _calls[index].Fault is null,
+            .OrderBy(index => (_calls[index].Fault is null, !IsCentral(index),
                     !(_calls[index].Writes || _calls[index].IsDelivery()), Math.Abs(index - fault)))
             .Take(callsMax).Order())
         {
-            AddGap(_calls[(previous + 1)..index]);
+            AddGap(width is null ? _calls[(previous + 1)..index] : []);
             Add(_calls[previous = index]);
         }
 
-        AddGap(_calls[(previous + 1)..]);
+        AddGap(width is null ? _calls[(previous + 1)..] : []);
         if (_trial.Kind is HeldCallTrial && fault < 0)
         {
             AddFaultAfterAnswer(result.First);
@@ -98,24 +102,19 @@ internal sealed partial class RequestStory
 
     public int FaultPosition => _lines.FindIndex(static line => line.Kind == StoryEntryKind.Fault);
 
-    [GeneratedRegex(@"(?<=SELECT )[^;]{30,}?(?= FROM )|(?<=INSERT INTO \S+ \()[^()]{30,}(?=\) VALUES)")]
-    private static partial Regex Columns();
-
-    [GeneratedRegex("(?<=')[0-9a-f]{8}(-[0-9a-f]{4}){4}(?=[0-9a-f]{8}')", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
-    private static partial Regex StartOfGuid();
+    /// <summary>Returns a few lines that fit a width. The last one counts the calls that are left out anywhere.</summary>
+    public static IEnumerable<string> Brief(RequestFinding finding, int width)
+    {
+        var story = new RequestStory(finding, BriefCallsMax, width);
+        int calls = story._calls.Length;
+        return calls > BriefCallsMax ? story.Lines().Append($"({BriefCallsMax} of {calls} calls)") : story.Lines();
+    }
 
     public IEnumerable<string> Lines() =>
     [
         .. State is null ? [] : new[] { State },
         .. _lines.Select(line => $"{LabelOf(line).PadRight(_lines.Max(one => LabelOf(one).Length))}  {line.Text}"),
     ];
-
-    // The tables and the conditions of a query matter more than its columns. A GUID looks as it does in the key of a row.
-    public static string Shortened(string text, int lengthMax = TextLengthMax)
-    {
-        text = StartOfGuid().Replace(SafeText.Of(text), "…");
-        return StoryText.Printable(text.Length <= lengthMax ? text : Columns().Replace(text, "…"), lengthMax);
-    }
 
     // A poll that finds no work touches no row, and may then roll its transaction back.
     private static bool IsIdle(ObservedCall call) =>
@@ -166,16 +165,32 @@ internal sealed partial class RequestStory
 
     private void Add(ObservedCall call)
     {
-        string answer = call.Answer is [_, ..] text ? $" ⇒ {Shortened(text, AnswerLengthMax)}" : string.Empty;
         CallFault? fault = call.Fault is { } kind ? CallFault.Of(kind) : null;
-        string outcome = fault is { Action: CallAction.Lose, Part: CallPart.Request } ? " (never arrives)" : answer;
-        string line = $"{Shortened(call.Text)}{outcome}    {Places.TextOf(call)}";
-        _lines.Add(new(StoryEntryKind.Call, call, line.TrimEnd()));
+        _lines.Add(new(StoryEntryKind.Call, call, Describe(call, fault is { Action: CallAction.Lose, Part: CallPart.Request }).TrimEnd()));
         if (fault is not null)
         {
             bool followsCall = fault.Part == CallPart.Answer || _trial.Part != CallPart.Request || _trial.Kind is CrashTrial;
             _lines.Insert(_lines.Count - (followsCall ? 0 : 1), new(StoryEntryKind.Fault, call, _trial.Kind.Story(_trial, call)));
         }
+    }
+
+    private string Describe(ObservedCall call, bool isLost)
+    {
+        string Outcome(string? answer, int lengthMax) =>
+            isLost ? " (never arrives)" : answer is [_, ..] ? $" ⇒ {_text.Shorten(answer, lengthMax)}" : string.Empty;
+        if (_width is not { } width)
+        {
+            return $"{_text.Shorten(call.Text)}{Outcome(call.Answer, AnswerLengthMax)}    {Places.TextOf(call)}";
+        }
+
+        string place = $"    {Places.MainFrameOf(call)?.Place}";
+        int labels = _calls.Max(one => LabelOf(new(StoryEntryKind.Call, one, string.Empty)).Length);
+        int room = Math.Max(AnswerLengthMax, width - labels - 2 - place.Length);
+
+        // The answer to a write that has succeeded says nothing new.
+        string? shown = call is { Writes: true, IsError: false, HasNoRows: false } ? null : call.Answer;
+        string outcome = Outcome(shown, shown is not null && (call.IsError || _text.IsInFocus(shown)) ? room / 2 : room / 4);
+        return _text.Shorten(call.Text, room - outcome.Length) + outcome + place;
     }
 
     public string LabelOf(StoryEntry line) => line.Kind switch

@@ -75,22 +75,45 @@ internal sealed class OutcomeText(Evidence evidence)
     /// <param name="mayShowRetry">Whether to compare the effect after the retry, if that before it is harmless.</param>
     public RowTable? CompareRows(bool mayShowRetry)
     {
-        if (!Expected.CanCompare(Trial) || evidence.Kind is UndisturbedTrial)
-        {
-            return null;
-        }
-
-        Effect expected = evidence.Overlap?.Nearest ?? Expected.Once;
-        bool isAllOrNothing = Committed.IsEmpty || Committed.Is(expected);
-        RequestOutcome? retry = mayShowRetry && isAllOrNothing ? Trial.Second : null;
-        Effect actual = retry is null ? Committed : Expected.Reader.Read(retry);
+        (Effect actual, Effect expected, bool hasRetry) = Compared(mayShowRetry);
         Effect shared = actual.CommonWith(expected);
         (actual, expected) = (actual.Without(shared), expected.Without(shared));
         EffectPart[] places = [.. actual.Plus(expected).Parts.DistinctBy(static part => part.Place)];
         return places is [] ? null : new RowTable(
-            retry is null ? "Committed" : "Committed, with the retry",
+            hasRetry ? "Committed, with the retry" : "Committed",
             evidence.Overlap is null ? "Without the fault" : "Without the overlap",
             [.. places.Take(RowsMax).Select(place => EffectText.RowOf(place, actual, expected))], Math.Max(0, places.Length - RowsMax));
+    }
+
+    /// <summary>Describes the most telling place that differs from the expected effect; null if none does.</summary>
+    /// <param name="wrong">The changes that a rule blames.</param>
+    /// <param name="columns">See <see cref="BlamedColumns.Names"/>.</param>
+    /// <param name="mayShowRetry">See <see cref="CompareRows"/>.</param>
+    public string? Contrast(Effect wrong, IReadOnlyList<string> columns, bool mayShowRetry)
+    {
+        (Effect actual, Effect expected, bool hasRetry) = Compared(mayShowRetry);
+        EffectPart? place = actual.DifferenceTo(expected).Parts
+            .MinBy(part => (!wrong.At(part).Any(), part.IsTimestamp, !columns.Contains(part.Name), part.Growth is null));
+        if (wrong.IsEmpty || place is null)
+        {
+            return null;
+        }
+
+        (string own, string usual) = EffectText.Contrast(place, actual, expected);
+        if (evidence.Overlap is not null)
+        {
+            // If one of the requests is refused, the expected effect is that of no sequence.
+            bool isOfSequence = Expected.Orders.Any(order => Expected.Reader.Read(order.Second!).Is(expected));
+            return $"{own}; {(isOfSequence ? "in sequence" : "without the overlap")} {usual}";
+        }
+
+        // A missing change is wrong only beside a success, or beside another change.
+        EffectPart? done = actual.Parts.MinBy(static part => (part.IsTimestamp, part.Growth is null));
+        string? context = hasRetry ? "after a retry, "
+            : actual.At(place).Any() ? null
+            : done is not null ? $"{EffectText.Contrast(done, actual, Effect.None).Actual}, but "
+            : Statuses.IsSuccess(Trial.First.Status) ? $"the answer is {Success(Trial.First.Status)}, but " : null;
+        return $"{context}{own}; without the fault {usual}";
     }
 
     private static bool HasOnly(Effect effect, Effect shared) => !shared.IsEmpty && effect.Is(shared);
@@ -104,6 +127,19 @@ internal sealed class OutcomeText(Evidence evidence)
         1 => " 1 other change is the same.",
         var count => $" {count} other changes are the same.",
     };
+
+    private (Effect Actual, Effect Expected, bool HasRetry) Compared(bool mayShowRetry)
+    {
+        if (!Expected.CanCompare(Trial) || evidence.Kind is UndisturbedTrial)
+        {
+            return (Effect.None, Effect.None, false);
+        }
+
+        Effect expected = evidence.Overlap?.Nearest ?? Expected.Once;
+        bool isAllOrNothing = Committed.IsEmpty || Committed.Is(expected);
+        RequestOutcome? retry = mayShowRetry && isAllOrNothing ? Trial.Second : null;
+        return (retry is null ? Committed : Expected.Reader.Read(retry), expected, retry is not null);
+    }
 
     private string Describe(int status, AnswerContent answer, AnswerReader usual) => status switch
     {

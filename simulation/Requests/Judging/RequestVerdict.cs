@@ -74,6 +74,9 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
 
     public string Title { get; init; } = string.Empty;
 
+    /// <summary>The line with which a report opens, such as <c>stock 1 count 50 → 48; in sequence 46</c>.</summary>
+    public string Values { get; init; } = string.Empty;
+
     /// <summary>The answers and the committed rows, with and without the fault, and the condition of a warning.</summary>
     public string Explanation { get; init; } = string.Empty;
 

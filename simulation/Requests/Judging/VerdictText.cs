@@ -50,6 +50,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             ReadPeriod = CacheEvidence.Of(evidence)?.SurvivedPause ?? default,
             Title = Breach.Title ?? Title(),
             ExceptionFrames = Breach.Exception?.Frames ?? [],
+            Values = Values(outcome, columns).Split('\n')[0],
             Explanation = string.Join('\n', Lines(outcome).OfType<string>()),
             Repair = Breach.Repair ?? columns?.Repair ?? ruling.Rule.Repair,
             Rows = Breach.Difference.IsEmpty ? null : outcome.CompareRows(ruling.Rule.ShowsRetry),
@@ -73,6 +74,13 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
         }
 
         return $"{Breach.Subject ?? subject} {ruling.Rule.Predicate} if {TrialText.ConditionOf(Trial, evidence.FaultedCall, partner)}";
+    }
+
+    private string Values(OutcomeText outcome, BlamedColumns? columns)
+    {
+        string? refusal = Breach.Harm == Harm.Blockage ? outcome.DescribeRetry() : null;
+        return Breach.Observation ?? refusal ?? outcome.Contrast(Breach.Difference, columns?.Names ?? [], ruling.Rule.ShowsRetry)
+            ?? Breach.Exception?.Text ?? Lines(outcome).First()!;
     }
 
     private IEnumerable<string?> Lines(OutcomeText outcome)

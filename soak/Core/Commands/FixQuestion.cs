@@ -102,19 +102,14 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
         Announce($"Trying {(known.IsSwept ? FindingText.List(known.Context.Routes) : FindingText.List(known.Tests))} again.");
         var options = new SuiteOptions { Jobs = Environment.ProcessorCount, AcceptedTables = plan.Test.Target?.AcceptedTables ?? [] };
         using var assembly = new TestAssembly(scenario, terminal.Interrupted);
-        FixAnswer answer = new TestFixCheck(known, assembly, options).Run(terminal.Interrupted);
-        if (answer.Found is { } found)
-        {
-            SuiteView.WriteFinding(found with { Command = command }, terminal);
-        }
-
-        terminal.Out.WriteLine();
-        foreach (TestFinding other in answer.Others.Where(static other => !other.IsMinor))
-        {
-            terminal.Out.WriteLine($"Another {TestText.Line(FindingText.Describe(other).Heading)}");
-        }
-
-        return answer;
+        string name = Path.GetFileNameWithoutExtension(assembly.Path);
+        FixAnswer answer = new SuiteProgressView(terminal, TimeProvider.System, known.IsSwept).Watch(
+            progress => new TestFixCheck(known, assembly, options) { Progress = now => progress(name, now) }.Run(terminal.Interrupted));
+        FixAnswer ofKnown = _changes.Qualify(answer.OfKnown ?? answer);
+        answer = answer with { Found = answer.Found is { } found ? found with { Command = command } : null };
+        FixView.Write(known, answer, ofKnown.State, terminal);
+        return answer.OfKnown is null || ofKnown.State != FixState.Fixed ? answer
+            : answer with { Reason = $"the recorded finding is gone, but there is a new error: {answer.Found!.Result.Signature}." };
     }
 
     private void Announce(string text)

@@ -160,7 +160,7 @@ internal static class TestCommand
         string page = outputs.Publish(parsed, report, results);
         recordings.Remove();
         early.Withdrawn(report).ToList().ForEach(terminal.Out.WriteLine);
-        SuiteView.Write(report, terminal, page);
+        SuiteView.Write(report, terminal, page, isBrief: options.InjectsFaults && !outputs.IsVerbose(parsed) && File.Exists(page));
         return unsaved is null ? Conclude(report, terminal) : throw unsaved;
     }
 

@@ -15,8 +15,14 @@ internal sealed class TestOutputs
     private readonly ResultArguments _results = new("run only its part of the test classes, and of the routes of --faults");
     private readonly LoggerArguments _loggers = new();
     private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings and report.html.");
+    private readonly Option<bool> _verbose = new("--verbose")
+    {
+        Description = "With --faults, also print what does not fit a screen: whole findings, regression tests and the lists of routes.",
+    };
 
-    public IEnumerable<Option> Options => [.. _results.Options, .. _loggers.Options, _artifacts];
+    public IEnumerable<Option> Options => [.. _results.Options, .. _loggers.Options, _artifacts, _verbose];
+
+    public bool IsVerbose(ParseResult parsed) => parsed.GetValue(_verbose);
 
     /// <exception cref="UsageException">The value is malformed.</exception>
     public Shard ShardOf(ParseResult parsed) => _results.ShardOf(parsed);

@@ -59,8 +59,12 @@ internal static class FindingText
         };
     }
 
-    /// <summary>The lines of the report without its calls or events, which the page draws.</summary>
+    /// <summary>The lines of the report without its values, and without its calls or events, which the page draws.</summary>
     public static IEnumerable<string> Explain(TestFinding finding) => Explain(finding, int.MaxValue).Concat(Others(finding));
+
+    /// <summary>The line with which a finding about a request opens; null for any other finding.</summary>
+    public static string? ValuesOf(TestFinding finding) =>
+        TestText.Lines(finding.Request?.Verdict.Values ?? string.Empty, 1).FirstOrDefault();
 
     public static string List<T>(IReadOnlyList<T> names, int max = NamesMax) =>
         $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {names.Count - max} more" : string.Empty)}";
@@ -137,7 +141,8 @@ internal static class FindingText
         IEnumerable<string> explanation = Explain(finding, linesMax);
         IEnumerable<string> lines = finding switch
         {
-            { Request: { } request } => TestText.Lines(string.Join('\n', request.Story().Lines()), int.MaxValue).Concat(explanation),
+            { Request: { } request } =>
+                TestText.Lines(string.Join('\n', [request.Verdict.Values, .. request.Story().Lines()]), int.MaxValue).Concat(explanation),
             { Run.IsSimultaneous: true } or { Result.Stop: not null } => explanation,
             _ => explanation.Concat(new FailureReport(TestRecording.Of(finding with { Passing = null })).StoryLines()),
         };
@@ -173,7 +178,7 @@ internal static class FindingText
         }
     }
 
-    private static string[] Others(TestFinding finding)
+    public static string[] Others(TestFinding finding)
     {
         string[] others = [.. finding.OtherTests, .. finding.Routes.Skip(1).Select(static route => route.ToString())];
         string[] also = others is [] ? [] : [$"Also: {TestText.Line(List(others))}"];
@@ -194,7 +199,7 @@ internal static class FindingText
 
     private static string[] OfRequest(RequestFinding request, TestFinding finding, int linesMax) =>
     [
-        .. TestText.Lines(request.Verdict.Explanation, linesMax),
+        .. TestText.Lines(request.Verdict.Explanation, linesMax).Where(line => line != ValuesOf(finding)),
         .. BasisOf(finding),
         .. request.Verdict.Advice.Select(TestText.Line),
         .. request.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),

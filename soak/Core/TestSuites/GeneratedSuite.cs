@@ -54,6 +54,9 @@ internal sealed class GeneratedSuite
 
     private Route[] Unreached => [.. _routes.Except(_search.Generated!.Reached)];
 
+    /// <summary>Whether one of its notes belongs to the list of routes that are not reached.</summary>
+    public static bool IsRefusal(string note) => note.StartsWith("not reached: ", StringComparison.Ordinal);
+
     public SuiteReport AddTo(SuiteReport report, Predicate<Route> isSelected) => report with
     {
         HasGenerated = true,

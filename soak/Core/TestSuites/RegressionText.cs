@@ -15,6 +15,10 @@ internal static class RegressionText
         from line in InstructionsOf(one).Prepend(one.Regression!.Code!).Index()
         select KeyValuePair.Create(line.Index == 0 ? "regression" : string.Empty, line.Item);
 
+    /// <summary>The same if it has none.</summary>
+    public static IEnumerable<KeyValuePair<string, string>> ObstacleNotesOf(TestFinding finding) =>
+        finding.Regression?.Obstacle is { } obstacle ? [new("no test", TestText.Line($"because {obstacle}"))] : [];
+
     /// <summary>Its tests, each after its instructions as comments; empty if it has none.</summary>
     public static string SourceOf(TestFinding finding) => string.Join(
         "\n\n",

@@ -9,12 +9,11 @@ namespace SimGraph.Soak.TestSuites;
 /// <summary>Says how far the routes of an application have been checked.</summary>
 internal static class RouteText
 {
-    private const int RoutesMax = 40;
-    private const int GapsMax = 20;
-    private const int ReasonsMax = 5;
-    private const int ColumnsMax = 120;
+    private const int RoutesMax = 40, GapsMax = 20, ReasonsMax = 5, BriefGapsMax = 2;
 
-    public static List<string> Lines(SuiteReport report)
+    /// <param name="report">The report.</param>
+    /// <param name="isBrief">Whether to count the routes in place of listing them.</param>
+    public static List<string> Lines(SuiteReport report, bool isBrief = false)
     {
         if (report.Search is not { Coverage: var routes } search || AllRoutes(search) is [])
         {
@@ -32,19 +31,18 @@ internal static class RouteText
                 + $"{Quantity.Count(search.Trials, "trial")} in {Quantity.Count(search.Runs, "run")}.",
             $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
                 + $"{states[RouteState.NotReached].Count()} not tried{unselected}{elsewhere}.",
-            .. unchanged is [] ? [] : Listed("Unchanged, so their results are reused unless you pass --no-cache", unchanged),
-            .. Reruns(routes),
-            .. Passes(routes),
-            .. Gaps(routes),
+            .. Listed("Unchanged, so their results are reused unless you pass --no-cache", unchanged, isBrief),
+            .. isBrief ? [] : Reruns(routes).Concat(Passes(routes)),
+            .. Gaps(routes, isBrief),
         ];
-        if (search.SimultaneousRoutes is [_, ..] copied)
+        if (!isBrief && search.SimultaneousRoutes is [_, ..] copied)
         {
             lines.Insert(0, $"Simultaneous copies of {Quantity.Count(copied.Count, "route")} ran under the race detector.");
         }
 
         if (states[RouteState.NotReached].Except(report.Refusing).ToArray() is [_, ..] unreached)
         {
-            lines.AddRange(Listed($"{NoTest(report)} reaches", unreached));
+            lines.AddRange(Listed($"{NoTest(report)} reaches", unreached, isBrief));
             lines.AddRange(report is { HasGenerated: false, IsFiltered: false }
                 ? ["  Add --generate to try them with generated requests."]
                 : []);
@@ -129,11 +127,11 @@ internal static class RouteText
         return
         [
             .. reasons.Take(ReasonsMax).SelectMany(static alike => Listed($"Not reused, because {alike.Key}", alike)),
-            .. others is [] ? [] : Listed("Not reused, because of other changes", others),
+            .. Listed("Not reused, because of other changes", others),
         ];
     }
 
-    private static List<string> Gaps(IReadOnlyList<RouteCoverage> routes)
+    private static List<string> Gaps(IReadOnlyList<RouteCoverage> routes, bool isBrief)
     {
         IGrouping<CoverageGap, Route>[] gaps =
         [
@@ -143,21 +141,17 @@ internal static class RouteText
                orderby gap.Kind descending
                group route.Route by gap with { Kind = default },
         ];
+        int shown = isBrief ? BriefGapsMax : GapsMax;
         List<string> lines = [];
-        foreach (var alike in gaps.Take(GapsMax).GroupBy(static gap => (Routes: string.Join('\n', Sorted(gap)), gap.Key.Remedy)))
+        foreach (var alike in gaps.Take(shown).GroupBy(static gap => (Routes: string.Join('\n', Sorted(gap)), gap.Key.Remedy)))
         {
-            lines.AddRange(Listed("Partly checked", alike.First()));
-            IEnumerable<string> texts = alike.Select(static gap => gap.Key.Reason).Append(alike.Key.Remedy);
-            lines.AddRange(texts.SelectMany(static text => TestText.Lines(text, 1)).Select(static line => $"  {line}"));
+            IEnumerable<string> texts = alike.Select(static gap => gap.Key.Reason).Append(alike.Key.Remedy)
+                .SelectMany(static text => TestText.Lines(text, 1));
+            string[] heading = Listed("Partly checked", alike.First(), isBrief);
+            lines.AddRange(isBrief ? [string.Join(' ', [.. heading, .. texts])] : heading.Concat(texts.Select(static line => $"  {line}")));
         }
 
-        if (gaps.Length > GapsMax)
-        {
-            IEnumerable<Route> others = gaps.Skip(GapsMax).SelectMany(static gap => gap);
-            lines.AddRange(Listed("Partly checked for other reasons, which --junit lists", others));
-        }
-
-        return lines;
+        return [.. lines, .. Listed("Partly checked for other reasons", gaps.Skip(shown).SelectMany(static gap => gap), isBrief)];
     }
 
     private static string NoTest(SuiteReport report) => report switch
@@ -171,39 +165,8 @@ internal static class RouteText
     private static string[] Sorted(IEnumerable<Route> routes) =>
         [.. routes.Select(static route => route.ToString()).Distinct().Order(StringComparer.Ordinal)];
 
-    /// <summary>A short list follows its label. A long one is wrapped below it, and no route is split.</summary>
-    private static List<string> Listed(string label, IEnumerable<Route> routes)
-    {
-        const string Indent = "    ";
-        (string Name, int Routes)[] groups = RouteGroups.Of(routes, RoutesMax);
-        string[] names = [.. groups.Select(static group => TestText.Line(group.Name))];
-        string heading = $"{label} ({Quantity.Count(groups.Sum(static group => group.Routes), "route")}):";
-        string oneLine = $"{heading} {FindingText.List(names, RoutesMax)}";
-        if (oneLine.Length <= ColumnsMax)
-        {
-            return [oneLine];
-        }
-
-        List<string> lines = [heading, Indent + names[0]];
-        foreach (string name in names.Take(RoutesMax).Skip(1))
-        {
-            string longer = $"{lines[^1]}, {name}";
-            if (longer.Length < ColumnsMax)
-            {
-                lines[^1] = longer;
-            }
-            else
-            {
-                lines[^1] += ",";
-                lines.Add(Indent + name);
-            }
-        }
-
-        if (names.Length > RoutesMax)
-        {
-            lines.Add($"{Indent}and {groups.Skip(RoutesMax).Sum(static group => group.Routes)} more, which --junit lists");
-        }
-
-        return lines;
-    }
+    /// <summary>Returns one line, or none without routes. The table of the page has every route.</summary>
+    private static string[] Listed(string label, IEnumerable<Route> routes, bool isBrief = false) => Sorted(routes) is [_, ..] names
+        ? [$"{label} ({Quantity.Count(names.Length, "route")}){(isBrief ? "." : TestText.Line($": {FindingText.List(names, RoutesMax)}"))}"]
+        : [];
 }

@@ -4,7 +4,7 @@ using Spectre.Console;
 
 namespace SimGraph.Soak.TestSuites;
 
-/// <summary>Shows the progress of <c>simgraph test</c>: a status line on a terminal, and otherwise a line now and then.</summary>
+/// <summary>Shows the progress of a search of tests: a status line on a terminal, and otherwise a line now and then.</summary>
 internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, bool searches)
 {
     private const int SlowLinesMax = 10;
@@ -23,7 +23,7 @@ internal sealed class SuiteProgressView(Terminal terminal, TimeProvider clock, b
 
     private string Status => $"{Quantity.Time(clock.GetElapsedTime(_start))}: {_state}";
 
-    public SuiteReport Watch(Func<Action<string, SuiteProgress>, SuiteReport> explore)
+    public T Watch<T>(Func<Action<string, SuiteProgress>, T> explore)
     {
         if (terminal.IsInteractive)
         {

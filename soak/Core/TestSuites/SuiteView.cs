@@ -14,29 +14,35 @@ internal static class SuiteView
 {
     private const int MessageLinesMax = 10;
     private const int FramesMax = 3;
+    private const int RefusalsMax = 1;
 
-    public static void Write(SuiteReport report, Terminal terminal, string? page = null)
+    /// <param name="report">The report.</param>
+    /// <param name="terminal">Its destination.</param>
+    /// <param name="page">The path of its page, or why there is none.</param>
+    /// <param name="isBrief">Whether to leave to the page what does not fit a screen.</param>
+    public static void Write(SuiteReport report, Terminal terminal, string? page = null, bool isBrief = false)
     {
         ILookup<FindingRank, TestFinding> ranks = RanksOf(report);
-        foreach (TestFinding finding in ranks[FindingRank.Error].Concat(ranks[FindingRank.Warning]))
+        using var rest = new StringWriter { NewLine = terminal.Out.NewLine };
+        WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], rest);
+        WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], rest);
+        WriteCoverage(report, rest, isBrief);
+        bool hasTests = ranks.SelectMany(static rank => rank).SelectMany(RegressionText.NotesOf).Any();
+        if (hasTests && !isBrief)
         {
-            WriteFinding(finding, terminal);
-        }
-
-        WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], terminal.Out);
-        WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], terminal.Out);
-        WriteCoverage(report, terminal.Out);
-        if (ranks.SelectMany(static rank => rank).SelectMany(RegressionText.NotesOf).Any())
-        {
-            terminal.Out.WriteLine(RegressionText.Reference);
+            rest.WriteLine(RegressionText.Reference);
         }
 
         if (page is not null)
         {
-            terminal.Out.WriteLine($"Page: {TestText.Line(page)}");
+            string more = $" has all details and routes{(hasTests ? ", and regression tests" : null)}. --verbose prints them.";
+            rest.WriteLine($"Page: {TestText.Line(page)}{(isBrief ? more : null)}");
         }
 
-        WriteVerdict(report, terminal.Out);
+        WriteVerdict(report, rest);
+        TestFinding[] shown = [.. ranks[FindingRank.Error], .. ranks[FindingRank.Warning]];
+        WriteFindings(isBrief ? BriefFindings.Fit(shown, rest.ToString().Split(rest.NewLine)[..^1]) : shown.Select(Abridge), terminal);
+        terminal.Out.Write(rest.ToString());
     }
 
     /// <summary>The totals, followed by what was and was not checked.</summary>
@@ -45,23 +51,32 @@ internal static class SuiteView
         using var text = new StringWriter();
         WriteVerdict(report, text);
         text.WriteLine(report.Mistake);
-        WriteCoverage(report, text);
+        WriteCoverage(report, text, isBrief: false);
         return text.ToString().Split(text.NewLine, StringSplitOptions.RemoveEmptyEntries);
     }
 
-    public static void WriteFinding(TestFinding finding, Terminal terminal)
+    /// <summary>Cuts long messages and stacks, and adds the regression test.</summary>
+    public static Finding Abridge(TestFinding finding)
     {
-        terminal.Out.WriteLine();
         Finding abridged = FindingText.Abridge(finding with { Result = Shortened(finding.Result) }, MessageLinesMax);
-        ReportView.Write(abridged with { Notes = [.. abridged.Notes, .. RegressionText.NotesOf(finding)] }, terminal);
+        return abridged with
+        {
+            Notes = [.. abridged.Notes, .. RegressionText.NotesOf(finding), .. RegressionText.ObstacleNotesOf(finding)],
+        };
+    }
+
+    public static void WriteFindings(IEnumerable<Finding> findings, Terminal terminal)
+    {
+        foreach (Finding finding in findings)
+        {
+            terminal.Out.WriteLine();
+            ReportView.Write(finding, terminal);
+        }
     }
 
     /// <summary>Prints the failure of a single run, with its whole message.</summary>
-    public static void WriteRun(TestFinding finding, Terminal terminal)
-    {
-        terminal.Out.WriteLine();
-        ReportView.Write(FindingText.Describe(finding) with { Command = string.Empty }, terminal);
-    }
+    public static void WriteRun(TestFinding finding, Terminal terminal) =>
+        WriteFindings([FindingText.Describe(finding) with { Command = string.Empty }], terminal);
 
     /// <summary>Prints a replayed failure. One of tests looks as it does in the report of its campaign.</summary>
     public static void WriteReplay(ShownFailure shown, TestFinding? ofTests, Terminal terminal) => ReportView.Write(
@@ -117,17 +132,18 @@ internal static class SuiteView
             + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.";
     }
 
-    private static void WriteCoverage(SuiteReport report, TextWriter output)
+    private static void WriteCoverage(SuiteReport report, TextWriter output, bool isBrief)
     {
         WriteSkipped(report, output);
         output.WriteLine();
         string[] exercised = report.HasOnlyTrials ? [] : ExerciseText.Sentences(report.Counters);
-        Array.ForEach([.. exercised, .. RouteText.Lines(report), .. GapText.Lines(report.Counters)], output.WriteLine);
-        report.RequestNotes.Select(TestText.Line).ToList().ForEach(output.WriteLine);
+        Array.ForEach([.. exercised, .. RouteText.Lines(report, isBrief), .. GapText.Lines(report.Counters)], output.WriteLine);
+        IEnumerable<string> omitted = report.RequestNotes.Where(note => isBrief && GeneratedSuite.IsRefusal(note)).Skip(RefusalsMax);
+        report.RequestNotes.Where(note => !omitted.Contains(note)).Select(TestText.Line).ToList().ForEach(output.WriteLine);
         WriteFaults(report.Tests, output);
         PreemptionText.Lines(report).ToList().ForEach(output.WriteLine);
         WriteNotes(report, output);
-        if (MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
+        if (!isBrief && MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
         {
             string list = TestText.Line(FindingText.List(routes));
             output.WriteLine($"Minor findings that leave the data correct, which --fail-on warning shows: {list}");

@@ -23,7 +23,8 @@ public sealed class DatabaseCampaign(PatchingFixture fixture) : IDisposable
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         string compose = RepositoryFiles.Find("tests", "Programs", "DatabaseTests", "compose.yaml");
         return _report ??= await Tool.RunAsync(
-            2, "test", tests, "--compose", compose, "--faults", "--seeds", "1", "--jobs", "1", "--filter", Filter, "--sarif", Sarif);
+            2, "test", tests, "--compose", compose, "--faults", "--seeds", "1", "--jobs", "1", "--filter", Filter, "--sarif", Sarif,
+            "--verbose");
     }
 
     /// <summary>Returns the file, the rule and the rank of each finding.</summary>

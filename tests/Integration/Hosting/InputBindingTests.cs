@@ -12,7 +12,8 @@ public sealed class InputBindingTests(PatchingFixture fixture)
         using var tool = new HostedTool(fixture);
         string project = RepositoryFiles.Find("tests/Programs/HandlerTests/Bindings");
 
-        string report = await tool.RunAsync(0, ["test", project, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form"]);
+        string report = await tool.RunAsync(
+            0, ["test", project, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form", "--verbose"]);
 
         Assert.Contains("23 of 24 routes reached", report, StringComparison.Ordinal);
         Assert.Contains("SimGraph does not run db/reset.sql", report, StringComparison.Ordinal);

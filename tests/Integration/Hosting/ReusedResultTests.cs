@@ -13,7 +13,7 @@ public sealed class ReusedResultTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public async Task A_cached_converter_and_the_launch_profile_are_inputs_but_the_build_number_is_not()
     {
-        string[] command = ["test", "Stock.csproj", "--faults", "--jobs", "1"];
+        string[] command = ["test", "Stock.csproj", "--faults", "--jobs", "1", "--verbose"];
         WriteProject();
         WriteProfile(amount: 1);
         WriteProgram(amount: 1, unused: "1");

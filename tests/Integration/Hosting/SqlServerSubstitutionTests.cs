@@ -19,7 +19,7 @@ public sealed class SqlServerSubstitutionTests(PatchingFixture fixture)
         string report = await tool.RunAsync(
             2, "test", "Depot", "--faults", "--jobs", "1", "--route", "POST /parts/take", "-p:RunAnalyzers=false");
 
-        Assert.Matches(@"error: POST /parts/take has a lost update.*(\n  .*)*\n  Replaced: SQL Server, by PostgreSQL", report);
+        Assert.Matches(@"error: POST /parts/take has a lost update.*(\n  .*)*\n  no test +because .* inside a transaction", report);
         Assert.Contains("\nReplaced: SQL Server, by PostgreSQL", report, StringComparison.Ordinal);
     }
 }

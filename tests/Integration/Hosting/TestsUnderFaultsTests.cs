@@ -15,7 +15,8 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
         _tool.Variables["SIMGRAPH_SNAPSHOTS"] = "compare";
 
-        string report = await _tool.RunAsync(7, ["test", tests, "--jobs", "1", "--filter", "GreetingTests", "--faults", "--route", "*"]);
+        string report = await _tool.RunAsync(
+            7, ["test", tests, "--jobs", "1", "--filter", "GreetingTests", "--faults", "--route", "*", "--verbose"]);
 
         Assert.Contains("Simultaneous copies of 2 routes", report, StringComparison.Ordinal);
     }

@@ -20,7 +20,7 @@ public sealed class KioskTests(ToolFolder tool) : IClassFixture<ToolFolder>
         string report = await tool.RunAsync(exitCode: 2, "test", Kiosk, "--faults", "--filter", "SaleTests", "--jobs", "1");
 
         Assert.Contains("error: POST /sales has a lost update", report);
-        Assert.Contains("Committed: stock 1 items 100 → 99.", report);
+        Assert.Contains("stock 1 items 100 → 99; in sequence 98", report);
         Assert.Contains("1 error, 0 warnings", report);
     }
 

@@ -40,7 +40,7 @@
  * @typedef {{actual: string, expected: string, rows: Row[], omitted: number}} RowTable
  * @typedef {{path: string, lines: {number: number, parts: string[], steps: ?number[]}[]}} Excerpt
  * @typedef {Record<'id' | 'rank' | 'title' | 'command' | 'test', string> & {testObstacles: string[]}
- *     & {basis: ?{isWitnessed: boolean, sentence: string}, place: ?string, repair: ?string, sameColumn: string[]}
+ *     & {basis: ?{isWitnessed: boolean, sentence: string}, sameColumn: string[]} & Record<'place' | 'values' | 'repair', ?string>
  *     & {explanation: string[], steps: Step[], rows: ?RowTable, sources: Excerpt[], threads: ?string}} Finding
  * @typedef {{name: string, state: string, scope: string[], gaps: string[],
  *     cells: {fault: string, state: string, finding: ?string}[]}} Route

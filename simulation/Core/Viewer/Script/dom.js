@@ -25,7 +25,7 @@ export function linkTo(address, className, ...children) {
     return link;
 }
 
-/** @param {string} className @param {string[]} headings @param {(string | Node)[][]} rows */
+/** @param {string} className @param {(string | Node)[]} headings @param {(string | Node)[][]} rows */
 export function tableOf(className, headings, rows) {
     const head = element('tr', '', ...headings.map(heading => element('th', '', heading)));
     const body = rows.map(cells => element('tr', '', ...cells.map(cell => element('td', '', cell))));

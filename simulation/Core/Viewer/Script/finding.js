@@ -6,7 +6,7 @@ export function findingView(finding) {
     const { id, rank, steps, rows, sources, command, threads } = finding;
     /** @type {HTMLElement[]} */
     const parts = [element('h1', '', element('span', `state ${rank}`, rank), ' ', ...breakable(finding.title))];
-    parts.push(...finding.explanation.map(explanationLine));
+    parts.push(...valuesLine(finding), ...finding.explanation.map(explanationLine));
     if (rows) parts.push(element('h2', '', 'Rows that differ'), ...differingRows(rows));
     if (steps.length > 0 || threads) {
         parts.push(element('h2', '', 'What happened', threads ? linkTo(`${id}/threads`, 'deeper', 'Threads and events') : ''));
@@ -18,6 +18,11 @@ export function findingView(finding) {
     parts.push(...finding.testObstacles.map(sentence => element('p', 'quiet', sentence)));
     if (sources.length > 0) parts.push(element('h2', '', 'Your code'), ...sources.map(excerptView));
     return parts;
+}
+
+/** @param {import('./data.js').Finding} finding */
+export function valuesLine({ values }) {
+    return values ? [element('p', 'values', values)] : [];
 }
 
 /** @param {string} line */

@@ -1,15 +1,16 @@
 import { breakable, element, linkTo, tableOf } from './dom.js';
-import { explanationLine } from './finding.js';
+import { explanationLine, valuesLine } from './finding.js';
 
 /** The findings, the table of routes and faults, and what was not checked. @param {import('./data.js').SuiteData} suite */
 export function summaryView({ summary: [totals, ...notes], findings, faults, routes }) {
     const rows = routes.map(route => [
         element('span', '', ...breakable(route.name)), ...faults.map(fault => outcomeOf(route, fault)), coverageOf(route),
     ]);
-    const legend = 'A rank leads to its finding. “–” means that the fault was not tried on the route, and “undecided” that a trial '
-        + 'could not be judged or confirmed.';
+    const legend = '✓ passed, E error, W warning, M minor, A accepted. A letter leads to its finding. “–” means that the fault was not '
+        + 'tried on the route, and “?” that a trial could not be judged or confirmed.';
     const table = [
-        element('h2', '', 'Routes and faults'), tableOf('routes', ['route', ...faults, 'coverage'], rows), element('p', 'quiet', legend),
+        element('h2', '', 'Routes and faults'),
+        tableOf('routes', ['route', ...faults.map(fault => element('span', '', fault)), 'coverage'], rows), element('p', 'quiet', legend),
     ];
 
     // Without these lines at the top, a search that has proved nothing would look like a pass.
@@ -39,21 +40,27 @@ function labelOf({ rank, basis }) {
 }
 
 /** @param {import('./data.js').Finding} finding */
-function cardOf({ id, rank, title, place, basis, repair, sameColumn }) {
+function cardOf(finding) {
+    const { id, rank, title, place, basis, repair, sameColumn } = finding;
     const lines = [
         ...sameColumn.map(other => `Same column: ${other}`),
-        ...basis ? [`${basis.isWitnessed ? 'Witnessed' : 'Assumption'}: ${basis.sentence}`] : [],
+        ...basis && !(basis.isWitnessed && finding.values) ? [`${basis.isWitnessed ? 'Witnessed' : 'Assumption'}: ${basis.sentence}`] : [],
         ...repair ? [`Repair: ${repair}`] : [],
     ];
     const heading = element('header', '', linkTo(id, '', ...breakable(title)), element('span', 'quiet', place ?? ''));
-    return element('section', 'card', heading, ...rank === 'error' ? lines.map(explanationLine) : []);
+    return element('section', 'card', heading, ...valuesLine(finding), ...rank === 'error' ? lines.map(explanationLine) : []);
 }
 
 /** @param {import('./data.js').Route} route @param {string} fault */
 function outcomeOf(route, fault) {
     const cell = route.cells.find(one => one.fault === fault);
     if (!cell) return element('span', 'quiet', '–');
-    return cell.finding ? linkTo(cell.finding, `state ${cell.state}`, cell.state) : element('span', cell.state, cell.state);
+
+    // A word in each of twenty columns would not fit a screen.
+    const mark = cell.finding ? linkTo(cell.finding, `state ${cell.state}`, cell.state[0].toUpperCase())
+        : element('span', cell.state, cell.state === 'passed' ? '✓' : '?');
+    mark.title = `${fault}: ${cell.state}`;
+    return mark;
 }
 
 /** @param {import('./data.js').Route} route */

@@ -14,6 +14,9 @@ internal sealed record PageFinding(string Id, string Rank, string Title)
     /// <summary>Its most relevant source line, such as <c>Cart.cs:12</c>.</summary>
     public string? Place { get; init; }
 
+    /// <summary>The line with which it opens; null unless it is about a request.</summary>
+    public string? Values { get; init; }
+
     public string? Repair { get; init; }
 
     /// <summary>The titles of the further errors that it stands for.</summary>

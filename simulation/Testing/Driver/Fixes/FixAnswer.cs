@@ -15,6 +15,9 @@ internal sealed record FixAnswer(FixState State, string Reason)
     /// <summary>The finding of tests that has decided the answer, if any.</summary>
     public TestFinding? Found { get; init; }
 
+    /// <summary>The answer for the known finding alone, if a new error has decided this one; otherwise null.</summary>
+    public FixAnswer? OfKnown { get; init; }
+
     /// <summary>Further findings of the same tests or routes, which are other defects.</summary>
     public IReadOnlyList<TestFinding> Others { get; init; } = [];
 

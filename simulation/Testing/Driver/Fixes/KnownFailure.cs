@@ -30,6 +30,12 @@ internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, Fi
     public bool Is(TestFinding finding) =>
         finding.Signatures.Any(signature => signature == Name || ViolationSignature.Join(finding.Test, signature) == Name);
 
+    /// <summary>Whether a finding is this failure, or an error that its report has joined with it.</summary>
+    public bool StandsFor(TestFinding finding) => Is(finding) || finding.Signatures.Intersect(Context.SameColumn ?? []).Any();
+
+    /// <summary>Whether its search is known not to have shown another finding.</summary>
+    public bool IsNew(TestFinding other) => !StandsFor(other) && Context.Others?.ContainsKey(other.Key) == false;
+
     /// <summary>The routes that a check must cover. Older soak state has them only as a part of the name.</summary>
     public IReadOnlyList<Route> RoutesAmong(IEnumerable<Route> all) => Context.Routes is []
         ? [.. all.Where(route => $"{Name} ".Contains($" {route} ", StringComparison.Ordinal))]

@@ -27,6 +27,9 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
 
     private readonly FindingContext _before = known.Context;
 
+    /// <summary>Receives the progress of its searches.</summary>
+    public Action<SuiteProgress>? Progress { get; init; }
+
     /// <exception cref="UsageException">The tests cannot be listed.</exception>
     public FixAnswer Run(CancellationToken cancellation)
     {
@@ -66,7 +69,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
     private SuiteReport Explore(SuiteOptions campaign, IReadOnlyList<string>? tests, CancellationToken cancellation)
     {
         campaign = campaign with { Selects = test => tests is null || tests.Contains(test.Name), Confirmations = 0 };
-        SuiteReport report = new SuiteCampaign(assembly, campaign, TimeProvider.System).Run(cancellation);
+        SuiteReport report = new SuiteCampaign(assembly, campaign, TimeProvider.System, Progress).Run(cancellation);
         cancellation.ThrowIfCancellationRequested();
         return report;
     }
@@ -87,8 +90,9 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         IReadOnlyList<RouteCoverage> coverage = report.Search!.Coverage;
         IReadOnlyList<Route> routes = known.RoutesAmong(from route in coverage where route.IsReached select route.Route);
         TestFinding[] findings = [.. report.Findings.Where(found => known.Is(found) || found.Routes.Intersect(routes).Any())];
-        FixAnswer answer = JudgeFindings(findings) ?? JudgeTests(report, tests.Where(listed.Contains))
+        FixAnswer ofKnown = JudgeTests(report, tests.Where(listed.Contains))
             ?? (_before.IsSimultaneous ? JudgeCopies(routes, report.Search) : JudgeCoverage(routes, coverage));
+        FixAnswer answer = JudgeFindings(findings, ofKnown) ?? ofKnown;
         return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
     }
 
@@ -155,7 +159,7 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         return answer with { Others = Array.FindAll(findings, found => found != answer.Found) };
     }
 
-    private FixAnswer? JudgeFindings(TestFinding[] findings)
+    private FixAnswer? JudgeFindings(TestFinding[] findings, FixAnswer? ofKnown = null)
     {
         if (Array.Find(findings, known.Is) is { } same)
         {
@@ -163,15 +167,17 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
             return StillFails($"a new search has found it again{rank}.", same);
         }
 
-        if (Array.Find(findings, found => found.Signatures.Intersect(_before.SameColumn ?? []).Any()) is { } joined)
+        if (Array.Find(findings, known.StandsFor) is { } joined)
         {
             return StillFails($"another error about the same column remains: {joined.Result.Signature}.", joined);
         }
 
         TestFinding[] suspects = Array.FindAll(findings, MayBeAnotherForm);
-        if (Array.Find(suspects, found => found.Rank == FindingRank.Error && _before.Others?.ContainsKey(found.Key) == false) is { } error)
+        if (Array.Find(suspects, found => found.Rank == FindingRank.Error && known.IsNew(found)) is { } error)
         {
-            return StillFails($"a new error has taken its place: {error.Result.Signature}.", error);
+            // A test ends at its first failure, so only the trials of a request can show that the known one is gone.
+            FixAnswer answer = StillFails($"a new error has taken its place: {error.Result.Signature}.", error);
+            return answer with { OfKnown = ofKnown ?? FixAnswer.CannotTell(answer.Reason) };
         }
 
         return suspects is [var other, ..]

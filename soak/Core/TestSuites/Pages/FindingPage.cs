@@ -32,6 +32,7 @@ internal static class FindingPage
         {
             Basis = finding.Basis,
             Place = described.Locations.FirstOrDefault() is { } place ? $"{Path.GetFileName(place.Path)}:{place.Line}" : null,
+            Values = FindingText.ValuesOf(finding),
             Repair = finding.Request?.Verdict.Repair,
             SameColumn = [.. finding.SameColumn.Select(FindingText.TitleOf)],
             Explanation = explanation,

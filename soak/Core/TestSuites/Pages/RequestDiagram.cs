@@ -14,7 +14,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
 {
     private const int CallsMax = 40, TextLengthMax = 260;
 
-    private readonly RequestStory _story = new(finding.Result, CallsMax);
+    private readonly RequestStory _story = new(finding, CallsMax);
     private readonly List<(ObservedCall? Call, SequenceStep Step)> _rows = [];
 
     private RequestPlan Plan => finding.Plan;
@@ -64,15 +64,15 @@ internal sealed class RequestDiagram(RequestFinding finding)
             ? [.. steps, .. StepsOfNext(next)] : steps;
     }
 
-    private static SequenceStep StepOf(ObservedCall call, Lane caller, CallPlaces places)
+    private SequenceStep StepOf(ObservedCall call, Lane caller, CallPlaces places)
     {
         var server = new Lane(call.Server, LaneRole.Server);
         CallPart? lost = call.Fault is { } kind && CallFault.Of(kind) is { Action: CallAction.Lose } fault ? fault.Part : null;
         (Lane from, Lane to) = call.IsDelivery() ? (server, caller) : (caller, server);
         string? answer = call.Answer ?? (lost is null ? null : "the answer");
-        return new(RequestStory.Shortened(call.Text, TextLengthMax), from, to)
+        return new(finding.CallText().Shorten(call.Text, TextLengthMax), from, to)
         {
-            Answer = lost == CallPart.Request || answer is null ? null : RequestStory.Shortened(answer, TextLengthMax),
+            Answer = lost == CallPart.Request || answer is null ? null : finding.CallText().Shorten(answer, TextLengthMax),
             IsError = call.IsError,
             IsLost = lost is not null,
             Place = places.TextOf(call),
@@ -89,7 +89,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
         ObservedCall[] missing = UnsentWrites.Of(usual, Outcome.Calls, finding.Verdict.IncompleteTables);
         foreach (ObservedCall call in missing.Take(WritesMax))
         {
-            yield return new($"never sent: {RequestStory.Shortened(call.Text)}")
+            yield return new($"never sent: {finding.CallText().Shorten(call.Text)}")
             {
                 Place = places.TextOf(call),
                 Frames = places.FramesOf(call),

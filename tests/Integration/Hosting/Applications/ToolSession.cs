@@ -49,9 +49,9 @@ internal sealed class ToolSession : IDisposable
     public Task<ToolReport> RunAsync(int exitCode, params string[] words) =>
         RunProgramAsync(exitCode, [ChildCommand.Dotnet, BuiltPrograms.Of("soak", "simgraph"), .. words]);
 
-    /// <summary>Runs <c>test</c> with these words and <c>--faults</c>.</summary>
+    /// <summary>Runs <c>test</c> with these words and <c>--faults</c>, and returns its whole report.</summary>
     public Task<ToolReport> SearchAsync(int exitCode, params string[] words) =>
-        RunAsync(exitCode, ["test", .. words, "--faults", "--artifacts", Artifacts]);
+        RunAsync(exitCode, ["test", .. words, "--faults", "--verbose", "--artifacts", Artifacts]);
 
     public async Task AssertReplaysAsync(int exitCode, string recording) =>
         (await RunAsync(exitCode, "repro", recording, "--no-events", "--no-build")).Shows("every step is as recorded");

@@ -10,6 +10,7 @@ using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Driver.Fixes;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Reports;
+using SimGraph.Soak;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
@@ -48,6 +49,24 @@ public sealed class RequestFixTests
         Assert.Equal(FixState.CannotTell, Beside(Earlier(Found.Failures - 1)));
         Assert.Equal(FixState.Fixed, Beside(Earlier(Found.Failures)));
         Assert.Equal(FixState.Fixed, Beside(Known.Context with { IsOverlap = true }));
+    }
+
+    [Theory]
+    [InlineData("partial POST /transfers", "POST /transfers", "The recorded finding is still there.\n\nerror: ")]
+    [InlineData("lost POST /transfers", "POST /transfers", "The recorded finding is gone.\n\nNew findings:\n\nerror: ")]
+    [InlineData("lost POST /transfers", "GET /health", "The search has not shown the recorded finding again, but it may remain.\n\nNew ")]
+    public void The_answer_begins_with_the_recorded_finding_and_a_new_error_keeps_the_exit_code(string name, string route, string start)
+    {
+        KnownFailure known = Known with { Name = name, Context = Known.Context with { Routes = [.. Found.Routes, Route.Parse(route)] } };
+        using var output = new StringWriter { NewLine = "\n" };
+        bool hasProgress = false;
+
+        FixAnswer answer = new TestFixCheck(known, Suite(Partial, Partial), new SuiteOptions()) { Progress = _ => hasProgress = true }
+            .Run(CancellationToken.None);
+        FixView.Write(known, answer, (answer.OfKnown ?? answer).State, Terminal.Of(output, output, false, CancellationToken.None));
+
+        Assert.StartsWith($"\n{start}", output.ToString(), StringComparison.Ordinal);
+        Assert.Equal((2, true), (answer.ExitCode, hasProgress));
     }
 
     [Fact]

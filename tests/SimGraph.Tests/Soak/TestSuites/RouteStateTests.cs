@@ -45,34 +45,6 @@ public sealed class RouteStateTests
             new RouteTable(search, []).Rows().Select(static row => row.State));
     }
 
-    [Fact]
-    public void A_long_list_of_routes_is_grouped_by_path_and_by_class()
-    {
-        IEnumerable<string> routes =
-            from prefix in (string[])["GET /api/orders/", "POST /api/orders/{id}/", "GET /api/users/", "Billing."]
-            from number in Enumerable.Range(0, 30)
-            select $"{prefix}a{number}";
-        var search = new RouteTotals { Coverage = [.. routes.Append("GET /up").Select(static one => new RouteCoverage(Route.Parse(one)))] };
-
-        List<string> lines = RouteText.Lines(ReportWith(GapKind.NotTried) with { Search = search });
-
-        Assert.Contains("No test reaches (121 routes): /api/orders* (60), /api/users* (30), GET /up, Billing.* (30)", lines);
-    }
-
-    [Fact]
-    public void A_long_list_of_routes_is_wrapped_between_routes()
-    {
-        string[] routes = [.. Enumerable.Range(100, 128).Select(static number => $"GET /orders/{number}")];
-        var search = new RouteTotals { Coverage = [.. routes.Select(static route => new RouteCoverage(Route.Parse(route)))] };
-
-        List<string> lines = RouteText.Lines(ReportWith(GapKind.NotTried) with { Search = search });
-
-        string[] list = [.. lines.SkipWhile(static line => line != "No test reaches (128 routes):").Skip(1)];
-        Assert.All(lines, static line => Assert.InRange(line.Length, 1, 120));
-        Assert.Equal(routes[..40], list[..^2].SelectMany(static line => line.Trim(' ', ',').Split(", ")));
-        Assert.Equal(["    and 88 more, which --junit lists", "  Add --generate to try them with generated requests."], list[^2..]);
-    }
-
     [Theory]
     [InlineData(nameof(GapKind.NotCompared), "incomplete", 0, "1 test")]
     [InlineData(nameof(GapKind.Unreadable), "error", 7, "Inconclusive: the rows of 2 routes")]

@@ -1,0 +1,39 @@
+using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Fixes;
+
+namespace SimGraph.Soak.TestSuites;
+
+/// <summary>Prints what a new search has found: first whether the recorded finding is gone, and then the others.</summary>
+internal static class FixView
+{
+    /// <param name="known">The recorded finding.</param>
+    /// <param name="answer">The result of the search.</param>
+    /// <param name="state">That of the recorded finding alone.</param>
+    /// <param name="terminal">The destination.</param>
+    public static void Write(KnownFailure known, FixAnswer answer, FixState state, Terminal terminal)
+    {
+        TestFinding[] others = [.. answer.Others.Where(static other => !other.IsMinor)];
+        terminal.Out.WriteLine();
+        if (answer.Found is null && others is [])
+        {
+            return;
+        }
+
+        TestFinding[] all = answer.Found is null ? others : [answer.Found, .. others];
+        terminal.Out.WriteLine(state switch
+        {
+            FixState.Fixed => "The recorded finding is gone.",
+            FixState.StillFails => "The recorded finding is still there.",
+            _ => "The search has not shown the recorded finding again, but it may remain.",
+        });
+        SuiteView.WriteFindings(all.Where(known.StandsFor).Select(SuiteView.Abridge), terminal);
+        foreach (var group in all.Where(one => !known.StandsFor(one)).GroupBy(known.IsNew).OrderByDescending(static one => one.Key))
+        {
+            terminal.Out.WriteLine();
+            terminal.Out.WriteLine(group.Key ? "New findings:" : "Other findings:");
+            SuiteView.WriteFindings(BriefFindings.Fit(group, []), terminal);
+        }
+
+        terminal.Out.WriteLine();
+    }
+}
