@@ -14,7 +14,7 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
     {
         RunWindows? windows = options.Sweeps is null ? null : new RunWindows(tried.Seed);
         var request = new ScenarioRequest { Seed = tried.Seed, Profile = options.Profile, Abort = abort };
-        bool isRunTwice = tried.Swept is null && IsRunTwice(tried.SampleKey);
+        bool isRunTwice = tried.MayRunTwice && IsRunTwice(tried.SampleKey);
         try
         {
             tried = tried with { Plan = tried.PlanIn(scenario, options.Profile) };

@@ -30,6 +30,9 @@ internal record RunCase(ulong Seed)
     /// <summary>Whether the seed alone repeats the run.</summary>
     public bool IsPlain => Plan is null && Swept is null && Choices is null;
 
+    /// <summary>Whether it may be repeated to check determinism.</summary>
+    public virtual bool MayRunTwice => Swept is null;
+
     /// <summary>Selects the runs that are repeated to check determinism. Cases that share a seed need different values.</summary>
     public virtual ulong SampleKey => Seed;
 

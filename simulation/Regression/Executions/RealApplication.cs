@@ -49,7 +49,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
     public TrialResult Execute(RequestTrial trial, RequestPlan plan)
     {
         group.WalksStacks = job is ConfirmJob || plan.References is [];
-        if (trial.IsProbe)
+        if (trial.SeeksState)
         {
             return FindBoundary(trial, plan);
         }

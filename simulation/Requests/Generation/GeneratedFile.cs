@@ -11,7 +11,11 @@ namespace SimGraph.Hosting.Requests.Generation;
 /// <param name="Text">The content.</param>
 internal sealed record GeneratedFile(string Name, Route Route, string Text)
 {
+    /// <summary>Takes the place of a class in the name of its test.</summary>
+    public const string TestClass = "generated";
+
     private const int NameLengthMax = 80;
+    private const string CrashSuffix = ".500";
 
     /// <summary>Why the route is not reached, as a phrase that follows "The best request"; null if this file is not about that.</summary>
     [JsonIgnore]
@@ -27,6 +31,10 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
     /// <summary>Whether it runs as a test. A request that has merely changed nothing does, unless it is a form.</summary>
     internal bool IsTest => Refusal is null || Statuses.IsSuccess(RefusalStatus);
 
+    internal string TestName => $"{TestClass}.{Name}";
+
+    internal bool ShowsServerError => Name.EndsWith(CrashSuffix, StringComparison.Ordinal);
+
     /// <summary>Returns a name that is not yet taken, and takes it.</summary>
     public static string NameOf(RouteShape shape, HashSet<string> taken)
     {
@@ -39,7 +47,7 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
     public static GeneratedFile OfSuccess(RequestStep step, int index) =>
         index == 0 ? Of(step, string.Empty, "succeeds") : Of(step, $".{index + 1}", "succeeds with other statements");
 
-    public static GeneratedFile OfCrash(Attempt crash) => Of(crash.Step, ".500", "gets status 500");
+    public static GeneratedFile OfCrash(Attempt crash) => Of(crash.Step, CrashSuffix, "gets status 500");
 
     public static GeneratedFile OfRefusal(Attempt best)
     {

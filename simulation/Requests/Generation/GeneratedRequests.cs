@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Targets;
 
 namespace SimGraph.Hosting.Requests.Generation;
 
@@ -15,6 +16,21 @@ internal sealed record GeneratedRequests
 
     /// <summary>Whether a time limit has ended the search.</summary>
     public bool IsCutShort { get; init; }
+
+    /// <summary>Whether a further run must continue the search. See <see cref="FirstPasses"/>.</summary>
+    public bool IsPaused { get; init; }
+
+    /// <summary>See <see cref="FirstPasses.IsHostDamaged"/>.</summary>
+    public bool IsHostDamaged { get; init; }
+
+    /// <summary>See <see cref="SequenceRunner.Attempts"/>.</summary>
+    public int Attempts { get; init; }
+
+    /// <summary>See <see cref="FirstPasses.Screened"/>.</summary>
+    public IReadOnlyList<string> Screened { get; init; } = [];
+
+    /// <summary>What the search has seen of the files that are tests, except those that get status 500.</summary>
+    public IReadOnlyList<ObservedTest> Observed { get; init; } = [];
 
     /// <summary>The inputs of reached routes that have never arrived at their handlers.</summary>
     public IReadOnlyList<(Route Route, string Name)> MissingInputs { get; init; } = [];

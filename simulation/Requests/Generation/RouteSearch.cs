@@ -1,7 +1,10 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search;
+using SimGraph.Hosting.Requests.Search.Targets;
 
 namespace SimGraph.Hosting.Requests.Generation;
 
@@ -11,6 +14,8 @@ namespace SimGraph.Hosting.Requests.Generation;
 // The routes take turns in rounds, because each success can supply a login, a key or a precondition for the others. When no route makes
 // progress, logins are invented, and then the successful requests are varied in search of other statements. There are no random choices,
 // and all limits count requests, so the result is the same on every machine, unless the user limits the time.
+//
+// A route that writes the application's own tables gets its first pass as soon as it is reached. Accounts and queries follow at the end.
 //
 // A team cannot repair the routes of a package, such as the dozens of pages of Identity. So these come last and get only short turns,
 // except those that are needed for a first login.
@@ -31,6 +36,7 @@ internal sealed class RouteSearch
 
     private readonly StepCatalog _catalog = new();
     private readonly SequenceRunner _runner;
+    private readonly FirstPasses _firstPasses;
     private readonly StepProposals _proposals;
     private readonly InputDelivery _delivery;
     private readonly SearchedRoute[] _routes;
@@ -43,13 +49,14 @@ internal sealed class RouteSearch
     /// <param name="shapes">The routes.</param>
     /// <param name="omitted">Those that get no request, because one has ended an earlier search.</param>
     /// <param name="runner">Sends the requests.</param>
-    public RouteSearch(IEnumerable<RouteShape> shapes, IReadOnlyList<string> omitted, SequenceRunner runner)
+    /// <param name="firstPasses">Receives each file that reaches its route.</param>
+    public RouteSearch(IEnumerable<RouteShape> shapes, IReadOnlyList<string> omitted, SequenceRunner runner, FirstPasses firstPasses)
     {
         HashSet<string> names = [];
         _routes =
             [.. shapes.OrderBy(OrderOf).Select((shape, number) => new SearchedRoute(shape, number, GeneratedFile.NameOf(shape, names)))];
         _searched = Array.FindAll(_routes, route => !omitted.Contains($"{route.Route}"));
-        (_runner, _proposals) = (runner, new StepProposals(_catalog));
+        (_runner, _firstPasses, _proposals) = (runner, firstPasses, new StepProposals(_catalog));
         _delivery = new InputDelivery(runner, new InputChoices(_catalog));
     }
 
@@ -83,12 +90,14 @@ internal sealed class RouteSearch
             Array.FindAll(_searched, static route => !route.Shape.IsInPackage && route.Successes.Exists(InputDelivery.Writes));
         Array.ForEach(writers, FindBranches);
         ReachRoutes();
-        Array.ForEach(writers, AddRival);
+        _firstPasses.Run(RequestRank.Query);
         if (_searched.Any(static route => route.Shape.IsInPackage))
         {
             _includesPackages = true;
             ReachRoutes();
         }
+
+        _firstPasses.Run(RequestRank.Package);
     }
 
     /// <summary>Returns what has been found so far.</summary>
@@ -98,7 +107,12 @@ internal sealed class RouteSearch
         Reached = [.. from route in _routes where route.Successes is not [] || _reachedByFiles.Contains(route.Route) select route.Route],
         Files = [.. _routes.OrderBy(static route => (route.Shape.IsInPackage, !route.Writes)).SelectMany(FilesOf)],
         InPackages = [.. from route in _routes where route.Shape.IsInPackage select route.Route],
+        Observed = [.. _firstPasses.Tests, .. _routes.SelectMany(ObserveBestAttempt)],
+        Screened = _firstPasses.Screened,
         IsCutShort = _runner.IsCutShort,
+        IsPaused = _runner.IsPaused || _firstPasses.IsHostDamaged,
+        IsHostDamaged = _firstPasses.IsHostDamaged,
+        Attempts = _runner.Attempts,
         MissingInputs = [.. from route in _routes from name in _delivery.MissingOf(route) select (route.Route, name)],
         HasWorkingFile = _reachedByFiles.Count > 0,
         Current = _runner.Current,
@@ -134,18 +148,24 @@ internal sealed class RouteSearch
 
     private IEnumerable<GeneratedFile> FilesOf(SearchedRoute route) =>
     [
-        .. route.Successes.Select((one, index) => GeneratedFile.OfSuccess(_withRivals.GetValueOrDefault(one.Step.Name, one.Step), index)),
+        .. route.Successes.Select((one, index) => GeneratedFile.OfSuccess(LastStepOf(one), index)),
         .. route is { Successes: [], Best: { } best } && !_reachedByFiles.Contains(route.Route)
             ? [GeneratedFile.OfRefusal(best)]
             : (GeneratedFile[])[],
         .. route is { Crash: { } crash, Shape.IsInPackage: false } ? [GeneratedFile.OfCrash(crash)] : (GeneratedFile[])[],
     ];
 
+    private RequestStep LastStepOf(Attempt success) => _withRivals.GetValueOrDefault(success.Step.Name, success.Step);
+
+    // A request that has merely changed nothing is a test too.
+    private IEnumerable<ObservedTest> ObserveBestAttempt(SearchedRoute route) =>
+        from file in FilesOf(route) where file is { Refusal: not null, IsTest: true } select _firstPasses.Observe(file, route.Best!.Step);
+
     // Most refusals only mean that another route must come first, so long turns wait until short ones make no progress.
     private void ReachRoutes()
     {
         int turn = QuickTurn;
-        while (turn > 0 && !_runner.IsCutShort)
+        while (turn > 0 && _runner is { IsCutShort: false, IsPaused: false })
         {
             int known = _catalog.Count;
             foreach (SearchedRoute route in _searched.Where(IsDue))
@@ -241,8 +261,19 @@ internal sealed class RouteSearch
 
     private void Accept(Attempt success)
     {
-        success.Step.Route!.Successes.Add(success);
+        SearchedRoute route = success.Step.Route!;
+        route.Successes.Add(success);
         _catalog.Add(success);
+        if (route is { Successes: [_], Shape.IsInPackage: false })
+        {
+            AddRival(success.Step);
+        }
+
+        IEnumerable<string> loginTables = _routes.Where(static one => one.IsEntrance).SelectMany(static one => one.Successes)
+            .SelectMany(static one => one.Exchange.Calls).SelectMany(TableNames.ReadBy).Distinct();
+        _firstPasses.Add(GeneratedFile.OfSuccess(LastStepOf(success), route.Successes.Count - 1), LastStepOf(success), [.. loginTables]);
+        _firstPasses.Run(RequestRank.Writes);
+        _firstPasses.PauseForSuspects();
     }
 
     private Attempt Shrink(Attempt success)
@@ -294,14 +325,13 @@ internal sealed class RouteSearch
     }
 
     // Both users prepare their requests before either sends it, so that a trial can overlap the two.
-    private void AddRival(SearchedRoute route)
+    private void AddRival(RequestStep own)
     {
-        RequestStep own = route.Successes[0].Step;
         bool mayShareRow = own.Sequence()
             .Any(static step => step.GivenInputs().Any(input => input != step.Route!.Login && step[input].Source is not null));
         IEnumerable<RequestStep> sequences =
             from rival in (RequestStep[])[own.AsRival(), own.AsRival(ownsSources: true)]
-            where own.HasLogin && route.Shape.Method == "POST" && mayShareRow
+            where own.HasLogin && own.Route!.Shape.Method == "POST" && mayShareRow
             select rival with { Earlier = [.. own.Sequence()[..^1], .. rival.Sequence()[..^1], own] };
         _withRivals[own.Name] = sequences.FirstOrDefault(both => Try(both) is { Reaches: true }, own);
     }

@@ -6,14 +6,14 @@ namespace SimGraph.Hosting.Requests.Generation;
 /// <summary>Sends a step after exactly the steps that it needs. It restores the rows only if other steps have changed them.</summary>
 internal sealed class SequenceRunner(IWebApplication application, string? environment)
 {
-    // Stands for a refused step that has changed something. No sequence has this text, so the next one restores the rows.
-    private const string RefusedChange = "refused";
+    // Stands for trials, or for a refused step that has changed something. No sequence has this text, so the next one restores the rows.
+    private const string UnknownChange = "unknown";
 
     // The start of the application may use up a short limit. These few steps cost less than that, and give the trials something to try.
     private const int AttemptsMin = 10;
 
-    private readonly Dictionary<string, List<Exchange>> _results = [];
-    private readonly List<string> _sent = [];
+    private readonly Dictionary<string, (Exchange[] Before, List<Exchange> Own)> _results = [];
+    private readonly List<(string Text, List<Exchange> Exchanges)> _sent = [];
     private HttpPlayer _player = new(application, environment);
 
     /// <summary>The number of steps that have been tried, without those whose result was known.</summary>
@@ -28,36 +28,72 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
     /// <summary>Whether a step has not been sent for that reason.</summary>
     public bool IsCutShort { get; private set; }
 
+    /// <summary>Whether <see cref="Pause"/> has been called.</summary>
+    public bool IsPaused { get; private set; }
+
     public static string TextOf(RequestStep step) => string.Concat(step.Sequence().Select(StepText.Of));
+
+    /// <summary>Sends no further step.</summary>
+    public void Pause() => IsPaused = true;
+
+    /// <summary>Returns false after a pause, and once the time is up.</summary>
+    public bool MayContinue()
+    {
+        IsCutShort = IsCutShort || (!IsPaused && Attempts >= AttemptsMin && IsOutOfTime());
+        return !IsCutShort && !IsPaused;
+    }
 
     /// <summary>Returns the exchanges of the step itself; none if a step before it has been refused, or if the time is up.</summary>
     public List<Exchange> Run(RequestStep step)
     {
-        RequestStep[] sequence = step.Sequence();
-        string[] texts = Array.ConvertAll(sequence, StepText.Of);
-        string key = string.Concat(texts);
-        if (!_results.TryGetValue(key, out List<Exchange>? result))
+        string key = TextOf(step);
+        if (!_results.ContainsKey(key) && MayContinue())
         {
-            IsCutShort = IsCutShort || (Attempts >= AttemptsMin && IsOutOfTime());
-            if (IsCutShort)
-            {
-                return [];
-            }
-
             Attempts++;
-            _results[key] = result = Send(sequence, texts);
+            _results[key] = Send(step.Sequence());
         }
 
-        return result;
+        return _results.GetValueOrDefault(key).Own ?? [];
     }
 
-    private List<Exchange> Send(RequestStep[] sequence, string[] texts)
+    /// <summary>Returns the exchanges of the whole sequence of a step that has run.</summary>
+    public Exchange[] ExchangesOf(RequestStep step) => _results[TextOf(step)] is var (before, own) ? [.. before, .. own] : [];
+
+    /// <summary>Sends the beginning of a sequence again, and returns the next requests unsent; none if that fails.</summary>
+    /// <param name="step">A step that has run.</param>
+    /// <param name="number">The number of requests to send.</param>
+    /// <param name="unsent">The number of requests to return.</param>
+    public HttpMessage[] SendUpTo(RequestStep step, int number, int unsent)
     {
-        if (_sent.Count >= texts.Length || !_sent.SequenceEqual(texts.Take(_sent.Count)))
+        // A file of the user is one step with several requests. It comes first, so the position is counted from the end.
+        RequestStep[] sequence = step.Sequence();
+        int position = sequence.Length - (ExchangesOf(step).Length - number);
+        if (position < 0 || sequence[position].Route is null)
         {
-            application.Reset();
-            _sent.Clear();
-            _player = new HttpPlayer(application, environment);
+            return [];
+        }
+
+        Restart();
+        bool isPrepared = position == 0 || Send(sequence[..position]).Own.Exists(static one => one.IsSuccess);
+        _sent.Add((UnknownChange, []));
+        IEnumerable<string> texts = sequence.Skip(position).Take(unsent).Select(static one => StepText.Host + StepText.Of(one));
+        HttpMessage[] next = [.. texts.Select(_player.Compose).OfType<HttpMessage>()];
+        return isPrepared && next.Length == unsent ? next : [];
+    }
+
+    private void Restart()
+    {
+        application.Reset();
+        _sent.Clear();
+        _player = new HttpPlayer(application, environment);
+    }
+
+    private (Exchange[] Before, List<Exchange> Own) Send(RequestStep[] sequence)
+    {
+        string[] texts = Array.ConvertAll(sequence, StepText.Of);
+        if (_sent.Count >= texts.Length || !_sent.Select(static one => one.Text).SequenceEqual(texts.Take(_sent.Count)))
+        {
+            Restart();
         }
 
         // A file of the user may have done what a generated step does, such as a registration.
@@ -70,18 +106,19 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
             bool isLast = index == texts.Length - 1, isRefused = sent is not [{ IsSuccess: true }];
             if (!isLast && (toleratesRefusals || !isRefused))
             {
-                _sent.Add(texts[index]);
+                _sent.Add((texts[index], sent));
                 continue;
             }
 
+            Exchange[] before = [.. _sent.SelectMany(static one => one.Exchanges)];
             if (sent.Exists(static one => one.Rows is not [] || one.Response.Cookies.Any()))
             {
-                _sent.Add(isRefused ? RefusedChange : texts[index]);
+                _sent.Add((isRefused ? UnknownChange : texts[index], sent));
             }
 
-            return isLast ? sent : [];
+            return (before, isLast ? sent : []);
         }
 
-        return [];
+        return ([], []);
     }
 }

@@ -3,11 +3,12 @@ using SimGraph.Hosting.Requests.Routes;
 namespace SimGraph.Hosting.Requests.Generation;
 
 // Queries are easy to reach, and nearly all errors are in routes that write. A run that has reached every page of an application, but
-// none of its forms, has therefore shown nothing.
-/// <summary>Counts how many of some routes that write a search has reached, and says whether that is too few for a verdict.</summary>
+// none of its forms, has therefore shown nothing. Nor has one that reaches the forms, and has no time left to try them.
+/// <summary>Counts how many of some routes that write were reached and tried, and says if that is too few for a verdict.</summary>
 internal sealed class WriterReach
 {
     private readonly GeneratedRequests _search;
+    private readonly Route[] _counted;
     private readonly Route[] _unreached;
 
     /// <param name="search">The result of the search.</param>
@@ -16,7 +17,7 @@ internal sealed class WriterReach
     {
         Route[] writers = [.. routes.Where(SearchedRoute.MayWrite)];
         Route[] counted = writers.Except(search.InPackages).ToArray() is [_, ..] own ? own : writers;
-        (_search, _unreached) = (search, [.. counted.Except(search.Reached)]);
+        (_search, _counted, _unreached) = (search, counted, [.. counted.Except(search.Reached)]);
         (Total, OmitsPackages) = (counted.Length, counted.Length < writers.Length);
     }
 
@@ -26,10 +27,19 @@ internal sealed class WriterReach
 
     public bool OmitsPackages { get; }
 
-    /// <summary>Why a run without errors is inconclusive; null if at least half of the routes are reached.</summary>
-    public string? Shortcoming => 2 * Reached >= Total
-        ? null
-        : $"generated requests have reached only {Reached} of the routes that write, out of {Total}. {DescribeCause()}";
+    /// <summary>Returns why a run without errors is inconclusive; null if at least half of the routes have had their first pass.</summary>
+    /// <param name="hasHadFirstPass">Is asked about the routes that are reached.</param>
+    public string? ShortcomingOf(Func<Route, bool> hasHadFirstPass)
+    {
+        if (2 * Reached < Total)
+        {
+            return $"generated requests have reached only {Reached} of the routes that write, out of {Total}. {DescribeCause()}";
+        }
+
+        int tried = _counted.Except(_unreached).Count(hasHadFirstPass);
+        return 2 * tried >= Total ? null : $"only {tried} of the routes that write have had their first pass, out of {Total}. "
+            + "If a limit has ended the trials, allow more with --time or --cpu-time";
+    }
 
     private string DescribeCause()
     {

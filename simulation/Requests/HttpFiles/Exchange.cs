@@ -35,6 +35,9 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
 
     public IReadOnlyList<ObservedCall> Calls { get; init; } = [];
 
+    /// <summary>The request as a first run would list it; null if the application has not answered it.</summary>
+    public ObservedRequest? Observed { get; init; }
+
     /// <summary>The rows that it has changed. Each is compared with the state after the application's start.</summary>
     public IReadOnlyList<RowChange> Rows { get; init; } = [];
 
@@ -49,6 +52,11 @@ internal sealed partial record Exchange(HttpMessage Request, int Status, HttpMes
 
     /// <summary>Masks the secret settings of the application, which a refusal may quote.</summary>
     public Func<string, string> HideSecrets { get; init; } = static text => text;
+
+    /// <summary>How many distinct columns it has changed.</summary>
+    public int ChangedColumns =>
+        Rows.SelectMany(static row => from column in row.Columns where column.New != column.Old select (row.Table, column.Name))
+            .Distinct().Count();
 
     public bool IsSuccess => Statuses.IsSuccess(Status);
 

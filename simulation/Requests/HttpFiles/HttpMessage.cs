@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
 
@@ -16,6 +17,15 @@ internal sealed record HttpMessage(string[] Headers, byte[] Body)
 
     /// <summary>The cookies that it sets, each as <c>name=value</c>.</summary>
     public IEnumerable<string> Cookies => ValuesOf("Set-Cookie").Select(static cookie => cookie.Split(';')[0]);
+
+    /// <summary>Returns this request as it arrives, with the host and the role of an earlier one.</summary>
+    public RequestMessage InPlaceOf(RequestMessage earlier)
+    {
+        var url = new Uri(new Uri(earlier.Url), Path);
+        string[] length = Body is [] ? [] : [FormattableString.Invariant($"Content-Length:{Body.Length}")];
+        string[] headers = [$"Host:{url.Authority}", .. Headers, .. length];
+        return earlier with { Url = url.AbsoluteUri, Headers = headers, Body = Convert.ToBase64String(Body) };
+    }
 
     public IEnumerable<string> ValuesOf(string name) =>
         from header in Headers

@@ -48,6 +48,21 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         return Try(path, () => PlayFile(path, text));
     }
 
+    /// <summary>Returns the only request of a generated text, without sending it; null if it lacks a value.</summary>
+    public HttpMessage? Compose(string text)
+    {
+        HttpFile file = HttpParser.Parse("generated", text);
+        try
+        {
+            _variables.MoveTo(file, file.Entries[0]);
+            return Build(file, file.Entries[0]);
+        }
+        catch (UsageException)
+        {
+            return null;
+        }
+    }
+
     private List<Exchange> Try(string place, Func<List<Exchange>> send)
     {
         try

@@ -7,8 +7,9 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Hosting.Requests.Planning;
 
 // Overlaps with one switch and failed calls show most defects, so they form the first pass. It includes the reads: a check and its
-// write can be parted between two queries, and a query may follow a commit. It needs no other request, and so can begin while tests
-// still wait for their first run.
+// write can be parted between two queries, and a query may follow a commit. It needs no request of another test, and so can begin
+// while tests still wait for their first run. Two copies of one user's order may clash over its cart, and so hide the lost update of
+// the stock. Therefore the pass also has the overlaps with a second user, if a generated file has one.
 //
 // Redeliveries run before failed calls. Both can show the same defect, but only the story of a redelivery has the consumer's calls.
 
@@ -17,11 +18,13 @@ internal sealed record PlannedTrial(RequestTrial Trial, Pass Pass)
 {
     /// <param name="trial">The trial.</param>
     /// <param name="usual">An execution of its request without a fault.</param>
-    public static PlannedTrial Of(RequestTrial trial, RequestOutcome usual) => new(trial, trial switch
+    /// <param name="hasRival">See <see cref="RequestPlan.HasRival"/>.</param>
+    public static PlannedTrial Of(RequestTrial trial, RequestOutcome usual, bool hasRival = false) => new(trial, trial switch
     {
         { SecondSwitch: not null } or { State: not null } => Pass.Third,
         { UsesReplica: true } or { Kind.ReplacesHost: true } => Pass.Third,
         { Kind: RedeliveryTrial } => Pass.First,
+        { Kind: OverlapTrial, Partner: 0, IsOfPartner: false, IsBackground: false, Hold: LongHold.None } when hasRival => Pass.First,
         { Partner: not null } or { IsBackground: true } or { Hold: not LongHold.None } => Pass.Second,
         { Kind: OverlapTrial } => Pass.First,
         { Kind: CallFailureTrial } when IsFirstFailure(trial, usual) => Pass.First,

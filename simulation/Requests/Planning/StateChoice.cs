@@ -134,7 +134,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
     }
 
     /// <summary>Returns the trial that reaches a state. For many jobs, it holds the worker at its first call.</summary>
-    public RequestTrial ProbeOf(TrialState state)
+    public RequestTrial TrialOf(TrialState state)
     {
         var probe = new RequestTrial(new UndisturbedTrial()) { State = state, Partner = state.Partner };
         return state.Kind == StateKind.ManyJobs ? probe with { IsBackground = true, Call = Copies.Backlog!.Trial.Call } : probe;

@@ -1,12 +1,13 @@
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Search;
 
-// A request is screened again for each separate pass, after a trial that has damaged the host, and in each further state that a probe
+// A request is screened again for each separate pass, after a trial that has damaged the host, and in each further state that a trial
 // finds, such as the last item in stock. StateProgress knows what remains to be screened, and Confirmations has the suspects.
 
 /// <summary>The part of a <see cref="TrialSearch"/> that concerns one request. It has one run at a time.</summary>
@@ -19,12 +20,14 @@ internal sealed class RequestSearch
     private readonly RequestTargets _others;
     private readonly TrialSearchOptions _options;
     private readonly Confirmations _confirmations;
+    private readonly RequestMessage? _rival;
     private readonly List<StateProgress> _states = [];
     private readonly List<Pass> _runs = [];
     private IReadOnlyList<string> _tests;
     private PartnerChoice? _partners;
     private HostSurvey? _survey;
     private bool _hasReferences;
+    private bool _hasErrorInBatch;
 
     /// <param name="target">The request.</param>
     /// <param name="others">The requests among which it finds its partners.</param>
@@ -34,21 +37,26 @@ internal sealed class RequestSearch
         (Target, _others, _options, _tests) = (target, others, options, [target.Test.Name]);
         Log = new TrialLog(target.Request.Route);
         _confirmations = new Confirmations(Log, target.Test.IsFile);
-        AddState(target.ToPlan() with { AcceptedTables = options.AcceptedTables, Shortcuts = options.Shortcuts });
+        (Rank, _rival) = (RunOrder.RankOf(target, options), others.RivalOf(target));
+        RequestPlan plan = target.ToPlan() with { AcceptedTables = options.AcceptedTables, Shortcuts = options.Shortcuts };
+        AddState(_rival is null ? plan : plan with { Partners = [_rival], HasRival = true });
     }
 
     public RequestTarget Target { get; }
+
+    public RequestRank Rank { get; }
 
     public TrialLog Log { get; }
 
     public bool IsRunning { get; private set; }
 
-    /// <summary>What it does on behalf of all requests if it is their leader; null until a screening has listed that.</summary>
+    /// <summary>What it does on behalf of all requests if it owns that work; null until a screening has listed that.</summary>
     public SharedWork? Shared { get => field ?? (_states[0].Due is null ? SharedWork.None : null); private set; }
 
-    public bool SuspectsError => _confirmations.Open.Any(static suspect => suspect.Expected is { IsError: true });
+    public bool SuspectsError => (_hasErrorInBatch && !_hasReferences && !Log.IsFinished)
+        || _confirmations.Open.Any(static suspect => suspect.Expected is { IsError: true });
 
-    public ScreenJob JobOfTour => _states[0].JobFor(Pass.First);
+    public ScreenJob JobOfBatch => _states[0].JobFor(Pass.First);
 
     private bool OmitsTrials { get; init; }
 
@@ -79,7 +87,11 @@ internal sealed class RequestSearch
         if (screened != Pass.First && _partners is null)
         {
             _partners = _others.PartnersOf(Target);
-            RequestPlan plan = state.Job.Plan with { Partners = [.. _partners.Messages] };
+
+            // Trials refer to their partner by its position, so the rival stays the first.
+            RequestMessage[] messages = _rival is null ? [.. _partners.Messages]
+                : [_rival, .. _partners.Messages.Where(static one => one.Role != PartnerRole.OtherUser)];
+            RequestPlan plan = state.Job.Plan with { Partners = messages };
             state.Job = state.Job with { Plan = plan, Skipped = [.. state.Job.Skipped, .. shared.Trials], Survey = shared.Survey };
         }
 
@@ -87,10 +99,41 @@ internal sealed class RequestSearch
         return Begin(run, pass, () => OnScreened(state, run));
     }
 
-    /// <summary>Waits for a tour that has its <see cref="JobOfTour"/>.</summary>
-    /// <param name="tour">The run.</param>
-    /// <param name="report">Returns the report of its stop, when the run has ended.</param>
-    public void Join(SearchRun tour, Func<ScreenReport?> report) => Begin(tour, Pass.None, () => OnToured(report()));
+    /// <summary>Waits for a batch that has its <see cref="JobOfBatch"/>.</summary>
+    /// <param name="batch">The run.</param>
+    /// <param name="report">Returns the report of its item, when the run has ended.</param>
+    public void Join(SearchRun batch, Func<ScreenReport?> report) => Begin(batch, Pass.None, () => TakeFirstPass(report()));
+
+    /// <summary>Takes the report of a first pass on a shared host. If that is of no use, the request gets the pass alone.</summary>
+    public void TakeFirstPass(ScreenReport? report)
+    {
+        if (report is not { Obstacle: null, References: [{ First: var usual }, _, ..] } || !report.Planned.Any())
+        {
+            return;
+        }
+
+        RequestPlan plan = JobOfBatch.Plan with { References = report.References };
+        var judge = new RequestJudge(plan);
+        bool isSameRequest = Target.IsRepeatedBy(usual) && Target.SharesTablesWith(usual) && !Target.LacksWrites(usual.Calls);
+        if (!isSameRequest || !judge.Expected.Repeats || usual.HasUnknownRows)
+        {
+            return;
+        }
+
+        (TrialResult Result, Suspect? Suspect)[] judged = [.. report.Trials.Select(one => (one, Suspect.Of(one, judge.Judge(one), judge)))];
+        Suspect[] errors = [.. judged.Select(static one => one.Suspect).OfType<Suspect>().Where(static one => one.Pass == Pass.First)];
+
+        // The rival may not meet the request when it runs alone, so their overlaps are repeated then.
+        TrialResult[] cleared = [.. from one in judged where one.Suspect is null && IsFinal(one.Result.Trial) select one.Result];
+        Array.ForEach(cleared, result => Log.Count(result, plan, verdict: null, isDecided: true));
+        _hasErrorInBatch = errors is not [];
+        _states[0].ContinueAfterBatch(report, cleared, errors);
+        UpdateLog();
+
+        // A standstill is reported as a second trial, which only the first can show again.
+        bool IsFinal(RequestTrial trial) =>
+            trial.Partner is null && report.Trials.Count(other => other.Trial with { FurtherRequest = default } == trial) <= 1;
+    }
 
     // A query that changes nothing and fills no cache has no use for partners, so it lacks none.
     private static bool UsesPartners(IEnumerable<RequestTrial> trials) =>
@@ -117,32 +160,6 @@ internal sealed class RequestSearch
     {
         Pass? due = _states.Select(static state => state.Due).Concat(_confirmations.Open.Select(static one => (Pass?)one.Pass)).Min();
         Log.FinishedPass = due is { } pass ? pass - 1 : Pass.Last;
-    }
-
-    // A stop that is of no use leaves the first pass to a screening of the request alone.
-    private void OnToured(ScreenReport? report)
-    {
-        if (report is not { Obstacle: null, References: [{ First: var usual }, _, ..] } || !report.Planned.Any())
-        {
-            return;
-        }
-
-        RequestPlan plan = JobOfTour.Plan with { References = report.References };
-        var judge = new RequestJudge(plan);
-        bool isSameRequest = Target.IsRepeatedBy(usual) && Target.SharesTablesWith(usual) && !Target.LacksWrites(usual.Calls);
-        if (!isSameRequest || !judge.Expected.Repeats || usual.HasUnknownRows)
-        {
-            return;
-        }
-
-        Suspect?[] suspects = [.. report.Trials.Select(result => Suspect.Of(result, judge.Judge(result), judge))];
-        TrialResult[] cleared = [.. report.Trials.Where((result, index) => suspects[index] is null && !HasStandstill(result))];
-        Array.ForEach(cleared, result => Log.Count(result, plan, verdict: null, isDecided: true));
-        _states[0].ContinueAfterTour(report, cleared, hasError: suspects.Any(static suspect => suspect?.Pass == Pass.First));
-
-        // A standstill is reported as a second trial, which only the first can show again.
-        bool HasStandstill(TrialResult result) =>
-            report.Trials.Count(other => other.Trial with { FurtherRequest = default } == result.Trial) > 1;
     }
 
     private void OnScreened(StateProgress state, SearchRun run)
@@ -180,7 +197,7 @@ internal sealed class RequestSearch
 
     private void TakeTrials(StateProgress state, SearchRun run, ScreenReport report)
     {
-        RequestPlan plan = run.Job.Plan with { Settling = report.Idle.Settling };
+        RequestPlan plan = run.Job.Plan with { Settling = report.Idle.Settling, Cooldown = report.Cooldown };
         plan = report.FreshCopy is { } copy ? plan with { Partners = [.. plan.Partners, copy] } : plan;
         state.Job = state.Job with { Plan = plan };
 

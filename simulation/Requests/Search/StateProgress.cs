@@ -28,17 +28,26 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
     // A suspicion that its own run has refuted postpones nothing.
     private IEnumerable<RequestTrial> Failed => from error in _errors where log.HasError(error.Cause) select error.Trial;
 
-    // If false suspects postponed each other, each would cost a screening.
+    // After a false suspicion, the next screening tries all remaining trials. Otherwise each further false one would cost a screening.
     public ScreenJob JobFor(Pass pass) => Job with { Pass = pass, Failed = [.. Failed], TrustsSuspects = Failed.Count() == _errors.Count };
 
     /// <summary>Leaves out its remaining trials. The caller reports the gap.</summary>
     public void Abandon() => (_unlisted, _remaining) = (null, []);
 
-    /// <summary>Takes the report of a tour. Its suspects are screened again, and those with errors at once.</summary>
-    public void ContinueAfterTour(ScreenReport report, TrialResult[] cleared, bool hasError)
+    /// <summary>Takes the report of a batch. Its suspects are screened again, and those with errors at once.</summary>
+    public void ContinueAfterBatch(ScreenReport report, TrialResult[] cleared, Suspect[] errors)
     {
-        Job = Job with { Tour = TourResult.Of(report, cleared) };
-        _unlisted = hasError || report.EndedAt is not null ? Pass.First : Pass.Second;
+        Job = Job with { Batch = BatchResult.Of(report, cleared) };
+        _unlisted = errors is not [] || report.EndedAt is not null ? Pass.First : Pass.Second;
+
+        // A screening with the rival needs a further run, which supplies its message. So the rival waits, unless only it shows an error.
+        bool needsRival = errors.GroupBy(static one => one.Expected?.Cause).Any(static same => same.All(HasPartner));
+        if (report.EndedAt is null && !needsRival)
+        {
+            Job = Job with { Plan = Job.Plan with { Partners = [], HasRival = false } };
+        }
+
+        static bool HasPartner(Suspect suspect) => suspect.Job.Trial.Partner is not null;
     }
 
     /// <summary>Takes the report of a screening, and returns the trials that need runs of their own.</summary>
@@ -52,7 +61,7 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
         EarlierTrial[] tried = [.. report.Cleared, .. report.Trials.Select(EarlierTrial.Of)];
         Job = Job with
         {
-            Tour = null,
+            Batch = null,
             Skipped = [.. Job.Skipped, .. tried.Select(static one => one.Trial), .. unscreened],
             Derived = [.. Job.Derived.Union(report.Derived)],
             Earlier = [.. Job.Earlier, .. tried],

@@ -17,7 +17,7 @@ internal sealed record Suspect(ConfirmJob Job, Pass Pass)
 
     /// <summary>Returns the suspect for a trial that has not been screened.</summary>
     public static Suspect Of(RequestTrial trial, RequestPlan screened) =>
-        new(ConfirmJob.Of(trial, screened), PlannedTrial.Of(trial, screened.References[0].First).Pass);
+        new(ConfirmJob.Of(trial, screened), PlannedTrial.Of(trial, screened.References[0].First, screened.HasRival).Pass);
 
     /// <summary>Returns null if a screened trial has passed.</summary>
     public static Suspect? Of(TrialResult result, RequestVerdict? verdict, RequestJudge judge)

@@ -83,8 +83,8 @@ internal sealed class TrialLog(Route route)
 
     public void NoteReuse(SearchRun run)
     {
-        // A tour runs again if any of its routes has changed. So it counts only until the request has a run of its own.
-        if (!_hasOwnRun && run.Job is not TourJob)
+        // A batch runs again if any of its routes has changed. So it counts only until the request has a run of its own.
+        if (!_hasOwnRun && run.Job is not BatchJob)
         {
             (_hasOwnRun, _hasNewRun, _rerunReason) = (true, false, null);
         }

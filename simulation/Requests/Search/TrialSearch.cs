@@ -10,15 +10,15 @@ namespace SimGraph.Hosting.Requests.Search;
 // Inside a run, both a screening and a confirmation reach the application through IApplication.
 //
 // In a large application, no time limit suffices for all trials. So the search goes over all requests in passes, and the first pass has
-// the trials that find most defects. PlannedTrial assigns the passes, and RouteSchedule orders the requests within one.
+// the trials that find most defects. PlannedTrial assigns the passes, and RunOrder decides what runs next.
 
 /// <summary>Finds the defects of the requests that tests send. Not thread-safe.</summary>
 internal sealed class TrialSearch(TrialSearchOptions options)
 {
     private readonly Queue<(ObservedTest[] Tests, bool AreLast)> _unread = [];
     private readonly RequestTargets _targets = new();
-    private readonly RouteSchedule _schedule = new(options);
-    private readonly Tours _tours = new();
+    private readonly RunOrder _order = new(options);
+    private readonly Batches _batches = new();
     private IReadOnlyList<RequestCause> _causes = [];
     private int _explainedRuns;
 
@@ -31,7 +31,7 @@ internal sealed class TrialSearch(TrialSearchOptions options)
         get
         {
             Observe();
-            return _schedule.All;
+            return _order.All;
         }
     }
 
@@ -43,6 +43,13 @@ internal sealed class TrialSearch(TrialSearchOptions options)
     /// <summary>Takes tests that have run without faults. Until the last ones, only the first pass runs.</summary>
     public void Add(ObservedTest[] tests, bool areLast) => _unread.Enqueue((tests, areLast));
 
+    /// <summary>See <see cref="RunOrder.Turns"/>.</summary>
+    public IEnumerable<Turn> Turns(TimeSpan leadOfTrials, bool hasRaced)
+    {
+        Observe();
+        return _order.Turns(leadOfTrials, hasRaced);
+    }
+
     /// <summary>Returns the next run; null if there is none, or none until a run or a test has ended.</summary>
     /// <param name="lastPass">Later passes wait.</param>
     public SearchRun? Next(Pass lastPass = Pass.Last)
@@ -53,9 +60,9 @@ internal sealed class TrialSearch(TrialSearchOptions options)
         // The confirmed trials are joined into one finding for each cause.
         Explain();
 
-        foreach (Pass pass in _schedule.SeparatePasses.Append(Pass.Last).Where(pass => pass <= lastPass))
+        foreach (Pass pass in _order.SeparatePasses.Append(Pass.Last).Where(pass => pass <= lastPass))
         {
-            foreach (RequestSearch request in _schedule.ReadyIn(pass))
+            foreach (RequestSearch request in _order.ReadyIn(pass))
             {
                 // Screening tries many trials in one run, and yields suspects. Each is confirmed alone before the next screening.
                 if ((request.Confirm(pass) ?? Screen(request, pass)) is { } run)
@@ -86,17 +93,17 @@ internal sealed class TrialSearch(TrialSearchOptions options)
         while (_unread.TryDequeue(out (ObservedTest[] Tests, bool AreLast) next))
         {
             Array.ForEach(next.Tests, _targets.Add);
-            HashSet<RequestTarget> chosen = new(_schedule.All.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
+            HashSet<RequestTarget> chosen = new(_order.All.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
             RequestSearch[] added =
             [
                 .. from target in _targets.Distinct(chosen.Contains)
                    where !chosen.Contains(target) && options.IsWanted(target.Request.Route)
                    where next.AreLast || !target.IsPreparation
-                   orderby options.InPackages.Contains(target.Request.Route)
                    select new RequestSearch(target, _targets, options),
             ];
-            _schedule.Admit(added, next.AreLast);
-            _tours.Add(next.Tests, added.Where(search => options.Owns(search.Log.Route)), next.AreLast);
+            RequestSearch[] own = _order.Admit(added, next.AreLast);
+            Array.ForEach(own, static search => search.TakeFirstPass(search.Target.FirstPass));
+            _batches.Add(next.Tests, own, next.AreLast);
         }
 
         return _targets;
@@ -106,10 +113,10 @@ internal sealed class TrialSearch(TrialSearchOptions options)
     {
         if (pass == Pass.First)
         {
-            return _tours.Begin(request) ?? request.Screen(pass, SharedWork.None);
+            return _batches.Begin(request) ?? request.Screen(pass, SharedWork.None);
         }
 
-        return _schedule.SharedWorkFor(request) is { } shared ? request.Screen(pass, shared) : null;
+        return _order.SharedWorkFor(request) is { } shared ? request.Screen(pass, shared) : null;
     }
 
     // A defect of the partner alone would explain that of a pair, so the partner is searched even if another shard reports it.
@@ -119,7 +126,7 @@ internal sealed class TrialSearch(TrialSearchOptions options)
         {
             if (run.Job is ConfirmJob { Trial: { Kind: OverlapTrial, EndsWithRead: false }, Partner: { } partner })
             {
-                _schedule.Add(partner.Route);
+                _order.Add(partner.Route);
             }
         }
     }

@@ -29,7 +29,7 @@ internal sealed record TrialSearchOptions
 
     public Func<Route, RouteUrgency> UrgencyOf { get; init; } = static _ => RouteUrgency.Usual;
 
-    /// <summary>The routes that are known to lie wholly in a package. They come last in each pass.</summary>
+    /// <summary>The routes that are known to lie wholly in a package. See <see cref="RequestRank.Package"/>.</summary>
     public IReadOnlyList<Route> InPackages { get; init; } = [];
 
     /// <summary>See <see cref="RequestPlan.AcceptedTables"/>.</summary>

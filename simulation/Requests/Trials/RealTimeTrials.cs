@@ -11,7 +11,7 @@ internal static class RealTimeTrials
         bool hasOnlyRequests = trial is { IsBackground: false, UsesReplica: false, FurtherRequest: FurtherRequest.None };
         bool actsBetweenCalls = trial is { Part: CallPart.Request, Hold: LongHold.None };
         bool requestsReachState = trial.State is null or { Kind: StateKind.Boundary, Table: null };
-        bool isKnownKind = trial.IsProbe || trial.Kind is OverlapTrial or CallFailureTrial or RepetitionTrial;
+        bool isKnownKind = trial.SeeksState || trial.Kind is OverlapTrial or CallFailureTrial or RepetitionTrial;
         return hasOnlyRequests && actsBetweenCalls && requestsReachState && isKnownKind;
     }
 

@@ -28,6 +28,14 @@ internal sealed record RequestPlan
     /// <summary>Other requests, of any test. Screening overlaps the target with those that touch its rows.</summary>
     public IReadOnlyList<RequestMessage> Partners { get; init; } = [];
 
+    /// <summary>Whether the first partner is a second user who competes for the same rows. Their overlaps belong to pass 1.</summary>
+    [JsonIgnore]
+    public bool HasRival { get; init; }
+
+    /// <summary>The time that passes before each trial, so that a rate limiter of the application accepts its requests.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TimeSpan Cooldown { get; init; }
+
     /// <summary>See <see cref="IdleHost.Settling"/>. With zero, the run measures it.</summary>
     public TimeSpan Settling { get; init; }
 

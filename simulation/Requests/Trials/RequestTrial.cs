@@ -120,7 +120,7 @@ internal sealed record RequestTrial
     public bool StartsHost => Kind.ReplacesHost || UsesReplica || EndsWithRead;
 
     /// <summary>Whether it only reaches its state, and sends the request there.</summary>
-    public bool IsProbe => this is { Kind: UndisturbedTrial, State: not null };
+    public bool SeeksState => this is { Kind: UndisturbedTrial, State: not null };
 
     /// <summary>Whether it may follow from the result of another trial, so that a new screening may not list it.</summary>
     public bool IsDerived => SecondSwitch is not null || Hold == LongHold.Lease || IsDerivedOrder;

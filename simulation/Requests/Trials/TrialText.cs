@@ -15,7 +15,7 @@ internal static class TrialText
         { EndsWithRead: true } => "cached read",
         { UsesReplica: true } => Replica,
         { IsSwap: true } => "swap",
-        { IsProbe: true } => "other state",
+        { SeeksState: true } => "other state",
         _ => trial.Kind.Title,
     };
 
@@ -25,7 +25,7 @@ internal static class TrialText
         string plain = trial.Kind.Condition(call, partner);
         string condition = trial switch
         {
-            { IsProbe: true } or { State.Kind: StateKind.BeforeStart } => ConditionOf(trial.State!),
+            { SeeksState: true } or { State.Kind: StateKind.BeforeStart } => ConditionOf(trial.State!),
             { IsSwap: true } => $"it arrives before {partner}",
             { FurtherRequest: FurtherRequest.PartnerReads } => $"{partner} follows it",
             { EndsWithRead: true, UsesReplica: true } => $"{plain} on a second replica",

@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Testing.Model;
 /// <summary>The <c>.http</c> files that serve as the tests of a web project. Its own assembly takes the place of a test assembly.</summary>
 internal sealed record HttpSuite
 {
-    private const string KeptClass = "http", GeneratedClass = "generated";
+    private const string KeptClass = "http";
 
     /// <summary>The test that searches for requests. It is never listed.</summary>
     public static TestMethod Search => new("search", "requests");
@@ -38,21 +38,16 @@ internal sealed record HttpSuite
     /// <summary>Whether the user has named the Compose files. Of those that SimGraph has found, only the servers run.</summary>
     public bool UsesAllServices { get; init; }
 
-    /// <summary>The routes and files that the <see cref="Search"/> leaves out.</summary>
-    [JsonIgnore]
-    public IReadOnlyList<string> Omitted { get; init; } = [];
-
-    /// <summary>Ends the <see cref="Search"/> early; null in all other runs.</summary>
-    [JsonIgnore]
-    public SearchLimit? Limit { get; init; }
-
-    public static bool IsGenerated(TestMethod test) => test.Class == GeneratedClass;
+    public static bool IsGenerated(TestMethod test) => test.Class == GeneratedFile.TestClass;
 
     public IEnumerable<TestMethod> Tests() =>
     [
         .. Kept.Select(static path => new TestMethod(KeptClass, path)),
-        .. Generated.Select(static file => new TestMethod(GeneratedClass, file.Name)),
+        .. Generated.Select(static file => new TestMethod(GeneratedFile.TestClass, file.Name)),
     ];
+
+    public HttpSuite WithFilesOf(IEnumerable<TestMethod> tests) =>
+        this with { Generated = [.. tests.Select(FileOf).OfType<GeneratedFile>()] };
 
     /// <summary>Returns null for a file of the user.</summary>
     public GeneratedFile? FileOf(TestMethod test) => IsGenerated(test) ? Generated.First(file => file.Name == test.Method) : null;

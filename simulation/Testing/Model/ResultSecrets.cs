@@ -4,6 +4,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Hosting.Requests.Substitution;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Trace;
@@ -35,7 +36,8 @@ internal sealed class ResultSecrets(SecretValues secrets)
         ObservedRequest request => HideInParts(request) with { Test = request.Test },
         HttpReport report => HideInParts(report) with { SuspectSettings = report.SuspectSettings },
         SubstitutionReport report => HideInParts(report) with { Program = report.Program },
-        GeneratedRequests found => HideInParts(found) with { Current = found.Current },
+        GeneratedRequests found => HideInParts(found) with { Current = found.Current, Screened = found.Screened },
+        ObservedTest test => HideInParts(test) with { Name = test.Name, Class = test.Class },
         GeneratedFile file => HideInParts(file) with { Name = file.Name, Text = HideInComments(file.Text) },
         _ => null,
     };

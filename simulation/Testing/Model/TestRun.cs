@@ -37,6 +37,10 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     [JsonPropertyName("Requests"), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public SearchJob? Job { get; init; }
 
+    /// <summary>Null unless it is the <see cref="HttpSuite.Search"/>.</summary>
+    [JsonIgnore]
+    public GenerationJob? Generation { get; init; }
+
     /// <summary>The request that its job holds back; null if there is none.</summary>
     internal RequestPlan? Target => (Job as RequestJob)?.Plan;
 
@@ -57,7 +61,14 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     /// <summary>The bound of <c>--preemptions</c> that has this run; null if it has no preemption.</summary>
     internal int? Preemptions => Interruptions is [{ Rival: not null }, ..] ? Interruptions.Count : null;
 
-    internal bool IsSearch => Tests is [var only] && only == HttpSuite.Search;
+    internal bool IsSearch => Generation is not null;
+
+    /// <summary>Whether several requests get their first pass on one host.</summary>
+    internal bool IsBatch => Job is BatchJob || IsSearch;
+
+    internal Shortcuts Shortcuts => Target?.Shortcuts ?? Generation?.Shortcuts ?? Shortcuts.None;
+
+    internal IReadOnlyList<string> AcceptedTables => Target?.AcceptedTables ?? Generation?.AcceptedTables ?? [];
 
     internal bool IsSimultaneous => Confirmation?.Trial.Kind is SimultaneousTrial;
 

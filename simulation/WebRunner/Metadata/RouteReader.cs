@@ -30,6 +30,19 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         [.. RouteNames.HandlersOf(services).OrderBy(static one => one.Method == "*").Select(Describe)
             .DistinctBy(static shape => (shape.Method, shape.Pattern))];
 
+    // Scaffolding copies the pages of Identity into the project. Such a page gets Identity's services, and none that reaches other tables.
+    private static bool UsesOnlyIdentity(Type page)
+    {
+        string[][] namespaces =
+        [
+            .. from constructor in page.GetConstructors()
+               from parameter in constructor.GetParameters()
+               select $"{parameter.ParameterType.Namespace}".Split('.'),
+        ];
+        return namespaces.Any(static parts => parts is ["Microsoft", "AspNetCore", "Identity", ..])
+            && namespaces.All(static parts => parts is ["Microsoft", "AspNetCore", ..] or [.., "Logging"] or ["System", "Text", ..]);
+    }
+
     private static string TemplateOf(RoutePattern pattern, Func<RoutePatternParameterPart, string?> fixedValueOf) =>
         "/" + string.Join('/', pattern.PathSegments.Select(segment => string.Concat(segment.Parts.Select(part => part switch
         {
@@ -147,6 +160,7 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         IEnumerable<Type?> types = handler.Action switch
         {
             ControllerActionDescriptor action => [action.ControllerTypeInfo],
+            CompiledPageActionDescriptor page when UsesOnlyIdentity(page.HandlerTypeInfo) => [],
             CompiledPageActionDescriptor page => [page.PageTypeInfo, page.HandlerTypeInfo],
             _ => handler.Endpoint.Metadata.SelectMany(TypesIn).Append(handler.Endpoint.RequestDelegate?.Method.DeclaringType),
         };

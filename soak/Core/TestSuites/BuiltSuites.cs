@@ -7,6 +7,7 @@ using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Testing.Driver.Applications;
 using SimGraph.Hosting.Testing.Driver.Builds;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
@@ -130,7 +131,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             try
             {
                 cancellation.ThrowIfCancellationRequested();
-                GeneratedSuite? generated = null;
+                Lazy<GeneratedSuite>? generated = null;
                 Route[] covered = IsApplication(path) ? coveredByTests ??= CoveredIn(all) : [];
                 deadline?.Share = ShareOfFirst(paths[index..]);
                 SuiteOptions part = options with
@@ -144,7 +145,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
                 using TestAssembly assembly = deadline?.Open(OpenWithRequests) ?? OpenWithRequests();
                 var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
                 SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
-                all = all.Plus(WithCommands(generated?.AddTo(one, options.IsSelected) ?? one, path));
+                all = all.Plus(WithCommands(generated?.Value.AddTo(one, options.IsSelected) ?? one, path));
             }
             catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
             {
@@ -203,7 +204,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 
     /// <summary>Returns null unless the assembly gets generated requests. The options then become those for their trials.</summary>
     private TestAssembly? Generate(
-        BuiltTests tests, ref SuiteOptions options, out GeneratedSuite? generated, CancellationToken cancellation)
+        BuiltTests tests, ref SuiteOptions options, out Lazy<GeneratedSuite>? generated, CancellationToken cancellation)
     {
         generated = null;
         if (tests.KeptFolder is null || setup.GeneratedFolder is not { } folder)
@@ -211,23 +212,51 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             return null;
         }
 
-        // The search may take half of a limit. The trials get the other half, and what the search has left. A deadline counts by itself.
-        var half = new SearchLimit((options.Deadline?.Exploration(TimeSpan.Zero) ?? options.Time) / 2, options.CpuTime / 2);
-        Func<SearchLimit>? timeLeft = options is { OnlyTrials: false, Limit: not null } ? half.Start() : null;
-        WebProject project = ProjectOf(tests, timeLeft, cancellation);
-        (TestAssembly assembly, HttpReport search) = Checked(() => project.Generate(cancellation), cancellation);
-        options = options with { InPackages = search.Generated!.InPackages };
-        if (timeLeft?.Invoke().CpuTime is { } unused)
+        // A deadline counts the time of the search by itself.
+        var limit = new SearchLimit(options.Deadline?.Exploration(TimeSpan.Zero) ?? options.Time, options.CpuTime);
+        Func<SearchLimit>? timeLeft = options is { OnlyTrials: false, Limit: not null } ? limit.Start() : null;
+        var job = new GenerationJob
         {
-            options = options with { CpuTime = unused > TimeSpan.Zero ? half.CpuTime + unused : half.CpuTime };
-        }
+            Screens = setup.Filters is [],
+            Routes = options.Routes,
+            Covered = options.Covered,
+            AcceptedTables = options.AcceptedTables,
+            Shortcuts = options.Shortcuts,
+        };
+        WebProject project = ProjectOf(tests, timeLeft, cancellation);
+        (TestAssembly assembly, GenerationProgress search) = Checked(() => project.Generate(job, cancellation), cancellation);
 
+        // The start of the application may have used up a short limit.
+        TimeSpan? unused = timeLeft?.Invoke().CpuTime, least = options.CpuTime / 3;
+        options = options with
+        {
+            CpuTime = unused is null ? options.CpuTime : unused > least ? unused : least,
+            Generation = search,
+            MatchesFilters = test => assembly.Select([test]).Count > 0,
+        };
+        Lazy<GeneratedSuite> suite = generated = new(() => Save(search.Report, job.Covered, tests, folder));
+        search.Changed += TakeFiles;
+        TakeFiles();
+        return assembly;
+
+        void TakeFiles()
+        {
+            assembly.With(assembly.Plan.Http! with { Generated = search.Tests });
+            if (search.IsFinished)
+            {
+                _ = suite.Value;
+            }
+        }
+    }
+
+    private GeneratedSuite Save(HttpReport search, IReadOnlyList<Route> covered, BuiltTests tests, string folder)
+    {
         int applications = Assemblies.Count(IsApplication);
         folder = applications == 1 ? folder : Path.Join(folder, Path.GetFileNameWithoutExtension(tests.Source));
         bool hasTests = applications < built.Count || search.Generated!.HasWorkingFile;
-        generated = new GeneratedSuite(search, options.Covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests = hasTests };
+        var generated = new GeneratedSuite(search, covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests = hasTests };
         Note(generated.Heading);
-        return assembly.With(assembly.Plan.Http! with { Generated = generated.Tests, Limit = null });
+        return generated;
     }
 
     // Half of the time is divided equally, and half by size, which estimates the number of tests before they are listed.

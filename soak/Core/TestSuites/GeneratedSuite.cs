@@ -41,8 +41,6 @@ internal sealed class GeneratedSuite
         }
     }
 
-    public IReadOnlyList<GeneratedFile> Tests => Array.FindAll(_files, static file => file.IsTest);
-
     public string Heading =>
         $"{Reason}: {_routes.Length - Unreached.Length} of {Quantity.Count(_routes.Length, "route")} reached ({_place}).";
 
@@ -61,7 +59,7 @@ internal sealed class GeneratedSuite
     {
         HasGenerated = true,
         Refusing = Unreached,
-        PoorReach = ReachOf(isSelected).Shortcoming is { } reason ? [SafeText.Of(reason)] : [],
+        PoorReach = ReachOf(isSelected).ShortcomingOf(route => HasHadFirstPass(route, report)) is { } reason ? [SafeText.Of(reason)] : [],
         RequestNotes =
         [
             Heading, .. DescribeWriters(), .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. DescribeReplaced(),
@@ -83,6 +81,14 @@ internal sealed class GeneratedSuite
     {
         GeneratedRequests found = _search.Generated!;
         return new WriterReach(found with { Reached = [.. found.Routes.Except(Unreached)] }, found.Routes.Where(isSelected.Invoke));
+    }
+
+    // A route without calls has no trials. One of another shard is counted there.
+    private bool HasHadFirstPass(Route route, SuiteReport report)
+    {
+        bool isTriedElsewhere = !_routes.Contains(route) || report.Search?.OfOtherShards.Contains(route) == true;
+        RouteCoverage? own = report.Search?.Coverage.FirstOrDefault(one => one.Route == route && one.FinishedPass >= Pass.First);
+        return isTriedElsewhere || own is { Trials: > 0 } || own?.Gaps.Contains(RequestGaps.NoCalls) == true;
     }
 
     private string[] DescribeWriters() => new WriterReach(_search.Generated!, _routes) is { Total: > 0 } writers
@@ -119,7 +125,7 @@ internal sealed class GeneratedSuite
     {
         if (_search.Generated!.IsCutShort)
         {
-            yield return "The search for requests has ended at half of the time limit, so that the trials get the rest.";
+            yield return "The search for requests has ended early, because of a limit or Ctrl-C.";
         }
 
         Route[] routes = [.. unreached.OrderBy(route => (_search.Generated.InPackages.Contains(route), !SearchedRoute.MayWrite(route)))];

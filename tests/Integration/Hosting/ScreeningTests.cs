@@ -40,10 +40,10 @@ public sealed class ScreeningTests(WarmAssemblies assemblies)
         Assert.DoesNotContain(deposit.Trials, static result => result.Trial.Partner is not null);
         Assert.Equal([("RequestLost", null, "host-stops")], Judge(deposit));
 
-        // A tour holds the first request for longer than the timeout of its client, and still reaches the second.
-        var tour = new TourJob([.. Enumerable.Range(0, 2).Select(target => (run.Tests[0].Name, FirstPassOf(target)))]);
-        var toured = (TourReport)assembly.Run(run with { Job = tour }, cancellation).Report!;
-        Assert.All(toured.Stops, static stop => Assert.True(stop is { Trials: [_, ..], EndedAt: null }));
+        // A batch holds the first request for longer than the timeout of its client, and still reaches the second.
+        var batch = new BatchJob([.. Enumerable.Range(0, 2).Select(target => (run.Tests[0].Name, FirstPassOf(target)))]);
+        var batched = (BatchReport)assembly.Run(run with { Job = batch }, cancellation).Report!;
+        Assert.All(batched.Items, static item => Assert.True(item is { Trials: [_, ..], EndedAt: null }));
 
         ScreenReport uncommitted = Screen(2);
         Assert.Empty(uncommitted.Trials);

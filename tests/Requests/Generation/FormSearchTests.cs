@@ -42,7 +42,7 @@ public sealed class FormSearchTests
         GeneratedRequests result = Search([.. Enumerable.Range(10, 40).Select(static number => Post($"/{number}"))], requestsMax: 15);
 
         Assert.Equal((true, 15), (result.IsCutShort, result.Reached.Count));
-        Assert.Contains("time limit", new WriterReach(result, result.Routes).Shortcoming, StringComparison.Ordinal);
+        Assert.Contains("time limit", new WriterReach(result, result.Routes).ShortcomingOf(static _ => true), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -62,7 +62,7 @@ public sealed class FormSearchTests
         RouteInput password = new() { Name = "Password", Place = InputPlace.Form, Kind = InputKind.Text };
         RouteShape login = Post("/login") with { IsInPackage = true, Inputs = [password] };
         var runner = new SequenceRunner(new ScriptedApplication(Handle), null) { IsOutOfTime = () => _paths.Count >= requestsMax };
-        var search = new RouteSearch([.. shapes, login], [], runner);
+        RouteSearch search = FirstPassTests.WithoutTrials([.. shapes, login], runner);
         search.Run([]);
         return search.Result();
     }

@@ -76,7 +76,7 @@ public sealed class InputDeliveryTests
         application.Files["own.http"] = Encoding.UTF8.GetBytes($"{file}");
         inputs ??= [Field("Count", InputKind.Integer), Field("Note", InputKind.Text)];
         RouteShape shape = new("POST", "/sell", "/sell") { Inputs = inputs };
-        var search = new RouteSearch([shape], [], new SequenceRunner(application, environment: null));
+        RouteSearch search = FirstPassTests.WithoutTrials([shape], new SequenceRunner(application, environment: null));
         search.Run(file is null ? [] : ["own.http"]);
         return search.Result();
 

@@ -54,7 +54,7 @@ public sealed class RouteSearchTests
     public void A_branch_that_only_lacks_a_statement_gets_a_file_of_its_own()
     {
         RouteShape[] shapes = [new("POST", "/list/open", "/list/open"), new("POST", "/list/milk", "/list/milk")];
-        var search = new RouteSearch(shapes, [], new SequenceRunner(_application, environment: null));
+        RouteSearch search = FirstPassTests.WithoutTrials(shapes, new SequenceRunner(_application, environment: null));
         search.Run([]);
 
         Assert.Contains(search.Result().Files, static file => file.Name == "post-list-milk.2");
@@ -112,7 +112,7 @@ public sealed class RouteSearchTests
             Shape("POST", "/noop"), Shape("GET", "/audit"), Shape("GET", "/stats"),
         ];
         _application.Reset();
-        var search = new RouteSearch(shapes, [], new SequenceRunner(_application, environment: null));
+        RouteSearch search = FirstPassTests.WithoutTrials(shapes, new SequenceRunner(_application, environment: null));
         search.Run(files);
         return search.Result();
     }

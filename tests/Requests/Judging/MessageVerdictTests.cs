@@ -55,13 +55,13 @@ public sealed class MessageVerdictTests
     }
 
     [Fact]
-    public void A_tour_counts_only_if_the_consumer_has_made_the_same_writes()
+    public void A_batch_counts_only_if_the_consumer_has_made_the_same_writes()
     {
         const string Assignment = "UPDATE stock SET items = 8", Decrement = "UPDATE stock SET items = items - 1";
-        var tour = TourResult.Of(ReportWith(Assignment), cleared: []);
+        var batch = BatchResult.Of(ReportWith(Assignment), cleared: []);
 
-        Assert.True(tour.AppliesTo(ReportWith(Assignment)));
-        Assert.False(tour.AppliesTo(ReportWith(Decrement)));
+        Assert.True(batch.AppliesTo(ReportWith(Assignment)));
+        Assert.False(batch.AppliesTo(ReportWith(Decrement)));
 
         static ScreenReport ReportWith(string write) =>
             new() { References = [Followed(Trial($"200 {Whole}"), Publish, Deliver, Call(write, owner: CallOwners.Background))] };

@@ -26,6 +26,9 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
     /// <summary>Whether its requests only read, as they may after other tests.</summary>
     public bool IsClosed { get; init; }
 
+    /// <summary>It refuses all requests that have not waited this long.</summary>
+    public TimeSpan RateWindow { get; init; }
+
     public RequestMessage? Request => null;
 
     public ApplicationStatus Status => new() { Steps = _step };
@@ -42,6 +45,11 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
     public TrialResult Execute(RequestTrial trial, RequestPlan plan)
     {
         _calls.Clear();
+        if (plan.Cooldown < RateWindow)
+        {
+            return new TrialResult(trial, TakeOutcome(RateLimits.Status));
+        }
+
         Route partner = trial.Partner is { } index ? plan.Partners[index].Route : held.Route;
         using IEnumerator<ObservedCall> request = Sell(held.Route, CallOwners.Request), other = Sell(partner, CallOwners.Other);
         (var first, var second) = trial.IsOfPartner || trial.Kind == Reference.PartnerFirst ? (other, request) : (request, other);

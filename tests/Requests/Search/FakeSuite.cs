@@ -14,14 +14,14 @@ internal sealed class FakeSuite(params string[] faulty)
 {
     public TrialSearch Search { get; init; } = new(new TrialSearchOptions());
 
-    /// <summary>The route that sells nothing in a tour.</summary>
-    public string? ClosedInTour { get; init; }
+    /// <summary>The route that sells nothing in a batch.</summary>
+    public string? ClosedInBatch { get; init; }
 
-    /// <summary>After how many of its stops a tour ends.</summary>
-    public int ReachedStops { get; init; } = int.MaxValue;
+    /// <summary>After how many of its items a batch ends.</summary>
+    public int ReachedItems { get; init; } = int.MaxValue;
 
-    /// <summary>Changes the report of each stop of a tour.</summary>
-    public Func<ScreenReport, ScreenReport> AtStop { get; init; } = static report => report;
+    /// <summary>Changes the report of each item of a batch.</summary>
+    public Func<ScreenReport, ScreenReport> AtItem { get; init; } = static report => report;
 
     /// <summary>Whether no confirmation has a finding.</summary>
     public bool RefutesSuspects { get; init; }
@@ -51,7 +51,7 @@ internal sealed class FakeSuite(params string[] faulty)
             JobResult result = run.Job switch
             {
                 ScreenJob screen => new JobResult(Screen(screen, isClosed: false)),
-                TourJob tour => new JobResult(new TourReport([.. tour.Stops.Select(Visit)])),
+                BatchJob batch => new JobResult(new BatchReport([.. batch.Items.Select(Visit)])),
                 _ => Confirm((ConfirmJob)run.Job),
             };
             run.Complete(result with { IsReused = Edited is not null && !run.Tests.Contains(Edited) });
@@ -73,8 +73,8 @@ internal sealed class FakeSuite(params string[] faulty)
         return new ObservedTest(route, new ObserveReport { Requests = [request] });
     }
 
-    private ScreenReport? Visit((string Test, ScreenJob Job) stop, int index) =>
-        index < ReachedStops ? AtStop(Screen(stop.Job, stop.Test == ClosedInTour)) : null;
+    private ScreenReport? Visit((string Test, ScreenJob Job) item, int index) =>
+        index < ReachedItems ? AtItem(Screen(item.Job, item.Test == ClosedInBatch)) : null;
 
     private ScreenReport Screen(ScreenJob job, bool isClosed)
     {

@@ -51,43 +51,43 @@ public sealed class TrialSearchTests
     {
         FakeSuite suite = new FakeSuite(B).Observe([A, B, C]).Run(Pass.First);
 
-        Assert.Equal([$"TourJob {A}, {B}, {C}", $"ScreenJob {B}", $"ConfirmJob {B}"], RunsOf(suite).Distinct());
+        Assert.Equal([$"BatchJob {A}, {B}, {C}", $"ScreenJob {B}", $"ConfirmJob {B}"], RunsOf(suite).Distinct());
         Assert.All(suite.Search.Logs, static log =>
             Assert.Equal((Pass.First, RouteState.PartlyChecked), (log.Coverage.FinishedPass, log.Coverage.State)));
     }
 
     [Fact]
-    public void The_stops_after_the_end_of_a_tour_get_another() => Assert.Equal(
-        [$"TourJob {A}, {B}, {C}", $"TourJob {B}, {C}", $"ScreenJob {C}"],
-        RunsOf(new FakeSuite { ReachedStops = 1 }.Observe([A, B, C]).Run(Pass.First)));
+    public void The_items_after_the_end_of_a_batch_get_another() => Assert.Equal(
+        [$"BatchJob {A}, {B}, {C}", $"BatchJob {B}, {C}", $"ScreenJob {C}"],
+        RunsOf(new FakeSuite { ReachedItems = 1 }.Observe([A, B, C]).Run(Pass.First)));
 
     [Fact]
-    public void A_request_that_takes_another_path_in_a_tour_gets_its_trials_again()
+    public void A_request_that_takes_another_path_in_a_batch_gets_its_trials_again()
     {
-        FakeSuite suite = new FakeSuite { ClosedInTour = B }.Observe([A, B]).Run();
+        FakeSuite suite = new FakeSuite { ClosedInBatch = B }.Observe([A, B]).Run();
 
         Assert.Equal([B], suite.Trials.CountBy(static one => one).Where(static one => one.Value > 1).Select(static one => one.Key.Route)
             .Distinct());
     }
 
     [Fact]
-    public void A_tour_with_a_gap_that_the_request_alone_has_not_shown_clears_nothing()
+    public void A_batch_with_a_gap_that_the_request_alone_has_not_shown_clears_nothing()
     {
-        FakeSuite suite = new FakeSuite { AtStop = static stop => stop with { Gaps = [RequestGaps.Stream] } }.Observe([A, B]).Run();
+        FakeSuite suite = new FakeSuite { AtItem = static item => item with { Gaps = [RequestGaps.Stream] } }.Observe([A, B]).Run();
 
         Assert.Equal(2, suite.Trials.Count(one => one == suite.Trials[0]));
         Assert.DoesNotContain(RequestGaps.Stream, suite.Search.Logs.SelectMany(static log => log.Coverage.Gaps));
     }
 
     [Fact]
-    public void A_tour_that_ends_during_its_references_finishes_no_pass() => Assert.Contains(
+    public void A_batch_that_ends_during_its_references_finishes_no_pass() => Assert.Contains(
         $"ScreenJob {A}",
-        RunsOf(new FakeSuite { AtStop = static stop => new() { References = stop.References } }.Observe([A, B]).Run(Pass.First)));
+        RunsOf(new FakeSuite { AtItem = static item => new() { References = item.References } }.Observe([A, B]).Run(Pass.First)));
 
     [Fact]
-    public void A_tour_in_which_the_request_skips_its_write_finishes_no_pass()
+    public void A_batch_in_which_the_request_skips_its_write_finishes_no_pass()
     {
-        var suite = new FakeSuite { AtStop = static stop => stop with { References = [.. stop.References.Select(WithoutWrite)] } };
+        var suite = new FakeSuite { AtItem = static item => item with { References = [.. item.References.Select(WithoutWrite)] } };
 
         Assert.Contains($"ScreenJob {A}", RunsOf(suite.Observe([A, B]).Run(Pass.First)));
 
@@ -130,7 +130,7 @@ public sealed class TrialSearchTests
     public void Without_a_limit_only_a_single_route_has_no_separate_first_pass()
     {
         Assert.Equal([$"ScreenJob {A}"], RunsOf(Unlimited().Observe([A]).Run()));
-        Assert.Equal([$"TourJob {A}, {B}", $"ScreenJob {A}", $"ScreenJob {B}"], RunsOf(Unlimited().Observe([A, B]).Run()));
+        Assert.Equal([$"BatchJob {A}, {B}", $"ScreenJob {A}", $"ScreenJob {B}"], RunsOf(Unlimited().Observe([A, B]).Run()));
     }
 
     [Fact]
@@ -139,7 +139,7 @@ public sealed class TrialSearchTests
         RunsOf(Unlimited().Observe([A], areLast: false).Observe([]).Run()));
 
     [Fact]
-    public void A_route_is_unchanged_although_it_shares_its_tour_with_an_edited_one()
+    public void A_route_is_unchanged_although_it_shares_its_batch_with_an_edited_one()
     {
         FakeSuite suite = new FakeSuite { Edited = B }.Observe([A, B]);
 

@@ -33,7 +33,7 @@ internal sealed record ScreenReport : JobReport
 
     public IReadOnlyList<TrialResult> Trials { get; init; } = [];
 
-    /// <summary>The trials that it has skipped because they have passed in the <see cref="ScreenJob.Tour"/>.</summary>
+    /// <summary>The trials that it has skipped because they have passed in the <see cref="ScreenJob.Batch"/>.</summary>
     public IReadOnlyList<EarlierTrial> Cleared { get; init; } = [];
 
     /// <summary>The trials that cannot be screened, for example because they fill a cache in memory.</summary>
@@ -51,6 +51,9 @@ internal sealed record ScreenReport : JobReport
     /// <summary>Why screening has made no trials, if it knows.</summary>
     public CoverageGap? Obstacle { get; init; }
 
+    /// <summary>See <see cref="RequestPlan.Cooldown"/>.</summary>
+    public TimeSpan Cooldown { get; init; }
+
     public IdleHost Idle { get; init; } = new(TimeSpan.Zero);
 
     /// <summary>See <see cref="ScreenJob.Derived"/>.</summary>
@@ -61,9 +64,9 @@ internal sealed record ScreenReport : JobReport
         [.. Trials.Select(static one => one.Trial), .. NeedOwnRuns, .. Remaining.Select(static one => one.Trial)];
 }
 
-/// <summary>The report of a <see cref="TourJob"/>.</summary>
-/// <param name="Stops">One for each stop; null if the run has not reached that request.</param>
-internal sealed record TourReport(IReadOnlyList<ScreenReport?> Stops) : JobReport;
+/// <summary>The report of a <see cref="BatchJob"/>.</summary>
+/// <param name="Items">One for each item; null if the run has not reached that request.</param>
+internal sealed record BatchReport(IReadOnlyList<ScreenReport?> Items) : JobReport;
 
 /// <summary>The report of a <see cref="ConfirmJob"/>.</summary>
 /// <param name="Result">Null if the run has not reached its trial.</param>

@@ -15,7 +15,7 @@ internal abstract record SearchJob;
 /// <summary>Lists the requests of the tests, and disturbs none.</summary>
 internal sealed record ObserveJob : SearchJob;
 
-/// <summary>Holds a request back, and sends copies of it. Except in a tour, the request belongs to the run's last test.</summary>
+/// <summary>Holds a request back, and sends copies of it. Except in a batch, the request belongs to the run's last test.</summary>
 internal abstract record RequestJob(RequestPlan Plan) : SearchJob;
 
 /// <summary>Executes the references and many trials of a request, and ends without the rest of its test.</summary>
@@ -36,8 +36,8 @@ internal sealed record ScreenJob(RequestPlan Plan) : RequestJob(Plan)
     /// <summary>Whether a suspected error postpones its repetitions before it is confirmed.</summary>
     public bool TrustsSuspects { get; init; } = true;
 
-    /// <summary>Null unless this is the first screening after a tour.</summary>
-    public TourResult? Tour { get; init; }
+    /// <summary>Null unless this is the first screening after a batch.</summary>
+    public BatchResult? Batch { get; init; }
 
     /// <summary>See <see cref="TrialSelection.Earlier"/>.</summary>
     public IReadOnlyList<EarlierTrial> Earlier { get; init; } = [];
@@ -50,7 +50,7 @@ internal sealed record ScreenJob(RequestPlan Plan) : RequestJob(Plan)
 }
 
 /// <summary>Screens several requests as they arrive, and lets the tests continue after each. So all share one set-up.</summary>
-internal sealed record TourJob(IReadOnlyList<(string Test, ScreenJob Job)> Stops) : RequestJob(Stops[0].Job.Plan);
+internal sealed record BatchJob(IReadOnlyList<(string Test, ScreenJob Job)> Items) : RequestJob(Items[0].Job.Plan);
 
 /// <summary>Executes a single trial, on a host that no other has touched. Only this job can show a finding.</summary>
 internal sealed record ConfirmJob(RequestPlan Plan, RequestTrial Trial) : RequestJob(Plan)

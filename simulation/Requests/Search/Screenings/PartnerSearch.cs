@@ -31,10 +31,12 @@ internal sealed class PartnerSearch(IApplication application, RestoredTrials tri
 
     private bool IsCachedQuery => trials.Plan.IsQuery && Loads is not [];
 
+    public List<ActorPair> FindPairsByRows() => [.. AmongCandidates(PairByRows)];
+
     public List<ActorPair> FindPairs()
     {
         AddFreshCopy();
-        List<ActorPair> pairs = [.. AmongCandidates(PairByRows)];
+        List<ActorPair> pairs = FindPairsByRows();
         AddBacklogControls([null, .. pairs.Select(static pair => pair.Partner)]);
         pairs.AddRange(AmongCandidates(PairByKey));
         pairs.AddRange(AmongCandidates(PairAsReader));

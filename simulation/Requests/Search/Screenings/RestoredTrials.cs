@@ -10,6 +10,8 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     // An ended host keeps its memory and its idle connections.
     private const int HostsMax = 18;
 
+    private readonly Queue<TimeSpan> _untriedCooldowns = new(RateLimits.Cooldowns.Where(time => time > plan.Cooldown));
+
     /// <summary>The plan of the job, with the references so far and with the <see cref="FreshCopy"/>.</summary>
     public RequestPlan Plan { get; private set; } = plan;
 
@@ -59,7 +61,7 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
 
     public TrialResult Try(RequestTrial trial)
     {
-        TrialResult result = application.Execute(trial, Plan);
+        TrialResult result = Execute(trial);
         CleanUp(result);
         return result;
     }
@@ -67,11 +69,28 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     /// <summary>Like <see cref="Try"/>, and also checks that the workers still work.</summary>
     public (TrialResult Result, TrialResult? Standstill) TryWithWorkers(RequestTrial trial)
     {
-        TrialResult result = application.Execute(trial, Plan);
+        TrialResult result = Execute(trial);
         TrialResult? standstill = application.FindStandstill(result);
         CleanUp(result);
         IsDamaged |= standstill is { IsInjected: true } || application.Status.HasHostStopped;
         return (result, standstill);
+    }
+
+    private static int RefusalsIn(TrialResult result) =>
+        result.Outcomes().SelectMany(static one => (int?[])[one.Status, one.OtherStatus]).Count(static one => one == RateLimits.Status);
+
+    // A cooldown is kept only if it helps. An application may also answer with that status for a reason that lies in its rows.
+    private TrialResult Execute(RequestTrial trial)
+    {
+        TrialResult result = application.Execute(trial, Plan);
+        while (RefusalsIn(result) > 0 && !Plan.IsDirect && _untriedCooldowns.TryDequeue(out TimeSpan cooldown) && application.RestoreRows())
+        {
+            RequestPlan slower = Plan with { Cooldown = cooldown };
+            TrialResult repeated = application.Execute(trial, slower);
+            (Plan, result) = (RefusalsIn(repeated) < RefusalsIn(result) ? slower : Plan, repeated);
+        }
+
+        return result;
     }
 
     /// <summary>Restores the rows, unless the trial has damaged the process.</summary>

@@ -27,6 +27,9 @@ internal sealed class Screening(ScreenJob job, IApplication application)
     /// <summary>Whether the host is unfit for a further request.</summary>
     public bool IsDamaged => _trials.IsDamaged || _isRefused;
 
+    /// <summary>Whether a trial has looked like an error. It is known only if the job has <see cref="ScreenJob.TrustsSuspects"/>.</summary>
+    public bool SuspectsError { get; private set; }
+
     private RequestJudge Judge => field ??= new(_trials.Plan);
 
     private RequestOutcome Usual => field ??= WithoutSetUp(_trials.References[0].First);
@@ -79,6 +82,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         EndedAt = _queue.Next,
         FreshCopy = _trials.FreshCopy,
         Obstacle = _obstacle,
+        Cooldown = _trials.Plan.Cooldown,
         Idle = application.Idle,
         Gaps = application.Gaps.All,
     };
@@ -86,16 +90,14 @@ internal sealed class Screening(ScreenJob job, IApplication application)
     private void PlanTrials()
     {
         bool hasOwnReferences = _trials is { Repeats: true, IsDamaged: false };
-        if (job.Pass != Pass.First)
-        {
-            _pairs = new PartnerSearch(application, _trials, Usual, checksCaches: job.Pass != Pass.None).FindPairs();
-        }
+        var partners = new PartnerSearch(application, _trials, Usual, checksCaches: job.Pass != Pass.None);
+        _pairs = job.Pass == Pass.First ? partners.FindPairsByRows() : partners.FindPairs();
 
         Plan([.. job.Derived.Where(static trial => !trial.UsesReplica), .. TrialList.WithOneHost(Selection)]);
-        if (job.Tour is { } tour && tour.AppliesTo(Report()))
+        if (job.Batch is { } batch && batch.AppliesTo(Report()))
         {
-            _queue.Skip(tour.Cleared);
-            Plan(tour.Derived);
+            _queue.Skip(batch.Cleared);
+            Plan(batch.Derived);
         }
 
         if (job.Pass <= Pass.First)
@@ -111,7 +113,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
 
         if (job.Plan.State is null && hasOwnReferences)
         {
-            PlanProbes();
+            PlanStateTrials();
         }
     }
 
@@ -124,7 +126,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
             return;
         }
 
-        if (trial is { IsProbe: true, State: { Kind: StateKind.Later } state } && _states!.TakesOtherPath(result.First, state))
+        if (trial is { SeeksState: true, State: { Kind: StateKind.Later } state } && _states!.TakesOtherPath(result.First, state))
         {
             result = result with { FoundState = state };
         }
@@ -133,6 +135,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         _queue.Results.AddRange(standstill is null ? [result] : [result, standstill]);
         if (job is { TrustsSuspects: true, Pass: not Pass.Last } && Judge.Judge(result) is { IsError: true })
         {
+            SuspectsError = true;
             _queue.PostponeRepetitionsOf(trial);
         }
 
@@ -149,7 +152,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
             }
             else
             {
-                _queue.Add(PlannedTrial.Of(trial, Usual));
+                _queue.Add(PlannedTrial.Of(trial, Usual, job.Plan.HasRival));
             }
         }
     }
@@ -180,7 +183,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         return hadNoFault && mayBeWorn && !Statuses.IsSuccess(result.First.Status);
     }
 
-    private void PlanProbes()
+    private void PlanStateTrials()
     {
         if (!Usual.HasEffect && Usual.CallsOf(CallOwners.Request) is [])
         {
@@ -198,13 +201,13 @@ internal sealed class Screening(ScreenJob job, IApplication application)
             .. _states.AfterLifetimes(hints.Lifetimes, hints.Timers),
             .. hints.UsesLocalTime ? _states.AcrossClockChanges(application.Idle.Settling) : [],
         ];
-        Plan(states.Select(_states.ProbeOf));
+        Plan(states.Select(_states.TrialOf));
     }
 
     private void PlanHostTrials()
     {
         RequestTrial[] list = NewAmong(TrialList.WithNewHosts(Selection).Concat(job.Derived));
-        if (!list.Any(trial => _queue.IsDue(PlannedTrial.Of(trial, Usual))))
+        if (!list.Any(trial => _queue.IsDue(PlannedTrial.Of(trial, Usual, job.Plan.HasRival))))
         {
             _queue.Remove(RequestTrial.IdleRestart);
             Plan(list);

@@ -4,8 +4,9 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Search.Screenings;
 
-// Within one run, the trials that leave the process as it was come first. Probes of other states follow, then the trials with new hosts,
-// and last those that let time pass, which cannot be undone. A trial of a later pass stays in the queue, and is reported as remaining.
+// Within one run, the trials that leave the process as it was come first. Those that seek other states follow, then those with new
+// hosts, and last those that let time pass, which cannot be undone. A trial of a later pass stays in the queue, and is
+// reported as remaining.
 
 /// <summary>The trials of one screening: those that wait, and those that have their results.</summary>
 internal sealed class TrialQueue(ScreenJob job)
@@ -16,7 +17,7 @@ internal sealed class TrialQueue(ScreenJob job)
     private enum Stage
     {
         Requests,
-        Probes,
+        OtherStates,
         FaultsOfWorkers,
         Replicas,
         Restarts,
@@ -69,10 +70,10 @@ internal sealed class TrialQueue(ScreenJob job)
 
     private static Stage StageOf(RequestTrial trial) => trial switch
     {
-        { IsProbe: true, State.Kind: StateKind.Later } => Stage.PassingTime,
+        { SeeksState: true, State.Kind: StateKind.Later } => Stage.PassingTime,
         { Kind.ReplacesHost: true } => Stage.Restarts,
         { UsesReplica: true } => Stage.Replicas,
-        { IsProbe: true } => Stage.Probes,
+        { SeeksState: true } => Stage.OtherStates,
         { IsShared: true } => Stage.FaultsOfWorkers,
         _ => Stage.Requests,
     };

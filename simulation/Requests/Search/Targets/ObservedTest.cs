@@ -25,5 +25,11 @@ internal sealed record ObservedTest(string Name, ObserveReport Report)
     /// <summary>For a file: how many columns each of its requests has changed.</summary>
     public IReadOnlyList<int> ChangedColumns { get; init; } = [];
 
+    /// <summary>For a generated file: the tables that registrations and logins read.</summary>
+    public IReadOnlyList<string> LoginTables { get; init; } = [];
+
+    /// <summary>For a generated file: the first passes that its requests have had during the search, by their numbers.</summary>
+    public IReadOnlyList<(int Number, ScreenReport Report)> FirstPasses { get; init; } = [];
+
     public bool IsGenerated => Subject is not null;
 }

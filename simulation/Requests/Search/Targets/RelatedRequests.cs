@@ -28,6 +28,10 @@ internal static class RelatedRequests
         return OnSameRoute(target, others).Take(1).Concat(Successors(target, others).Take(SharedValues));
     }
 
+    /// <summary>Returns a request as a partner, if another user sends it to the same route; else null.</summary>
+    public static RequestMessage? OfOtherUser(RequestTarget target, RequestTarget other) =>
+        Of(target, [other]).FirstOrDefault(static partner => partner.Role == PartnerRole.OtherUser);
+
     // Without credentials, the user is a part of the body. Two different PUTs of one user are merely two versions of an edit.
     private static IEnumerable<RequestMessage> OnSameRoute(RequestTarget target, RequestTarget[] others) =>
         from other in others

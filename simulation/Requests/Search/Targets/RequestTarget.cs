@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Planning;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Search.Targets;
@@ -14,6 +15,10 @@ internal sealed record RequestTarget(ObservedTest Test, ObservedRequest Request)
 
     /// <summary>How many columns it has changed. That is known only for the requests of <c>.http</c> files.</summary>
     public int ChangedColumns => Test.ChangedColumns.ElementAtOrDefault(Request.Number);
+
+    /// <summary>See <see cref="ObservedTest.FirstPasses"/>; null if it has had none.</summary>
+    public ScreenReport? FirstPass =>
+        Test.FirstPasses.Where(one => Request.IsHttp && one.Number == Request.Number).Select(static one => one.Report).FirstOrDefault();
 
     /// <summary>Whether it may write. Its executions decide whether it does.</summary>
     public bool Writes { get; } = Request.Calls.Any(static call => call.Writes);

@@ -39,7 +39,8 @@ internal sealed class RequestTargets
     public IEnumerable<RequestTarget> Distinct(Func<RequestTarget, bool> isChosen) =>
         _successful.Where(static one => one.Request.Calls is not [] || MayFillQueue(one))
         .GroupBy(static one => one.Request.Route)
-        .SelectMany(route => ToSearch(route.OrderBy(one => (one.Request.Message is null, !isChosen(one), OrderOf(one)))).Index())
+        .SelectMany(route => ToSearch(route.OrderBy(one => (one.Request.Message is null, !isChosen(one), one.FirstPass is null))
+            .ThenBy(OrderOf)).Index())
         .OrderBy(static one => (one.Item.Request.IsStart, !one.Item.Writes, one.Index, one.Item.Request.IsDirect))
         .Select(static one => one.Item);
 
@@ -60,6 +61,12 @@ internal sealed class RequestTargets
             other.Test == target.Test && other.Request.Number > target.Request.Number && other.Request.Message!.Method == "PUT"));
         return new PartnerChoice([.. candidates]) { Related = [.. RelatedRequests.Of(target, _successful)] };
     }
+
+    /// <summary>A generated file may end with the same request of a second user. Returns that for the first user's; else null.</summary>
+    public RequestMessage? RivalOf(RequestTarget target) =>
+        target.Test.IsGenerated && !target.IsPreparation && target.Test.Report.Requests[^1].Number == target.Request.Number + 1
+            ? RelatedRequests.OfOtherUser(target, _successful.FindLast(one => one.Test.Name == target.Test.Name)!)
+            : null;
 
     /// <summary>Returns all routes with what is known before their trials.</summary>
     public IEnumerable<RouteCoverage> Coverage()
@@ -110,12 +117,15 @@ internal sealed class RequestTargets
     private static IEnumerable<RequestTarget> WithNewCalls(IEnumerable<RequestTarget> route)
     {
         HashSet<(string, bool)> known = [];
-        bool isFirst = true;
+        List<RequestTarget> chosen = [];
         foreach (RequestTarget target in route)
         {
-            if (isFirst || !known.IsSupersetOf(target.Shape))
+            // The search generates a file for a branch that only lacks a call, such as the insert of a row that exists already.
+            bool isOwnBranch = target is { Test.IsGenerated: true, IsPreparation: false }
+                && !chosen.Exists(other => other.Shape.ToHashSet().SetEquals(target.Shape));
+            if (chosen is [] || isOwnBranch || !known.IsSupersetOf(target.Shape))
             {
-                isFirst = false;
+                chosen.Add(target);
                 known.UnionWith(target.Shape);
                 yield return target;
             }

@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Testing.Driver.Builds;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Applications;
@@ -16,9 +17,6 @@ namespace SimGraph.Hosting.Testing.Driver.Applications;
 /// <param name="progress">Receives messages.</param>
 internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationServices, TestAssembly> open, Action<string> progress)
 {
-    // A request that ends the process also ends the search, which then begins again without that route.
-    private const int SearchesMax = 6;
-
     private readonly ProjectFiles _files = new(Path.GetDirectoryName(built.Source)!, built.Assembly);
 
     /// <summary>The Compose files that the user has named.</summary>
@@ -39,13 +37,18 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
         HttpSuite suite = Suite();
         TestMethod first = suite.Tests().FirstOrDefault()
             ?? throw new UsageException($"{Name} has neither tests nor .http files. A search with --faults generates them");
-        return Open(suite, assembly => Started(assembly, first, cancellation)).Assembly;
+        var run = new TestRun([first], TestRun.QuietSeed);
+        return Open(suite, assembly => Started(assembly, run, cancellation).Http!).Assembly;
     }
 
-    /// <summary>Opens it after a search. The caller adds the generated files that it wants to the plan.</summary>
+    /// <summary>Opens it, and searches until the first pause. The caller adds the generated files to the plan.</summary>
     /// <exception cref="UsageException">The application does not start.</exception>
-    public (TestAssembly Assembly, HttpReport Search) Generate(CancellationToken cancellation) =>
-        Open(Suite(), assembly => Search(assembly, cancellation));
+    public (TestAssembly Assembly, GenerationProgress Search) Generate(GenerationJob job, CancellationToken cancellation)
+    {
+        Dictionary<TestAssembly, GenerationProgress> searches = [];
+        TestAssembly best = Open(Suite(), one => (searches[one] = Search(one, job, cancellation)).Report).Assembly;
+        return (best, searches[best]);
+    }
 
     /// <summary>Returns the advice about settings; null if the application has missed none.</summary>
     public static string? DescribeMissing(IReadOnlyList<string> settings) => settings is not [var latest, ..] ? null
@@ -114,7 +117,9 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
                 }
             }
 
-            (TestAssembly Assembly, HttpReport) best = started.MaxBy(static one => one.Report.Generated?.Reached.Count ?? 0);
+            // A search that has paused for a suspected error has not reached all that it can.
+            (TestAssembly Assembly, HttpReport) best =
+                started.MaxBy(static one => (one.Report.Generated?.IsPaused, one.Report.Generated?.Reached.Count));
             opened.Remove(best.Assembly);
             return best;
         }
@@ -124,39 +129,34 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
         }
     }
 
-    private HttpReport Search(TestAssembly assembly, CancellationToken cancellation)
+    private GenerationProgress Search(TestAssembly assembly, GenerationJob job, CancellationToken cancellation)
     {
         progress($"Generating requests for {Name}{(assembly.Plan.System.Files is [] ? ", with the settings of its project" : null)}");
-        List<string> problems = [];
-        while (true)
+        var search = new GenerationProgress(job);
+        bool IsOutOfTime() => search.FirstResult is not null && TimeLeft?.Invoke().IsUsedUp == true;
+        while (search is { IsFinished: false, Found.IsPaused: false } && !IsOutOfTime())
         {
-            assembly.With(assembly.Plan.Http! with { Limit = TimeLeft?.Invoke() });
-            HttpReport report = Started(assembly, HttpSuite.Search, cancellation);
-            problems.AddRange(report.Problems);
-            if (report.Generated!.Current is not { } fatal || problems.Count == SearchesMax || TimeLeft?.Invoke().IsUsedUp == true)
-            {
-                return report with { Problems = problems };
-            }
-
-            assembly.With(assembly.Plan.Http! with { Omitted = [.. assembly.Plan.Http.Omitted, fatal] });
+            search.Add(Started(assembly, search.NextRun(TimeLeft?.Invoke()), cancellation));
         }
+
+        return search;
     }
 
-    private HttpReport Started(TestAssembly assembly, TestMethod test, CancellationToken cancellation)
+    private TestRunResult Started(TestAssembly assembly, TestRun run, CancellationToken cancellation)
     {
         HttpSuite suite = assembly.Plan.Http!;
         TestAssembly Without(string[] keys) => assembly.With(suite with { WithheldSettings = [.. suite.WithheldSettings, .. keys] });
-        (string[] withheld, TestRunResult result) =
-            SuppliedSettings.Choose(keys => Without(keys).Run(new TestRun([test], TestRun.QuietSeed), cancellation));
+        (string[] withheld, TestRunResult result) = SuppliedSettings.Choose(keys => Without(keys).Run(run, cancellation));
         Without(withheld);
-        string[] lines = result.Message.Replace("The test needs", "It needs", StringComparison.Ordinal).Split('\n');
-        if (result.Http is { HasStarted: true } report && (test != HttpSuite.Search || report.Generated is not null))
+
+        // A process that has died during a trial has no report, and the search is then repeated without trials.
+        bool mayHaveDiedInTrial = result.Http is null && run.Generation is { Screens: true };
+        if (mayHaveDiedInTrial || (result.Http is { HasStarted: true } report && (!run.IsSearch || report.Generated is not null)))
         {
-            string cause =
-                report.Generated?.Current is { } fatal ? $"{fatal} has ended the run" : "The search has ended early";
-            return report with { Problems = result.HasPassed ? [] : [$"{cause}: {lines[0]}"] };
+            return result;
         }
 
+        string[] lines = result.Message.Replace("The test needs", "It needs", StringComparison.Ordinal).Split('\n');
         string?[] message =
         [
             result.Http is { HasStarted: false } ? $"{Name} does not start:" : $"{Name} cannot be tested:",

@@ -27,15 +27,22 @@ internal static class RecordedPartners
         return artifact with { Plan = PlanText.Write(plan with { Test = run }) };
     }
 
+    /// <summary>Gives a partner the content that it has had in a run of its test. It stays as it is if that run lacks it.</summary>
+    public static RequestMessage AsSentIn(ObserveReport? run, RequestMessage partner)
+    {
+        RequestOrigin origin = partner.Origin!;
+        RequestMessage? sent = run?.Requests
+            .Where(request => request.Test == origin.Tests[^1] && partner.Route.Includes(request.Route) && !request.OmitsBody)
+            .MinBy(request => Math.Abs(request.Number - origin.Number))?.Message;
+        return sent is null ? partner : partner with { Url = sent.Url, Headers = sent.Headers, Body = sent.Body };
+    }
+
     private static RequestMessage Observe(
         RequestMessage recorded, IReadOnlyList<TestMethod> listed, TestAssembly assembly, CancellationToken cancellation)
     {
         RequestOrigin origin = recorded.Origin!;
         TestMethod[] tests = [.. origin.Tests.SelectMany(name => listed.Where(test => test.Name == name).Take(1))];
         var run = new TestRun(tests, TestRun.QuietSeed) { Job = new ObserveJob(), IsShared = tests.Length > 1 };
-        RequestMessage? sent = (assembly.Run(run, cancellation).Report as ObserveReport)?.Requests
-            .Where(request => request.Test == origin.Tests[^1] && recorded.Route.Includes(request.Route) && !request.OmitsBody)
-            .MinBy(request => Math.Abs(request.Number - origin.Number))?.Message;
-        return sent is null ? recorded : recorded with { Url = sent.Url, Headers = sent.Headers, Body = sent.Body };
+        return AsSentIn(assembly.Run(run, cancellation).Report as ObserveReport, recorded);
     }
 }

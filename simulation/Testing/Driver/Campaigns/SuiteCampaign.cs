@@ -70,7 +70,10 @@ internal sealed class SuiteCampaign(
         }
 
         Dictionary<string, TestMemory> known = _options.Memory?.Read(assembly.Path) ?? [];
-        IEnumerable<TestMethod> running = _options.RouteShard is null ? listed.Where(_options.Selects) : listed;
+
+        // The source takes the generated tests from the search, which has observed them already.
+        IEnumerable<TestMethod> running = listed.Where(test => _options.Generation is null || !HttpSuite.IsGenerated(test))
+            .Where(test => _options.RouteShard is not null || _options.Selects(test));
         SoloSeries[] tests = [.. running.Select(test => new SoloSeries(test, _options, known.GetValueOrDefault(test.Name) ?? new()))];
         var source = new SeriesSource(assembly, tests, _options, clock, startUp: clock.GetElapsedTime(start))
         {
@@ -92,6 +95,7 @@ internal sealed class SuiteCampaign(
         CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
         source.IncludeVariants();
         Remember(listed, tests, known);
+        tests = source.Tests;
         TestFinding[] findings = Review(FindingsOf(tests, source), source, cancellation);
         source.Searches.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
         IEnumerable<CoverageGap> gaps = source.Further.Concat(source.OwnTests).SelectMany(static series => series.Gaps);

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns;
@@ -63,8 +64,11 @@ internal sealed record SuiteOptions
     /// <summary>The routes that other tests have searched already. Generated files may use them, but they get no trials.</summary>
     public IReadOnlyList<Route> Covered { get; init; } = [];
 
-    /// <summary>The routes that are known to lie wholly in a package. They get their trials last.</summary>
-    public IReadOnlyList<Route> InPackages { get; init; } = [];
+    /// <summary>The search for requests, which the campaign continues; null if none are generated.</summary>
+    public GenerationProgress? Generation { get; init; }
+
+    /// <summary>Whether a listing would have a generated test.</summary>
+    public Func<TestMethod, bool> MatchesFilters { get; init; } = static _ => true;
 
     /// <summary>Whether the baseline lists a finding, which is then neither announced nor remembered.</summary>
     public Func<TestFinding, bool> Accepts { get; init; } = static _ => false;

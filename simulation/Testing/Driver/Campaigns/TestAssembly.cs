@@ -114,6 +114,10 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     /// <summary>Keeps the results of trials in a folder, and takes those of earlier commands from there if it may reuse them.</summary>
     public void KeepResults(string folder, bool reuses) => _scenario.Results = new ResultCache(folder, new(ReadInputs)) { Reuses = reuses };
 
+    /// <summary>Returns the tests that the <see cref="Filters"/> and the run settings select.</summary>
+    public IReadOnlyList<TestMethod> Select(IReadOnlyList<TestMethod> tests) =>
+        TestFilter.Apply(_settings.Filters, TestFilter.Apply(Filters, tests));
+
     public TestRunResult Run(TestRun run, CancellationToken cancellation) =>
         ResultOf(_scenario.Run(new ScenarioRequest { Seed = run.Seed, Abort = cancellation }, PlanOf(run)), cancellation);
 
@@ -130,7 +134,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         cancellation.ThrowIfCancellationRequested();
         TestRunResult result = TestResults.Of(outcome.Result)!;
         _listed = result.Found is [] ? _listed : result.Found;
-        return result with { Found = TestFilter.Apply(_settings.Filters, TestFilter.Apply(Filters, result.Found)) };
+        return result with { Found = Select(result.Found) };
     }
 
     private CurrentInputs ReadInputs()

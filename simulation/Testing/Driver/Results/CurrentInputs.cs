@@ -77,7 +77,7 @@ internal sealed class CurrentInputs
         yield return new("the .NET runtime", runtime);
         yield return new("the current folder", $"{plan.Folder}");
         yield return new("the date, time zone or culture", RecordCodec.Encode(plan.Calendar));
-        yield return new("the set of requests or SQL scripts", plan.Http is null ? string.Empty : RecordCodec.Encode(plan.Http));
+        yield return new("the set of requests or SQL scripts", plan.Http is { } all ? RecordCodec.Encode(all.WithFilesOf([])) : "");
         foreach (HostedService service in plan.System.Services)
         {
             yield return new($"the setup of the service {service.Name}", RecordCodec.Encode(service));
@@ -88,10 +88,18 @@ internal sealed class CurrentInputs
     public string Before(HostedRequest request)
     {
         // The verdict of a handler depends on middleware that its test does not execute.
-        bool skipsMiddleware = ((TestPlan)request.Plan).Test.Target is { IsHandler: true } or { IsDirect: true };
+        var whole = (TestPlan)request.Plan;
+        bool skipsMiddleware = whole.Test.Target is { IsHandler: true } or { IsDirect: true };
 
-        // These two only tell a reader of a recording how it was made.
-        string plan = RecordCodec.Encode(request with { Plan = (TestPlan)request.Plan with { Source = null, Inputs = null } });
+        // The source and the inputs only tell a reader of a recording how it was made. And a run reads only its own generated file.
+        TestPlan used = whole with
+        {
+            Source = null,
+            Inputs = null,
+            Http = whole.Http?.WithFilesOf(whole.Test.Tests),
+            Test = whole.Test with { Generation = whole.Test.Generation?.WithoutSelection() },
+        };
+        string plan = RecordCodec.Encode(request with { Plan = used });
         return ContentCache.KeyOf([], SharedHash, plan, skipsMiddleware ? _middleware.Value : string.Empty);
     }
 

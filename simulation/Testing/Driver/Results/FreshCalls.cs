@@ -7,8 +7,9 @@ using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Results;
 
-// Every command runs each test once without faults. If a request then makes other calls than when its results were stored, something
-// has changed, even if no known input has. Values are left out, because keys and times depend on the tests that have shared that run.
+// Every command runs each test once without faults, unless it reuses a search. If a request then makes other calls than when its results
+// were stored, something has changed, even if no known input has. Values are left out, because keys and times depend on the tests that
+// have shared that run.
 /// <summary>The calls that the requests of each test have made during this command. Thread-safe.</summary>
 internal sealed class FreshCalls
 {
@@ -24,7 +25,8 @@ internal sealed class FreshCalls
         }
 
         // The start of a host belongs to whichever test happens to be the first, so it does not count for the requests after it.
-        IEnumerable<ObservedRequest> passed = report.Requests.Where(one => result.HasPassed || one.Test != result.Test);
+        IEnumerable<ObservedRequest> passed = report.Requests.Where(one => result.HasPassed || one.Test != result.Test)
+            .Concat(result.Http?.Generated?.Observed.SelectMany(static file => file.Report.Requests) ?? []);
         foreach (ObservedRequest[] requests in passed.GroupBy(static one => (one.Test, one.IsStart), static (_, same) => same.ToArray()))
         {
             string[] hashes = Array.ConvertAll(requests, HashOf);
@@ -44,8 +46,8 @@ internal sealed class FreshCalls
             from partner in run.Target!.Partners
             where partner.Origin is not null
             select (partner.Origin!.Tests[^1], partner.Route);
-        IEnumerable<(string, Route)> targets = run.Job is TourJob tour
-            ? tour.Stops.Select(static stop => (stop.Test, stop.Job.Plan.Route))
+        IEnumerable<(string, Route)> targets = run.Job is BatchJob batch
+            ? batch.Items.Select(static item => (item.Test, item.Job.Plan.Route))
             : [(run.Tests[^1].Name, run.Target.Route)];
         return string.Join(' ', targets.Concat(partners).Select(_hashes.GetValueOrDefault));
     }

@@ -17,7 +17,7 @@ namespace SimGraph.Hosting.Testing.Driver.Results;
 //
 // Inputs are observed, because a static call graph would miss dependency injection and mediators. Environment variables count even if the
 // code does not use them, because the configuration of a host reads all of them. FreshCalls guards against an input that is missed.
-/// <summary>Keeps the results of the runs that try requests, for later commands. Thread-safe.</summary>
+/// <summary>Keeps the results of the runs that generate or try requests, for later commands. Thread-safe.</summary>
 /// <param name="folder">The folder of the entries. A missing or damaged entry only costs its run.</param>
 /// <param name="inputs">The inputs as they are now.</param>
 internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
@@ -42,24 +42,30 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
     /// <param name="execute">Executes it.</param>
     public RunResult Run(HostedRequest request, string runtime, Func<ContainerRequest, PreparedContainer> prepare, Execution execute)
     {
-        if (request is not { SendsEvents: false, AsksForChoices: false, Plan: TestPlan { Test: { Target: not null } run } })
+        TestRun run = TestPlan.RunOf((TestPlan)request.Plan);
+        bool mayBeReused = request is { SendsEvents: false, AsksForChoices: false } && (run.Target is not null || run.IsSearch);
+        RunResult result = mayBeReused ? ReuseOrExecute(request, runtime, prepare, execute) : execute(request, prepare).Result;
+        if (result is { Stopped: false, Workload: TestRunResult tests })
         {
-            RunResult other = execute(request, prepare).Result;
-            if (other is { Stopped: false, Workload: TestRunResult tests })
-            {
-                _calls.Observe(TestPlan.RunOf((TestPlan)request.Plan), tests);
-            }
-
-            return other;
+            _calls.Observe(run, tests);
         }
 
+        return result;
+    }
+
+    private RunResult ReuseOrExecute(
+        HostedRequest request, string runtime, Func<ContainerRequest, PreparedContainer> prepare, Execution execute)
+    {
         if (request.Plan.AllowedCalls is not [])
         {
             return Explained(execute(request, prepare).Result, new("some calls are allowed to leave the simulation"));
         }
 
-        string before = runtime + inputs.Value.Before(request), calls = _calls.Of(run);
-        RerunReason whyMissing = _earlier.Value.Exchange(run.Target.Route, CurrentInputs.SetupOf((TestPlan)request.Plan, runtime));
+        var plan = (TestPlan)request.Plan;
+        string before = runtime + inputs.Value.Before(request), calls = plan.Test.IsSearch ? string.Empty : _calls.Of(plan.Test);
+        RerunReason whyMissing = plan.Test.Target is { } target
+            ? _earlier.Value.Exchange(target.Route, CurrentInputs.SetupOf(plan, runtime))
+            : RerunReason.OtherRuns;
         (RunResult? known, string? change) = Find(before, calls, prepare);
         if (known is not null)
         {
@@ -115,7 +121,8 @@ internal sealed class ResultCache(string folder, Lazy<CurrentInputs> inputs)
     /// <summary>Keeps a result, unless the real machine may have caused it, for example by its speed or its memory.</summary>
     private void Add(string before, string calls, RunResult result, List<StartedContainer> containers)
     {
-        bool isComplete = result is { Stopped: false, Violation: null or { Name: HostedChecks.CollectionRace } };
+        bool isComplete = result is { Stopped: false, Violation: null or { Name: HostedChecks.CollectionRace } }
+            && result.Workload is not TestRunResult { Http.Generated.IsCutShort: true };
         if (!isComplete || result.Workload is not TestRunResult { Inputs: { } used, Verdict: not TestVerdict.NotSimulated } tests)
         {
             return;

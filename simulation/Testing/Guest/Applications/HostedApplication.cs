@@ -1,11 +1,14 @@
 using SimGraph;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Testing.Guest.Faults;
 
 namespace SimGraph.Hosting.Testing.Guest.Applications;
@@ -42,7 +45,7 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
 
     public Exchange Send(HttpMessage request)
     {
-        Exchange exchange = _program.Run(() => SendAsProgram(request));
+        Exchange exchange = _program.Run(() => SendPastRateLimit(request));
         bool mayHaveWritten =
             exchange.Calls.Any(static call => call.Writes || call.HidesWrites) || (exchange.IsSuccess && request.Method != "GET");
         if (_program.Run(control.HasStopped))
@@ -64,6 +67,14 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
         };
         Answered?.Invoke(exchange);
         return exchange;
+    }
+
+    /// <summary>Executes a job on copies of a request, and leaves the rows as they were. Returns null if it cannot be copied.</summary>
+    public Screening? Screen(HttpMessage request, ScreenJob job)
+    {
+        var held = new HeldRequest(process, process.Session.Current!.Name, job);
+        _program.Run(() => process.Rows.WithInnerMark(() => SendHeld(request, held)));
+        return held.Screening;
     }
 
     public void Reset()
@@ -119,7 +130,27 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
         return changes;
     }
 
+    private Exchange SendPastRateLimit(HttpMessage request)
+    {
+        Exchange exchange = SendAsProgram(request);
+        foreach (TimeSpan cooldown in RateLimits.Cooldowns.TakeWhile(_ => exchange is { Status: RateLimits.Status, Observed: not null }))
+        {
+            process.Requests.RetractLatest();
+            process.Sleep(cooldown);
+            exchange = SendAsProgram(request);
+        }
+
+        return exchange;
+    }
+
 #pragma warning disable VSTHRD002 // The main thread of the process has nothing else to do.
+    private void SendHeld(HttpMessage request, HeldRequest held)
+    {
+        process.Requests.NextToHold = held;
+        control.Send(request.Method, request.Path, request.Headers, request.Body).Wait();
+        process.Requests.NextToHold = null;
+    }
+
     private Exchange SendAsProgram(HttpMessage request)
     {
         if (IsSearched)
@@ -146,12 +177,14 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
 
         // The handler of a form may catch an exception, and show a page or redirect.
         bool mayHaveFailed = !Statuses.IsSuccess(meaning) || Statuses.IsRedirection(meaning) || observed is { Notes: not [] };
+        ObservedCall[] calls = Array.FindAll(process.Calls.Calls, call => call.Owner == owner);
         return new Exchange(request, meaning, new(headers, body))
         {
             SentStatus = status,
             Page = new PageNotes(observed?.Notes ?? []),
             Route = observed?.Route ?? Route.None,
-            Calls = Array.FindAll(process.Calls.Calls, call => call.Owner == owner),
+            Calls = calls,
+            Observed = observed is null ? null : RequestList.WithCalls(observed, calls, process.Calls.GapsOf(owner)),
             Mail = [.. mail],
             Error = mayHaveFailed ? process.Errors.Of(owner) : null,
         };

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Guest.Calls;
 using SimGraph.Hosting.Testing.Guest.Faults;
@@ -41,7 +42,7 @@ internal sealed class HttpEngine
     public HttpEngine(TestSession session, HttpSuite suite, string toolFolder)
     {
         (_session, _suite) = (session, suite);
-        _timeLeft = suite.Limit?.Start();
+        _timeLeft = session.Run.Generation?.Limit?.Start();
         session.Engine = Execute;
         session.Process.Assemblies.Added = Array.ConvertAll(Runner, name => Path.Join(toolFolder, $"{name}.dll"));
         session.Observer.Outside.RedirectsNames = true;
@@ -62,13 +63,23 @@ internal sealed class HttpEngine
         {
             Found = _session.Run.Tests is [] ? [.. _suite.Tests()] : [],
             IsHarmless = result.IsHarmless || result.Verdict == TestVerdict.ServerError,
-            Report = IsSearch ? null : result.Report,
+            Report = IsSearch && result.Report is ObserveReport all ? all with { Requests = [] } : result.Report,
             Http = _report with { Sequence = _sequence, Answers = _answers, Replaced = _replaced, Generated = _search?.Result() },
         });
 
         // Each file begins with an empty database, so no two share a run.
         _session.HasServers = static () => false;
     }
+
+    // A first pass in the search always has a budget of steps, so that one expensive route cannot delay all others.
+    private static TrialSearchOptions OptionsOf(GenerationJob job, RouteShape[] shapes) => new()
+    {
+        HasDeadline = true,
+        IsWanted = job.GetsFirstPass,
+        InPackages = [.. from shape in shapes where shape.IsInPackage select Route.OfHttp(shape.Method, shape.Pattern)],
+        AcceptedTables = job.AcceptedTables,
+        Shortcuts = job.Shortcuts,
+    };
 
     private void Execute(Assembly application)
     {
@@ -161,12 +172,22 @@ internal sealed class HttpEngine
     {
         string routes = control.DescribeRoutes();
         var application = new HostedApplication(_observed, control, _mail) { IsSearched = true, SettingsFiles = SettingsFiles };
+        GenerationJob job = _session.Run.Generation!;
+        CapturedProgram program = Caller.CaptureProgram();
         Caller.Unsimulated(() =>
         {
             RouteShape[] shapes = JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!;
             var runner = new SequenceRunner(application, _suite.Environment) { IsOutOfTime = () => _timeLeft?.Invoke().IsUsedUp == true };
-            _search = new RouteSearch(shapes, _suite.Omitted, runner);
-            _search.Run(_suite.Kept.Except(_suite.Omitted));
+            var firstPasses = new FirstPasses(runner, OptionsOf(job, shapes), application.Screen)
+            {
+                Screened = [.. job.Screened],
+                HostStart = _observed.Requests.Report(_observed.Calls).Requests,
+
+                // Only a whole search shows whether a supplied connection string is needed.
+                MayPauseAfter = attempts => attempts >= job.PauseAfter && program.Run(() => control.SuspectSettings(true)) is [],
+            };
+            _search = new RouteSearch(shapes, job.Omitted, runner, firstPasses);
+            _search.Run(_suite.Kept.Except(job.Omitted));
             return _search;
         });
         ReportSettings(control);
@@ -191,10 +212,7 @@ internal sealed class HttpEngine
     private void OnAnswer(Exchange exchange)
     {
         _answers.Add((exchange.Route, exchange.Status));
-        int changed = exchange.Rows
-            .SelectMany(static row => from column in row.Columns where column.New != column.Old select (row.Table, column.Name))
-            .Distinct().Count();
-        _report = _report with { ChangedColumns = [.. _report.ChangedColumns, changed] };
+        _report = _report with { ChangedColumns = [.. _report.ChangedColumns, exchange.ChangedColumns] };
         if (_report.Crashed is not null)
         {
             return;

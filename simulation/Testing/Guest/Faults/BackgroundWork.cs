@@ -44,7 +44,7 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
     /// <summary>The longest pause between two polls of the idle host.</summary>
     public TimeSpan Period => (Settling - SettlingMin) / Polls;
 
-    private bool IsInTour => process.Session.Run.Job is TourJob;
+    private bool IsInBatch => process.Session.Run.IsBatch;
 
     /// <summary>Lets the work of earlier requests end, and marks the rows.</summary>
     public void Prepare()
@@ -90,7 +90,7 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
             RequestOutcome late = held.Observe(RequestOutcome.Returned, step: 0);
             _hasReacted = early.Calls.Any(static call => call.Owner != CallOwners.Request && call.Writes && !Bookkeeping.Includes(call))
                 || !HaveSameChanges(early, late);
-            if (_hasReacted && IsInTour)
+            if (_hasReacted && IsInBatch)
             {
                 Settle();
             }
@@ -187,11 +187,11 @@ internal sealed class BackgroundWork(ObservedProcess process, HeldRequest held)
         AwaitQuiet();
     }
 
-    // If one worker polls each minute and another twice a second, these waits cost more than all trials of a first pass. So a tour only
+    // If one worker polls each minute and another twice a second, these waits cost more than all trials of a first pass. So a batch only
     // lets each timer fire twice. If it misses work in that way, the request has another effect alone, and its trials are repeated.
     private void AwaitTimers(TimeSpan time)
     {
-        if (IsInTour && time > Polls * SettlingMin)
+        if (IsInBatch && time > Polls * SettlingMin)
         {
             for (int poll = 0; poll < Polls; poll++)
             {

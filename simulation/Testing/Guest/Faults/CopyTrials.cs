@@ -53,11 +53,16 @@ internal sealed class CopyTrials(ObservedProcess process, HeldRequest held, Requ
     {
         // The controls must know the databases before any further host starts.
         var controls = new ControlHosts(process, held, copies);
+        if (held.Plan.Cooldown > TimeSpan.Zero)
+        {
+            process.Sleep(held.Plan.Cooldown);
+        }
+
         Prepare(trial);
         ArmedFault? fault = held.Arm(trial);
         TrialResult result = trial switch
         {
-            { IsProbe: true } => new StateProbe(process, held, copies, trial).Execute(),
+            { SeeksState: true } => new StateTrial(process, held, copies, trial).Execute(),
             { Kind: Reference } or { IsSwap: true } => ExecuteSequence(trial),
             _ => ExecuteWith(fault, trial),
         };
@@ -71,10 +76,10 @@ internal sealed class CopyTrials(ObservedProcess process, HeldRequest held, Requ
 
         if (copies.Hosts.HasFailed)
         {
-            return result with { IsInjected = trial.IsProbe };
+            return result with { IsInjected = trial.SeeksState };
         }
 
-        bool keepsItsHosts = !trial.StartsHost && !trial.IsProbe && !held.Plan.IsStart;
+        bool keepsItsHosts = !trial.StartsHost && !trial.SeeksState && !held.Plan.IsStart;
         return keepsItsHosts && !result.First.IsFatal ? result with { Leak = FindLeak() } : result;
     }
 

@@ -18,7 +18,7 @@ internal sealed class JobExecution
         _process = process;
         _targets = job switch
         {
-            TourJob tour => [.. tour.Stops.Select(stop => new HeldRequest(process, stop.Test, stop.Job))],
+            BatchJob batch => [.. batch.Items.Select(item => new HeldRequest(process, item.Test, item.Job))],
             RequestJob single => [new HeldRequest(process, process.Session.Run.Tests[^1].Name, single)],
             _ => [],
         };
@@ -59,8 +59,8 @@ internal sealed class JobExecution
         ThreadCall.StopServer => _process.Hosts.OnCall(call, subject),
         ThreadCall.OpenConnection => _process.OnOpening(subject!),
 
-        // A test may assert the cost of a password hash, but no assertion counts in a tour.
-        ThreadCall.ChooseHashCost => !HasTestCode || _process.Session.Run.Job is TourJob,
+        // A test may assert the cost of a password hash, but no assertion counts in a batch.
+        ThreadCall.ChooseHashCost => !HasTestCode || _process.Session.Run.IsBatch,
         ThreadCall.CallFake => _process.Fakes.Note(subject!),
         ThreadCall.UseMemoryStore or ThreadCall.ExpectTransaction => _process.Calls.Memory.OnCall(call, subject),
         _ => _handlers?.OnCall(call, subject) == true,
@@ -68,7 +68,7 @@ internal sealed class JobExecution
 
     private JobReport ReportOf(SearchJob job, TestRunResult result) => (job, _targets) switch
     {
-        (TourJob, var stops) => new TourReport([.. stops.Select(static stop => stop.Screening?.Report())]),
+        (BatchJob, var items) => new BatchReport([.. items.Select(static item => item.Screening?.Report())]),
         (ScreenJob, [var held]) => held.Screening?.Report() ?? new ScreenReport { Gaps = held.Gaps.All },
         (ConfirmJob, [var held]) => new ConfirmReport(held.Result ?? held.UnfinishedTrialOf(result))
         {

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Guest.Calls;
 using SimGraph.Hosting.Testing.Guest.Hosts;
 using SimGraph.Hosting.Testing.Guest.Rows;
@@ -29,7 +28,7 @@ internal sealed class ObservedProcess
         Resources = new HeldResources(Calls);
         Errors = new RequestErrors(session.Process, Calls.Owner, Code);
         Requests = new RequestList(session);
-        Servers = new IdleServers(this, session.Run.Target?.Shortcuts ?? Shortcuts.None);
+        Servers = new IdleServers(this, session.Run.Shortcuts);
     }
 
     /// <summary>Receives each <c>DbConnection</c> before the application opens it.</summary>
@@ -82,7 +81,8 @@ internal sealed class ObservedProcess
     public bool OnOpening(object connection)
     {
         Opening?.Invoke(connection);
-        if (Session.Run.Target is not { IsDirect: false })
+        bool triesCopies = Session.Run.Target is { IsDirect: false } || (Session.Run.IsSearch && Requests.IsHolding);
+        if (!triesCopies)
         {
             return false;
         }

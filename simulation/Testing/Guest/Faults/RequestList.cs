@@ -26,6 +26,9 @@ internal sealed class RequestList
     /// <summary>Whether an HTTP request has arrived, and waits for its trials.</summary>
     public bool IsHolding { get; set; }
 
+    /// <summary>If it is set, the next HTTP request gets this job in place of a response.</summary>
+    public HeldRequest? NextToHold { get; set; }
+
     public bool HasServerError => _listed.Exists(static one => one.Request.Status >= RequestOutcome.Threw);
 
     public int NewOwner() => _nextOwner++;
@@ -38,6 +41,13 @@ internal sealed class RequestList
 
     public void List(int owner, ObservedRequest request) => _listed.Add((owner, request));
 
+    /// <summary>Forgets the latest HTTP request, so that its repetition gets its number.</summary>
+    public void RetractLatest()
+    {
+        _listed.RemoveAt(_listed.Count - 1);
+        _counts.Web--;
+    }
+
     public void AddRoute(Route route) => _routes.Add(route);
 
     public ObserveReport Report(CallWatch watch)
@@ -46,15 +56,18 @@ internal sealed class RequestList
         return new ObserveReport
         {
             Routes = [.. _routes.Distinct().OrderBy(static route => route.ToString(), StringComparer.Ordinal)],
-            Requests = [.. _listed.OrderBy(static one => one.Owner).Select(one => WithCalls(one.Request, one.Owner))],
-        };
-
-        // A request with a gap and without calls gets no trials.
-        ObservedRequest WithCalls(ObservedRequest request, int owner) => request switch
-        {
-            { Gaps: not [] } => request,
-            { IsDirect: true } when DirectRequests.MayBeLoop([.. calls[owner]]) => request with { Gaps = [RequestGaps.Loop] },
-            _ => request with { Calls = [.. calls[owner]], Gaps = [.. watch.GapsOf(owner)] },
+            Requests =
+            [
+                .. from one in _listed orderby one.Owner select WithCalls(one.Request, [.. calls[one.Owner]], watch.GapsOf(one.Owner)),
+            ],
         };
     }
+
+    /// <summary>Completes a listed request. One with a gap and without calls gets no trials.</summary>
+    public static ObservedRequest WithCalls(ObservedRequest request, ObservedCall[] calls, IEnumerable<CoverageGap> gaps) => request switch
+    {
+        { Gaps: not [] } => request,
+        { IsDirect: true } when DirectRequests.MayBeLoop(calls) => request with { Gaps = [RequestGaps.Loop] },
+        _ => request with { Calls = calls, Gaps = [.. gaps] },
+    };
 }

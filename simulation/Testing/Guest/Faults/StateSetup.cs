@@ -93,7 +93,7 @@ internal sealed class StateSetup(ObservedProcess process, HeldRequest held, Requ
     // One long pause is cheap, but a worker that keeps a session alive would miss its rounds. So a finding needs many short ones.
     private void LetPass(TimeSpan time)
     {
-        int steps = held.Confirmation?.Trial is { IsProbe: true } ? (int)Math.Clamp(time / ShortestStep, 1, StepsOfTime) : 1;
+        int steps = held.Confirmation?.Trial is { SeeksState: true } ? (int)Math.Clamp(time / ShortestStep, 1, StepsOfTime) : 1;
         process.Servers.During(() =>
         {
             for (int step = 1; step < steps; step++)

@@ -12,8 +12,8 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 /// <summary>Receives the HTTP requests of the tests from the adapter. It lists them, and holds each target during its trials.</summary>
 internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldRequest> targets)
 {
-    private readonly ClientTimeout? _timeout = process.Session.Run.Job is TourJob ? new(process) : null;
-    private (CancellationToken Host, TimeSpan Settling) _previousStop;
+    private readonly ClientTimeout? _timeout = process.Session.Run.Job is BatchJob ? new(process) : null;
+    private (CancellationToken Host, TimeSpan Settling) _previousItem;
 
     public void Watch(Assembly runner)
     {
@@ -58,10 +58,15 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
             return arrival.Continue(static (_, _, _) => { });
         }
 
+        if (process.Requests.NextToHold is { } searched)
+        {
+            return arrival.Message is null ? Task.CompletedTask : HoldAsync(() => ScreenForSearch(searched, arrival));
+        }
+
         ObservedRequest request = process.Requests.Begin(Route.None, isDirect: false);
         if (targets.FirstOrDefault(target => target.Is(request)) is { } held && arrival.Message is not null)
         {
-            return _timeout is null ? HoldAsync(() => Finish(held, arrival)) : VisitAsync(held, arrival);
+            return _timeout is null ? HoldAsync(() => Finish(held, arrival)) : HoldInBatchAsync(held, arrival);
         }
 
         return arrival.Continue((route, status, notes) =>
@@ -119,25 +124,37 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
     }
 
     // Screening leaves the rows as they were, so the original request can follow it.
-    private async Task VisitAsync(HeldRequest held, WebArrival arrival)
+    private async Task HoldInBatchAsync(HeldRequest held, WebArrival arrival)
     {
         _timeout!.Cancel();
-        await HoldAsync(() => Visit(held, arrival) ? static () => Task.CompletedTask : null).ConfigureAwait(false);
+        await HoldAsync(() => ScreenInBatch(held, arrival)).ConfigureAwait(false);
         await arrival.Continue(static (_, _, _) => { }).ConfigureAwait(false);
     }
 
-    /// <summary>Returns whether the tour continues.</summary>
-    private bool Visit(HeldRequest held, WebArrival arrival)
+    private Func<Task>? ScreenInBatch(HeldRequest held, WebArrival arrival)
+    {
+        ScreenOnSharedHost(held, arrival);
+        bool continues = !held.Screening!.IsDamaged && targets.Any(static target => target.Screening is null);
+        return continues ? static () => Task.CompletedTask : null;
+    }
+
+    // The search needs no response, and decides itself whether it continues.
+    private Func<Task> ScreenForSearch(HeldRequest held, WebArrival arrival)
+    {
+        ScreenOnSharedHost(held, arrival);
+        return static () => Task.CompletedTask;
+    }
+
+    private void ScreenOnSharedHost(HeldRequest held, WebArrival arrival)
     {
         // An idle host is watched only once.
-        held.Background.Settling = _previousStop.Host == arrival.HostStopping ? _previousStop.Settling : TimeSpan.Zero;
+        held.Background.Settling = _previousItem.Host == arrival.HostStopping ? _previousItem.Settling : TimeSpan.Zero;
         process.Fakes.Forget();
         process.Calls.ForgetGaps();
         process.Rows.RenewBudget();
         held.Execute(CopiesOf(held, arrival));
         held.Gaps.Freeze();
-        _previousStop = (arrival.HostStopping, held.Background.Settling);
-        return !held.Screening!.IsDamaged && targets.Any(static target => target.Screening is null);
+        _previousItem = (arrival.HostStopping, held.Background.Settling);
     }
 
     private RequestCopies CopiesOf(HeldRequest held, WebArrival arrival)

@@ -20,7 +20,7 @@ internal sealed class CommittedRows
     private readonly UsedDatabases _used;
     private readonly string _program;
     private RowBudget _budget;
-    private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables, _isPreparing;
+    private bool _lacksDatabase, _hasCompared, _hasRestored, _dropsCreatedTables, _isPreparing, _hasOuterMark;
     private Action[] _restoreSessions = [];
 
     public CommittedRows(HostedProcess process, CallWatch calls, Func<Machine, IReadOnlyDictionary<string, string>> variablesOf)
@@ -44,11 +44,22 @@ internal sealed class CommittedRows
     /// <summary>Remembers the current rows. A database that the process opens later is marked before its first statement.</summary>
     public void Mark()
     {
-        _restoreSessions = SaveSessions();
-        _sqlite.Writes.Restart(_sqlite);
-        _calls.OpeningDatabase = MarkNew;
-        _calls.Sending = call => _databases.ForEach(database => database.OnSending(call));
-        MarkNew();
+        BeginMark();
+        Watch();
+    }
+
+    /// <summary>Keeps the current mark aside while some work uses and closes a mark of its own.</summary>
+    public void WithInnerMark(Action work)
+    {
+        (IMarkedDatabase[] outer, Action[] sessions, Action resume) = ([.. _databases], _restoreSessions, _used.Suspend());
+        _databases.Clear();
+        _hasOuterMark = true;
+        work();
+        Close();
+        (_hasOuterMark, _dropsCreatedTables, _restoreSessions) = (false, false, sessions);
+        _databases.AddRange(outer);
+        resume();
+        Watch();
     }
 
     /// <summary>Sets up a database that is not yet marked. The calls are not observed, and their rows become part of the mark.</summary>
@@ -71,8 +82,7 @@ internal sealed class CommittedRows
     /// <summary>Makes the current rows the mark.</summary>
     public void MarkAgain()
     {
-        _restoreSessions = SaveSessions();
-        _sqlite.Writes.Restart(_sqlite);
+        BeginMark();
         foreach (IMarkedDatabase database in _databases.ToArray())
         {
             _databases.Remove(database);
@@ -157,6 +167,24 @@ internal sealed class CommittedRows
         _databases.ForEach(static database => database.Close());
         _databases.Clear();
         _used.Forget();
+    }
+
+    private void BeginMark()
+    {
+        _restoreSessions = SaveSessions();
+
+        // The outer mark still needs the earlier writes. They only make the inner one compare more rows.
+        if (!_hasOuterMark)
+        {
+            _sqlite.Writes.Restart(_sqlite);
+        }
+    }
+
+    private void Watch()
+    {
+        _calls.OpeningDatabase = MarkNew;
+        _calls.Sending = call => _databases.ForEach(database => database.OnSending(call));
+        MarkNew();
     }
 
     private void MarkNew()

@@ -15,7 +15,7 @@ internal sealed class LoopbackServer(HostedProcess process, Machine machine, int
     public IReadOnlyDictionary<string, string> Variables => variables;
 
     public bool IsAccepted(string table) =>
-        Compute(() => TestSession.Of(process).Run.Target?.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table)) == true);
+        Compute(() => TestSession.Of(process).Run.AcceptedTables.Any(accepted => TableNames.Matches(accepted, table)));
 
     public IServerLink Connect() => new LoopbackLink(process, machine, port);
 

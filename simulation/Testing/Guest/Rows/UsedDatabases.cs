@@ -60,6 +60,19 @@ internal sealed class UsedDatabases(
         _inMemory.Clear();
     }
 
+    /// <summary>Like <see cref="Forget"/>, until the returned action is called.</summary>
+    public Action Suspend()
+    {
+        var (onServers, inSqlite, inMemory) = (_onServers.ToArray(), _inSqlite.ToArray(), _inMemory.ToArray());
+        Forget();
+        return () =>
+        {
+            _onServers.AddRange(onServers);
+            _inSqlite.AddRange(inSqlite);
+            _inMemory.AddRange(inMemory);
+        };
+    }
+
     /// <summary>Returns the servers to which logged calls have written, although none of their databases has been found.</summary>
     public string[] UnmarkedServers() =>
     [

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;
@@ -42,6 +43,22 @@ public sealed class SuiteDeadlineTests : IDisposable
         Assert.All(report.Tests, static test => Assert.InRange(test.Runs, 100, 300));
         Assert.InRange(report.Elapsed.TotalSeconds, 50, 65);
         Assert.Equal((1, tests[1]), (suite.RunsOf(tests[1]), suite.Runs.Last().Tests[0]));
+    }
+
+    [Fact]
+    public void A_first_run_is_slow_only_in_comparison_with_the_others()
+    {
+        var timeouts = new RunTimeouts(new() { Time = 4 * Minute, StopsSlowRuns = true }, startUp: TimeSpan.Zero);
+        timeouts.TakeForFirstRun();
+        Func<TimeSpan?> limit = timeouts.TakeForFirstRun();
+        Assert.Equal(2 * Minute, limit());
+
+        timeouts.OnFirstRunEnded(Minute / 2);
+        Assert.Equal(1.5 * Minute, limit());
+
+        timeouts.OnFirstRunEnded(TimeSpan.FromSeconds(1));
+        timeouts.OnFirstRunEnded(TimeSpan.FromSeconds(1));
+        Assert.Equal(Minute / 3, limit());
     }
 
     [Fact]

@@ -14,8 +14,8 @@ using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
-// This class connects a TrialSearch with a campaign. It hands over the first runs of the tests, turns the runs that the search asks for
-// into series, and its causes into findings. Simultaneous copies need the race detector of the simulator, so they are added here.
+// This class connects a TrialSearch with a campaign. It hands over the requests of the tests, starts a series for each turn that
+// RunOrder gives, and turns the causes into findings. It decides no order itself.
 /// <summary>The searches of all distinct requests of an assembly.</summary>
 internal sealed class RequestSearches
 {
@@ -31,6 +31,7 @@ internal sealed class RequestSearches
     private readonly SimultaneousSeries _copies;
     private readonly RouteHistory _history;
     private readonly TrialSearch _search;
+    private readonly GeneratedTests? _generated;
     private readonly ILookup<string, TestMethod> _byName;
     private readonly string _path;
     private (int Runs, TimeSpan Elapsed) _ended;
@@ -41,6 +42,7 @@ internal sealed class RequestSearches
     {
         (_path, _tests, _options) = (path, tests, options);
         _byName = tests.ToLookup(static one => one.Test.Name, static one => one.Test);
+        _generated = options.Generation is { } generation ? new GeneratedTests(generation, options) : null;
         _copies = new SimultaneousSeries(options.Shortcuts, TestNamed);
         _history = options is { InjectsFaults: true, Memory: { } memory } ? memory.ReadRoutes(path) : new RouteHistory([]);
         var search = new TrialSearchOptions
@@ -49,7 +51,7 @@ internal sealed class RequestSearches
             IsWanted = IsWanted,
             Owns = options.Owns,
             UrgencyOf = _history.UrgencyOf,
-            InPackages = options.InPackages,
+            InPackages = options.Generation?.Found.InPackages ?? [],
             AcceptedTables = options.AcceptedTables,
             Shortcuts = options.Shortcuts,
         };
@@ -61,21 +63,36 @@ internal sealed class RequestSearches
     /// <summary>Whether no shard has a request to search.</summary>
     public bool IsEmpty => _search.Requests is [];
 
+    /// <summary>The generated files that have become tests so far.</summary>
+    public IEnumerable<SoloSeries> Generated => _generated?.Tests ?? [];
+
+    /// <summary>Whether further generated files may follow.</summary>
+    public bool IsGenerating => _generated is { IsFinished: false };
+
     private IEnumerable<TrialLog> Logs => _search.Logs;
 
     private RequestTargets Targets => _search.Targets;
 
     private bool IsTimed => _options is { OnlyTrials: false, Limit: not null };
 
-    // Simultaneous copies begin the third pass. They come first if they have failed the previous command.
-    private Pass PassBeforeCopies => _history.HasRaced ? Pass.None : IsTimed ? Pass.Second : Pass.Last;
-
-    public RunSeries? Next()
+    /// <summary>Returns the series that runs next; null if none can until a run has ended.</summary>
+    /// <param name="nextTest">Returns a test that waits for its first run, if there is one.</param>
+    /// <param name="leadOfTrials">See <see cref="RunOrder.Turns"/>.</param>
+    /// <param name="timeLeft">Limits the search for requests.</param>
+    public RunSeries? Next(Func<RunSeries?> nextTest, TimeSpan leadOfTrials, SearchLimit? timeLeft)
     {
-        // Only the end of a stage stops such a run. It is repeated even if it is slow, because other requests may wait for it.
-        RunSeries? stopped = _open.Find(static series => series.WaitingRuns > 0);
-        RunSeries? copies = _copies.HasMore && (_hasAllTests || _history.HasRaced) ? _copies : null;
-        return stopped ?? NextUpTo(PassBeforeCopies) ?? copies ?? NextUpTo(Pass.Last);
+        _generated?.TimeLeft = timeLeft;
+        return _search.Turns(leadOfTrials, _history.HasRaced).Select(turn => turn switch
+        {
+            Turn.FirstRun => nextTest(),
+            Turn.Generation => _generated is { HasMore: true } && !_hasAllTests ? _generated : null,
+            Turn.ServerError => _generated?.NextAlone(static file => file.ShowsServerError),
+            Turn.FirstPass => NextUpTo(Pass.First),
+            Turn.SecondPass => NextUpTo(Pass.Second),
+            Turn.LaterPasses => NextUpTo(Pass.Last),
+            Turn.SimultaneousCopies => _copies.HasMore ? _copies : null,
+            _ => _generated?.NextAlone(static _ => true),
+        }).FirstOrDefault(static series => series is not null);
     }
 
     /// <summary>
@@ -86,7 +103,8 @@ internal sealed class RequestSearches
     public void AdmitEarly(IEnumerable<SoloSeries> order)
     {
         bool hasDeadline = _options.LimitsFirstRuns;
-        if (!_options.InjectsFaults || (!hasDeadline && _tests.Length <= SmallSuite))
+        AdmitGenerated(takesAll: !IsGenerating);
+        if (!_options.InjectsFaults || (!hasDeadline && (_tests.Length <= SmallSuite || _generated is not null)))
         {
             return;
         }
@@ -108,6 +126,7 @@ internal sealed class RequestSearches
     public void AdmitAll(IEnumerable<SoloSeries> order)
     {
         AdmitEarly(order);
+        AdmitGenerated(takesAll: true);
         Admit([.. _tests.Where(HasRun).Except(_admitted)], isEarly: false);
         CompareCode();
         _hasAllTests = true;
@@ -200,7 +219,7 @@ internal sealed class RequestSearches
         SimultaneousRoutes = _copies.TriedRoutes,
         UsedAcceptedTables = [.. _options.AcceptedTables.Where(IsChanged)],
         Calls = Logs
-            .SelectMany(static log => log.Tried.Where(static one => !one.IsOfPartner && !one.IsProbe), static (log, trial) =>
+            .SelectMany(static log => log.Tried.Where(static one => !one.IsOfPartner && !one.SeeksState), static (log, trial) =>
                 (log.Route, trial.Call, trial.Occurrence))
             .Distinct().Count(),
         Trials = Logs.Sum(static log => log.Tried.Count),
@@ -209,7 +228,7 @@ internal sealed class RequestSearches
     };
 
     // Such a race is a finding of that test already.
-    private bool IsRaceOfTest(string subject) => _tests.SelectMany(static test => test.Races.Groups)
+    private bool IsRaceOfTest(string subject) => _tests.Concat(Generated).SelectMany(static test => test.Races.Groups)
         .Any(seen => seen.Race.Subject == subject && seen.Race.Kind == RaceKind.Access);
 
     private static bool HasRun(SoloSeries test) => test.Quiet is not null;
@@ -225,17 +244,21 @@ internal sealed class RequestSearches
         ChangedColumns = test.Quiet.Http?.ChangedColumns ?? [],
     };
 
-    private TestMethod TestNamed(string name) => _byName[name].First();
+    private TestMethod TestNamed(string name) =>
+        _byName[name].Concat(Generated.Select(static one => one.Test).Where(test => test.Name == name)).First();
 
-    private RequestSeries? NextUpTo(Pass pass)
+    private RunSeries? NextUpTo(Pass pass)
     {
-        if (_search.Next(pass) is not { } run)
+        // An open series has waited for a file, or the end of a stage has stopped it. Other requests may wait for it, so it comes first.
+        RunSeries? next = _open.Where(static one => one.WaitingRuns > 0).Select(static one => one.Startable).OfType<RunSeries>()
+            .FirstOrDefault();
+        while (next is null && _search.Next(pass) is { } run)
         {
-            return null;
+            _open.Add(new RequestSeries(run, TestNamed, _generated));
+            next = _open[^1].Startable;
         }
 
-        _open.Add(new RequestSeries(run, TestNamed));
-        return _open[^1];
+        return next;
     }
 
     private TestFinding FindingOf(RequestCause cause, string assembly)
@@ -267,7 +290,21 @@ internal sealed class RequestSearches
     private void Admit(SoloSeries[] tests, bool isEarly)
     {
         _admitted.UnionWith(tests);
-        _search.Add(Array.ConvertAll(tests, ObservedOf), areLast: !isEarly);
+        Admit(Array.ConvertAll(tests, ObservedOf), isEarly);
+    }
+
+    private void AdmitGenerated(bool takesAll)
+    {
+        if (_generated?.TakeNew(takesAll) is [_, ..] added)
+        {
+            Admit(added, isEarly: true);
+            CompareCode();
+        }
+    }
+
+    private void Admit(ObservedTest[] tests, bool isEarly)
+    {
+        _search.Add(tests, areLast: !isEarly);
         if (!isEarly || _options.LimitsFirstRuns)
         {
             _copies.Add(Targets.Successful.Where(target => IsSearched(target.Request.Route)));

@@ -5,11 +5,18 @@ using SimGraph.Hosting.Testing.Model;
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
 /// <summary>Passes one run of a <see cref="TrialSearch"/> to the campaign, and its result back.</summary>
-internal sealed class RequestSeries(SearchRun asked, Func<string, TestMethod> testNamed) : RunSeries(runsMax: 1)
+internal sealed class RequestSeries(SearchRun asked, Func<string, TestMethod> testNamed, GeneratedTests? generated) : RunSeries(runsMax: 1)
 {
     public SearchRun Asked => asked;
 
-    public TestRun Run => new([.. asked.Tests.Select(testNamed)], TestRun.QuietSeed) { Job = asked.Job };
+    public TestRun Run => new([.. asked.Tests.Select(testNamed)], TestRun.QuietSeed)
+    {
+        Job = generated?.WithOwnMessages(asked.Job) ?? asked.Job,
+    };
+
+    /// <summary>Itself, or a file that must run before it; null while such a file is running.</summary>
+    public RunSeries? Startable =>
+        generated?.AwaitedBy(asked.Job) is [_, ..] awaited ? Array.Find(awaited, static test => !test.HasBegun) : this;
 
     /// <summary>Null unless the run has shown a defect.</summary>
     public TestRunResult? Failure { get; private set; }

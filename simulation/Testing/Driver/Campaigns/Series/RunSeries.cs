@@ -40,6 +40,8 @@ internal abstract class RunSeries(long runsMax)
     /// <summary>The time of its fastest run. Until one completes, the longest time after which one was stopped.</summary>
     public TimeSpan Cost { get; private set; }
 
+    public bool HasBegun => _started > 0;
+
     public bool HasMore => _started < RunsMax && !IsDecided && !IsSlow;
 
     /// <summary>Whether a result is missing, which may lead to more runs.</summary>

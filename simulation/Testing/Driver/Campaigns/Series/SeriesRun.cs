@@ -17,14 +17,14 @@ internal sealed class SeriesRun(RunSeries series, SeriesShare? share, TimeProvid
 
     public SeriesShare? Share => share;
 
-    public bool IsTrial => series is RequestSeries or SimultaneousSeries;
+    public bool IsTrial => series is RequestSeries or SimultaneousSeries or GeneratedTests;
 
     public long Number => _run.Number;
 
     public TestRun Tests => _run.Tests;
 
-    /// <summary>The <see cref="WarmAge"/> at which it is set aside; null for none.</summary>
-    public TimeSpan? TimeLimit { get; set; }
+    /// <summary>Returns the <see cref="WarmAge"/> at which it is set aside; null for none.</summary>
+    public Func<TimeSpan?> TimeLimit { get; set; } = static () => null;
 
     public TimeSpan Age => clock.GetElapsedTime(_start);
 
@@ -34,12 +34,23 @@ internal sealed class SeriesRun(RunSeries series, SeriesShare? share, TimeProvid
     /// <summary>The time of the first execution. A series is not charged for a repetition.</summary>
     public TimeSpan? Elapsed { get; private set; }
 
+    /// <summary>Its time so far, which is negative unless it is a trial.</summary>
+    public TimeSpan LeadOfTrials => (Elapsed ?? Age) * (IsTrial ? 1 : -1);
+
     /// <summary>Whether it has ended without a result.</summary>
     public bool HasStopped => _hasStopped;
 
     public bool IsStopRequested => _stop.IsCancellationRequested;
 
     public void Stop() => _stop.Cancel();
+
+    /// <summary>Whether its result is a failure of its test or its request.</summary>
+    public bool ShowsFailure(TestRunResult result) => series switch
+    {
+        RequestSeries => result.Verdict == TestVerdict.Request,
+        GeneratedTests => false,
+        _ => result is { IsFailure: true, Verdict: not TestVerdict.ServerError },
+    };
 
     public ScenarioOutcome Execute(IPlannedScenario scenario, ScenarioRequest request, object plan)
     {

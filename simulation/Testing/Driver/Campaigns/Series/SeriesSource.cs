@@ -27,7 +27,6 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private readonly RunTimeouts _timeouts = new(options, startUp);
     private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunTimeouts.LeastOf(options), options.InjectsFaults);
     private readonly ILookup<TestMethod, SoloSeries> _solos = tests.ToLookup(static test => test.Test);
-    private readonly FirstRunTurns _turns = new();
     private readonly SeriesShare _seeds = new(SoloShare, []);
     private readonly SeriesShare _margins = new(MarginShare, []);
     private readonly List<(RunSeries Origin, RunSeries Variant)> _variants = [];
@@ -38,6 +37,9 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private SeriesShare[] _shares = [];
     private long _started;
     private long _runs;
+
+    // How much more time the trials have had than the first runs; null until a test has passed.
+    private TimeSpan? _leadOfTrials;
     private (string Test, string Message)? _obstacle;
 
     private enum Stage
@@ -57,8 +59,11 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     /// <summary>Is called after each run that has confirmed a failure of a request.</summary>
     public Action<RequestSearches>? Confirmed { get; init; }
 
+    /// <summary>The listed tests, and the generated ones so far.</summary>
+    public SoloSeries[] Tests => [.. tests, .. Searches.Generated];
+
     /// <summary>The tests to explore and report. The others, which belong to other shards, only show their requests.</summary>
-    public SoloSeries[] OwnTests { get; } = Array.FindAll(tests, test => options.Selects(test.Test));
+    public SoloSeries[] OwnTests => Array.FindAll(Tests, test => options.Selects(test.Test));
 
     /// <summary>A process that Ctrl-C has ended is not a failure of its test, so no run counts after this is cancelled.</summary>
     public CancellationToken Cancellation { get; init; }
@@ -83,14 +88,15 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     /// <summary>The latest passing run that the campaign has repeated with another result; null if there is none.</summary>
     public TestRun? Unrepeated { get; private set; }
 
-    public SuiteProgress Progress => new(tests.Length, _runs, _failing.Count, IsExplaining: false)
+    public SuiteProgress Progress => new(tests.Length + Searches.Generated.Count(), _runs, _failing.Count, IsExplaining: false)
     {
-        Reached = _stage == Stage.Quiet ? tests.Count(static test => test.Quiet is not null) : null,
-        Search = _stage == Stage.TryingRoutes ? Searches.Progress().Within(_time.TimeLeft) : null,
+        Reached = _stage == Stage.Quiet && !Searches.IsGenerating ? Tests.Count(static test => test.Quiet is not null) : null,
+        Search = _stage == Stage.TryingRoutes || (_stage == Stage.Quiet && Searches.IsGenerating)
+            ? Searches.Progress().Within(_time.TimeLeft) : null,
         Obstacle = _obstacle,
         Slow =
         [
-            .. _running.Where(static run => run is { Tests.Tests: [_], Tests.Target: null })
+            .. _running.Where(static run => run is { Tests.Tests: [_], IsTrial: false })
                 .Where(run => run.WarmAge >= RunTimeouts.Slow + startUp)
                 .Select(static run => run.Tests.Tests[0].Name).Distinct(),
         ],
@@ -100,7 +106,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     public void Watch()
     {
         bool isOverdue = options.StopsSlowRuns && _time.CheckOverdue();
-        _running.FindAll(run => isOverdue || run.WarmAge >= run.TimeLimit).ForEach(static run => run.Stop());
+        _running.FindAll(run => isOverdue || run.WarmAge >= run.TimeLimit()).ForEach(static run => run.Stop());
         Progressed?.Invoke(Progress);
     }
 
@@ -111,7 +117,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     {
         // The campaign does not pass a run without a result to Observe.
         _running.FindAll(static run => run.HasStopped).ForEach(Withdraw);
-        if (_stage == Stage.Quiet && _first.IsEmpty && _running.TrueForAll(static run => run.IsTrial))
+        bool haveAllTestsRun = _first.IsEmpty && !Searches.IsGenerating && _running.TrueForAll(static run => run.IsTrial);
+        if (_stage == Stage.Quiet && haveAllTestsRun)
         {
             BeginStage(Stage.TryingRoutes);
         }
@@ -156,6 +163,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         tried.Series.Complete(tried.Number, tried.Tests, result, tried.Elapsed!.Value);
         if (tried is { Series: SoloSeries test, Number: 0 })
         {
+            _timeouts.OnFirstRunEnded(tried.Elapsed!.Value);
             Admit(test);
         }
 
@@ -168,9 +176,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         {
             Separate(shared);
         }
-        else if (tried.Series is RequestSeries
-            ? result.Verdict == TestVerdict.Request
-            : result is { IsFailure: true, Verdict: not TestVerdict.ServerError })
+        else if (tried.ShowsFailure(result))
         {
             _failing.Add(result.Test);
             if (!tried.IsTrial && result.Verdict != TestVerdict.Leak && _reported.Add((result.Test, result.Signature)))
@@ -205,7 +211,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             count();
         }
 
-        _turns.Count(run);
+        _leadOfTrials = (_leadOfTrials + run.LeadOfTrials) ?? (run.Series is SoloSeries { Quiet.HasPassed: true } ? TimeSpan.Zero : null);
     }
 
     private void Withdraw(SeriesRun run)
@@ -217,8 +223,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private void CountStopped(SeriesRun run)
     {
         run.Series.Withdraw(run.Number, run.Age);
-        run.Series.IsSlow |= run.WarmAge >= (run.TimeLimit ?? RunTimeouts.Slow);
-        if (_stage == Stage.Quiet && run.Series is SoloSeries test)
+        run.Series.IsSlow |= run.WarmAge >= (run.TimeLimit() ?? RunTimeouts.Slow);
+        if (_stage == Stage.Quiet && run.Series is SoloSeries test && _solos.Contains(test.Test))
         {
             _first.SetAside(test);
         }
@@ -275,12 +281,19 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private SeriesCase? NextOfStage() => _stage switch
     {
         _ when _time.IsOver => null,
-        Stage.Quiet => Start(_turns.Next(_first, Searches, _running)),
-        Stage.TryingRoutes => Start(Searches.Next()),
+        Stage.Quiet => Start(NextAmongFirstRuns()),
+        Stage.TryingRoutes => Start(Searches.Next(nextTest: static () => null, TimeSpan.Zero, timeLeft: null)),
         Stage.Exploring when IsRetryDue() && _first.NextAside() is { } slow => Start(slow),
         Stage.Exploring => NextOfShares() ?? Start(_first.Next() ?? _first.NextAside()),
         _ => NextOfShares(),
     };
+
+    private RunSeries? NextAmongFirstRuns()
+    {
+        Searches.AdmitEarly(_first.OrderBefore(_running));
+        TimeSpan lead = _running.Aggregate(_leadOfTrials ?? TimeSpan.Zero, static (sum, run) => sum + run.LeadOfTrials);
+        return Searches.Next(() => _first.NextShared() ?? (RunSeries?)_first.Next(), lead, _time.Left);
+    }
 
     // Near the end, one worker gives the tests that were set aside a second chance.
     private bool IsRetryDue() => _running.TrueForAll(static run => run.Share is not null) && _time.HasAtMost(RetryPart);
@@ -367,21 +380,15 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         return new SeriesCase(++_started, run) { Plan = TestPlan.CaseOf(assembly.Plan, run.Tests).Plan };
     }
 
-    private TimeSpan? TimeLimitOf(SeriesRun run)
+    private Func<TimeSpan?> TimeLimitOf(SeriesRun run)
     {
         if (run.Share is null)
         {
-            return _stage == Stage.Quiet && run.Series is SoloSeries && tests.Length > 1 && !options.OnlyTrials
-                ? _timeouts.TakeForFirstRun() : null;
+            bool isFirstRun = _stage == Stage.Quiet && run.Series is SoloSeries test && _solos.Contains(test.Test);
+            return isFirstRun && tests.Length > 1 && !options.OnlyTrials ? _timeouts.TakeForFirstRun() : run.TimeLimit;
         }
 
-        return _timeouts.ForFurtherRun(new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks)));
-    }
-
-    // All tests have the same seeds, so the campaign samples the runs that it repeats by their position instead.
-    private sealed record SeriesCase(long Position, SeriesRun Tried) : RunCase((ulong)Position)
-    {
-        public override ScenarioOutcome Run(IScenario scenario, ScenarioRequest request) =>
-            Tried.Execute((IPlannedScenario)scenario, request, Plan!);
+        var expected = new TimeSpan(run.Tests.Tests.SelectMany(test => _solos[test]).Sum(static solo => solo.Cost.Ticks));
+        return () => _timeouts.ForFurtherRun(expected);
     }
 }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
@@ -19,6 +20,9 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
     /// <summary>Null unless a time limits the stage.</summary>
     public TimeSpan? TimeLeft => _end.Time - Elapsed;
 
+    /// <summary>Null unless a time or a CPU time limits the stage.</summary>
+    public SearchLimit? Left => _end is (null, null) ? null : new(TimeLeft, _end.Cpu - _cpu?.Elapsed);
+
     private TimeSpan Elapsed => clock.GetElapsedTime(_start);
 
     /// <summary>Whether the runs in progress have had their grace, which begins when this method first sees the end.</summary>
@@ -35,8 +39,8 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
     /// <summary>Begins a stage that gets a part of the time for further runs.</summary>
     public void Begin(double part)
     {
-        TimeSpan? cpu = options.InjectsFaults ? options.CpuTime - _cpu?.Elapsed : Left(options.CpuTime, _cpu?.Elapsed);
-        _budget ??= (options.Deadline?.Exploration(Elapsed) ?? Left(options.Time, Elapsed), cpu);
+        TimeSpan? cpu = options.InjectsFaults ? options.CpuTime - _cpu?.Elapsed : RestOf(options.CpuTime, _cpu?.Elapsed);
+        _budget ??= (options.Deadline?.Exploration(Elapsed) ?? RestOf(options.Time, Elapsed), cpu);
         (_end, _overAt) = ((Elapsed + (_budget.Value.Time * part), _cpu?.Elapsed + (_budget.Value.Cpu * part)), null);
     }
 
@@ -44,5 +48,5 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
     public void KeepRest() => _budget = (_end.Time - Elapsed, _end.Cpu - _cpu?.Elapsed);
 
     // The later stages get at least half of a limit.
-    private static TimeSpan? Left(TimeSpan? limit, TimeSpan? used) => used > limit / 2 ? limit / 2 : limit - used;
+    private static TimeSpan? RestOf(TimeSpan? limit, TimeSpan? used) => used > limit / 2 ? limit / 2 : limit - used;
 }

@@ -10,7 +10,7 @@ using static SimGraph.Tests.Hosting.Suites.ScriptedRoutes;
 
 namespace SimGraph.Tests.Hosting.Suites;
 
-public sealed class RouteScheduleTests
+public sealed class RunOrderTests
 {
     private static readonly SuiteOptions Search = new() { InjectsFaults = true, Seeds = 0 };
 

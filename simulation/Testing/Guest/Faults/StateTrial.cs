@@ -13,7 +13,7 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Hosting.Testing.Guest.Faults;
 
 /// <summary>Reaches the state of one trial, and sends the request there without a fault. It blocks the calling thread.</summary>
-internal sealed class StateProbe(ObservedProcess process, HeldRequest held, RequestCopies copies, RequestTrial trial)
+internal sealed class StateTrial(ObservedProcess process, HeldRequest held, RequestCopies copies, RequestTrial trial)
 {
     private static readonly TimeSpan BeyondHour = TimeSpan.FromMinutes(61);
 

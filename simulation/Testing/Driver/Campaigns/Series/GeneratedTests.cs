@@ -1,0 +1,87 @@
+using SimGraph.Hosting.Requests.Generation;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Hosting.Testing.Model;
+
+namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+
+// The search has observed each file, so no trial waits for a first run. But the keys and tokens of its shared host are not valid in any
+// other run. So a file runs alone before one of its requests serves as a partner.
+/// <summary>Continues the search for requests within a campaign, and keeps the files that it finds as tests.</summary>
+internal sealed class GeneratedTests : RunSeries
+{
+    private readonly GenerationProgress _progress;
+    private readonly SuiteOptions _options;
+    private readonly List<(SoloSeries Test, GeneratedFile File)> _files = [];
+
+    public GeneratedTests(GenerationProgress progress, SuiteOptions options)
+        : base(runsMax: progress.IsFinished ? 0 : 1) => (_progress, _options) = (progress, options);
+
+    /// <summary>Limits the next run of the search; null for no limit.</summary>
+    public SearchLimit? TimeLeft { get; set; }
+
+    public bool IsFinished => _progress.IsFinished;
+
+    public IEnumerable<SoloSeries> Tests => _files.Select(static one => one.Test);
+
+    protected override double Weight => 1;
+
+    /// <summary>Returns the files that have had their first pass since the previous call, and makes tests of them.</summary>
+    /// <param name="takesAll">Whether the search has ended, so that the other files wait no longer.</param>
+    public ObservedTest[] TakeNew(bool takesAll)
+    {
+        List<ObservedTest> added = [];
+        foreach (GeneratedFile file in _progress.Tests.ExceptBy(Tests.Select(static one => one.Test.Name), static one => one.TestName))
+        {
+            var method = new TestMethod(GeneratedFile.TestClass, file.Name);
+            ObservedTest? observed = _progress.Found.Observed.FirstOrDefault(one => one.Name == method.Name);
+            if (!_options.MatchesFilters(method) || !(takesAll || observed?.FirstPasses is [_, ..]))
+            {
+                continue;
+            }
+
+            _files.Add((new SoloSeries(method, _options, new TestMemory()), file));
+            if (observed is not null)
+            {
+                TestRunResult search = _progress.FirstResult!;
+                var passed = new TestRunResult { Usage = TestUsage.Threads, CallsDatabase = search.CallsDatabase };
+                _files[^1].Test.PassAfter([], passed with { Substitution = search.Substitution });
+                added.Add(observed);
+            }
+        }
+
+        return [.. added];
+    }
+
+    /// <summary>Returns a file of this shard that has not run alone yet; null if there is none.</summary>
+    public SoloSeries? NextAlone(Func<GeneratedFile, bool> matches) =>
+        (from one in _files
+         where !one.Test.HasBegun && matches(one.File) && _options.IsSelected(one.File.Route) && _options.Selects(one.Test.Test)
+         select one.Test).FirstOrDefault();
+
+    /// <summary>Returns the files that must run alone before a job can.</summary>
+    public SoloSeries[] AwaitedBy(RequestJob job) => [.. job.Plan.Partners.Select(SenderOf).OfType<SoloSeries>().Where(IsPending)];
+
+    /// <summary>Gives the partners of a job the content that they have had when their files ran alone.</summary>
+    public RequestJob WithOwnMessages(RequestJob job)
+    {
+        return job with { Plan = job.Plan with { Partners = [.. job.Plan.Partners.Select(AsSentAlone)] } };
+
+        RequestMessage AsSentAlone(RequestMessage partner) => SenderOf(partner) is { } sender
+            ? RecordedPartners.AsSentIn(sender.Quiet?.Report as ObserveReport, partner.WithoutContent())
+            : partner;
+    }
+
+    protected override TestRun RunAt(long number) => _progress.NextRun(TimeLeft);
+
+    protected override void Count(TestRun run, TestRunResult result)
+    {
+        _progress.Add(result);
+        RunsMax += _progress.IsFinished ? 0 : 1;
+    }
+
+    private static bool IsPending(SoloSeries test) => test.Runs == 0;
+
+    private SoloSeries? SenderOf(RequestMessage partner) => Tests.FirstOrDefault(one => one.Test.Name == partner.Origin?.Tests[^1]);
+}

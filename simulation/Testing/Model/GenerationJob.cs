@@ -1,0 +1,40 @@
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Trials;
+
+namespace SimGraph.Hosting.Testing.Model;
+
+/// <summary>What one run of the search for requests does.</summary>
+internal sealed record GenerationJob
+{
+    /// <summary>The routes and files that it leaves out, because one of their requests has ended an earlier run.</summary>
+    public IReadOnlyList<string> Omitted { get; init; } = [];
+
+    /// <summary>The names of the tests whose first pass an earlier run has begun.</summary>
+    public IReadOnlyList<string> Screened { get; init; } = [];
+
+    /// <summary>The number of attempts from which a suspected error pauses it.</summary>
+    public int PauseAfter { get; init; }
+
+    /// <summary>Whether any route gets its first pass.</summary>
+    public bool Screens { get; init; } = true;
+
+    /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, only the routes that match get their first pass.</summary>
+    public IReadOnlyList<string> Routes { get; init; } = [];
+
+    /// <summary>The routes that other tests have tried already.</summary>
+    public IReadOnlyList<Route> Covered { get; init; } = [];
+
+    /// <summary>Ends it early; null if it has no limit.</summary>
+    public SearchLimit? Limit { get; init; }
+
+    /// <summary>See <see cref="RequestPlan.AcceptedTables"/>.</summary>
+    public IReadOnlyList<string> AcceptedTables { get; init; } = [];
+
+    public Shortcuts Shortcuts { get; init; }
+
+    public bool GetsFirstPass(Route route) =>
+        Screens && !Covered.Contains(route) && (Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route)));
+
+    /// <summary>Removes what does not change the files of a complete run. A missing first pass only takes longer afterwards.</summary>
+    public GenerationJob WithoutSelection() => this with { Routes = [], Covered = [], Limit = null };
+}

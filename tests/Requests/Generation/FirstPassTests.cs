@@ -1,0 +1,95 @@
+using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.Generation;
+using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Hosting.Requests.Search;
+using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Hosting.Requests.Search.Screenings;
+using SimGraph.Tests.Requests.HttpFiles;
+using SimGraph.Tests.Requests.Search;
+using Xunit;
+
+namespace SimGraph.Tests.Requests.Generation;
+
+/// <summary>Searches an application whose names say nothing. Only its calls tell the account, the sale and the query apart.</summary>
+public sealed class FirstPassTests
+{
+    private readonly List<string> _events = [];
+
+    [Fact]
+    public void A_writer_is_tried_when_it_is_reached_and_accounts_and_queries_at_the_end()
+    {
+        GeneratedRequests found = Search(faulty: []);
+
+        Assert.Equal(
+            ["send /a", "send /bb", "send /ccc", "try /ccc", "send /dddd", "try /dddd", "send /e", "try /a", "try /bb", "try /e"],
+            _events.Distinct());
+        Assert.False(found.IsPaused);
+        Assert.All(found.Observed, static file => Assert.NotEmpty(Assert.Single(file.FirstPasses).Report.Trials));
+    }
+
+    [Fact]
+    public void A_suspected_error_pauses_the_search_and_the_next_run_skips_that_pass()
+    {
+        GeneratedRequests paused = Search(faulty: ["POST /ccc"]);
+        Assert.Equal((true, "try /ccc"), (paused.IsPaused, _events[^1]));
+
+        _events.Clear();
+        GeneratedRequests whole = Search(faulty: ["POST /ccc"], paused.Screened);
+
+        Assert.Equal((false, 5), (whole.IsPaused, whole.Reached.Count));
+        Assert.DoesNotContain("try /ccc", _events);
+    }
+
+    /// <summary>Returns a search in which no request gets a first pass.</summary>
+    internal static RouteSearch WithoutTrials(IEnumerable<RouteShape> shapes, SequenceRunner runner) =>
+        new(shapes, [], runner, new FirstPasses(runner, new() { IsWanted = static _ => false }, static (_, _) => null));
+
+    private GeneratedRequests Search(string[] faulty, params IEnumerable<string> screened)
+    {
+        RouteInput password = new() { Name = "password", Place = InputPlace.Form, Kind = InputKind.Text };
+        RouteShape[] shapes =
+        [
+            new("POST", "/a", "/a") { Inputs = [password] }, new("POST", "/bb", "/bb"), new("POST", "/ccc", "/ccc"),
+            new("POST", "/dddd", "/dddd"), new("GET", "/e", "/e"),
+        ];
+        var runner = new SequenceRunner(new ScriptedApplication(Handle), environment: null);
+        var search = new RouteSearch(shapes, [], runner, new FirstPasses(runner, new(), Screen) { Screened = [.. screened] });
+        search.Run([]);
+        return search.Result();
+
+        Screening Screen(HttpMessage request, ScreenJob job)
+        {
+            _events.Add($"try {request.Path}");
+            var screening = new Screening(job, new FakeApplication(job.Plan, faulty));
+            screening.Execute();
+            return screening;
+        }
+    }
+
+    private Exchange Handle(HttpMessage request)
+    {
+        _events.Add($"send {request.Path}");
+        string[] statements = request.Path switch
+        {
+            "/a" => ["SELECT id FROM t1", "INSERT INTO t1 (id) VALUES (?)"],
+            "/bb" => ["SELECT id FROM t1", "UPDATE t1 SET id = ?"],
+            "/ccc" => ["SELECT id FROM t1", "SELECT id FROM t2", "UPDATE t2 SET id = ?"],
+            "/dddd" => ["INSERT INTO t3 (id) VALUES (?)"],
+            _ => ["SELECT id FROM t2"],
+        };
+        ObservedCall[] calls = Array.ConvertAll(statements, static sql =>
+            new ObservedCall(sql, sql) { Writes = sql[0] != 'S', Stack = [new("Handle", "Shop.cs", 1)] });
+        var route = Route.OfHttp(request.Method, request.Path);
+        return ScriptedApplication.Answer(request, 200, string.Empty) with
+        {
+            Route = route,
+            Calls = calls,
+            Rows = request.Method == "POST" ? [new RowChange("t", "1")] : [],
+            Observed = new ObservedRequest(0, route) { Status = 200, Calls = calls, Message = new(request.Method, "http://a/", [], "") },
+        };
+    }
+}
