@@ -42,6 +42,11 @@ internal sealed class SeriesTrace(Action<TraceRecord> listener, IReadOnlyList<Di
         }
 
         _isCut = true;
+        if ((point.Expectation as IPendingWrites)?.Unacknowledged().ToArray() is [_, ..] pending)
+        {
+            Add(machine, TraceKind.Client, first: 0, $"begun, but not acknowledged: {string.Join(" | ", pending)}");
+        }
+
         Add(machine, crash.Survivor.LosesPower ? TraceKind.PowerLoss : TraceKind.Crash, first: 1, text: null);
         foreach (string loss in crash.Survivor.LosesPower ? crash.Losses() : [])
         {

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using SimGraph.Properties.Storage.Graph.Model;
+using SimGraph.Properties.Tracing;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Storage.Graph;
@@ -10,8 +11,11 @@ namespace SimGraph.Properties.Storage.Graph;
 /// <param name="Commands">The commands that were logged after it, in order.</param>
 /// <param name="Certain">How many of them were acknowledged.</param>
 internal sealed record GraphExpectation(GraphValue Start, ulong Index, ImmutableList<GraphCommand> Commands, int Certain)
+    : IPendingWrites
 {
     public static GraphExpectation Nothing(CommandLimits limits) => new(GraphValue.Empty with { Limits = limits }, 0, [], 0);
+
+    public IEnumerable<string> Unacknowledged() => Commands.Skip(Certain).Select(GraphText.Of);
 
     /// <summary>The graph that a store at this log index must hold.</summary>
     /// <exception cref="StorageViolationException">A correct store cannot be at this index.</exception>

@@ -87,6 +87,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
     public async Task CheckAsync(IPlatform platform, object expectation, CancellationToken stop)
     {
         var expected = (GraphExpectation)expectation;
+        var trace = WorkloadTrace.Of(platform);
         GraphState model;
         ulong applied;
         UInt128 digest;
@@ -99,10 +100,11 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
             {
                 GraphCommand command = Make([i * 5, 1, 3, i + 11, 2, 7, 1], model);
                 await graph.LogAsync(command);
+                trace?.Acknowledged(GraphText.Of(command));
                 await ApplyAsync(graph, model, command, stop);
             }
 
-            await ApplyDenseAsync(graph, model, platform.Random.Get("graph.dense"), stop);
+            await ApplyDenseAsync(graph, model, platform.Random.Get("graph.dense"), trace, stop);
             applied = graph.Applied;
             digest = graph.Store.Digest;
             await graph.StopAsync();
@@ -132,13 +134,15 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
     }
 
     /// <summary>A plan has few commands, because each one adds many crash points. This covers sequences that need many commands.</summary>
-    private static async Task ApplyDenseAsync(LoggedGraph graph, GraphState model, Random random, CancellationToken stop)
+    private static async Task ApplyDenseAsync(
+        LoggedGraph graph, GraphState model, Random random, WorkloadTrace? trace, CancellationToken stop)
     {
         int commands = random.Next(DenseInterval) == 0 ? DenseCommands : 0;
         for (int i = 1; i <= commands; i++)
         {
             GraphCommand command = MakerOf([.. Enumerable.Range(0, ChoicesOfDense).Select(_ => random.Next())], model).MakeDense();
             await graph.LogAsync(command);
+            trace?.Acknowledged(GraphText.Of(command));
             await ApplyAsync(graph, model, command, stop);
         }
     }

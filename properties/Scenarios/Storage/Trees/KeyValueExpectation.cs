@@ -10,9 +10,12 @@ namespace SimGraph.Properties.Storage.Trees;
 /// <param name="Past">Earlier certain contents, newest last, for recognising damage that loses the tail.</param>
 /// <param name="Next">Number of the next write.</param>
 internal sealed record KeyValueExpectation(
-    TreeContent Certain, ImmutableList<PendingBatch> Pending, ImmutableList<TreeContent> Past, ulong Next)
+    TreeContent Certain, ImmutableList<PendingBatch> Pending, ImmutableList<TreeContent> Past, ulong Next) : IPendingWrites
 {
     public static KeyValueExpectation Nothing { get; } = new(TreeContent.Empty, [], [], 1);
+
+    public IEnumerable<string> Unacknowledged() =>
+        Pending.Where(static write => !write.IsAcknowledged).Select(static write => write.Describe());
 
     public KeyValueExpectation Begin(IReadOnlyList<PlannedChange> changes) =>
         this with { Pending = Pending.Add(new PendingBatch(Next, changes, false)), Next = Next + 1 };

@@ -245,7 +245,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         {
             await WriteAsync(store, write, stop);
             _expectation = _expectation.Acknowledge(write.Number);
-            _trace?.Acknowledged($"write {write.Number}, {string.Join(' ', write.Changes.Take(8))}");
+            _trace?.Acknowledged(write.Describe());
         }
         catch (LsmStalledException exception) when (clock.Elapsed() - start < plan.Options.Tree.StallLimit)
         {

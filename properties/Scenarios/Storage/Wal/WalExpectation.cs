@@ -9,12 +9,15 @@ namespace SimGraph.Properties.Storage.Wal;
 /// The unacknowledged batches appended after it, in order. Any prefix may be present, and its last batch may be partial.
 /// </param>
 /// <param name="Past">Earlier certain contents, newest last, for recognising damage that loses the tail.</param>
-internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> Pending, ImmutableList<WalModel> Past)
+internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> Pending, ImmutableList<WalModel> Past) : IPendingWrites
 {
     public static WalExpectation Nothing { get; } = new(WalModel.Empty, [], [WalModel.Empty]);
 
     /// <summary>If only a full disk has ended the log, the cut that it had before. No tail may be cut then.</summary>
     public TailCut? CutBeforeFullDisk { get; init; }
+
+    public IEnumerable<string> Unacknowledged() =>
+        Pending.Select(static batch => batch.Entries is [.., var last] ? $"a batch up to entry {last.Index}" : "a batch without entries");
 
     /// <summary>Records that the first pending batches were acknowledged.</summary>
     public WalExpectation Acknowledged(int count)
