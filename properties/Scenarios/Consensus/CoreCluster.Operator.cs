@@ -107,7 +107,7 @@ internal sealed partial class CoreCluster
         _lastIndexAtLoss = Nodes.Max(static node => node.Core?.Last.Index ?? node.DurableLastIndex);
         _trace?.Fault(step);
         Network.HoldCopies(former.Id);
-        Nodes[slot] = new CoreNode(former.Id) { Predecessor = former, Clock = former.Clock };
+        Nodes[slot] = new CoreNode(former.Id) { Predecessor = former, Clock = former.Clock, ClockRate = former.ClockRate };
         UseNewFolder(slot);
         return Start(slot);
     }

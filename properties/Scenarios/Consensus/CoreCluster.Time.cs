@@ -10,7 +10,6 @@ internal sealed partial class CoreCluster
 {
     public const int MomentsPerTick = 5;
 
-    private readonly double[] _rates;
     private readonly int[] _ticks;
     private NodeSet _due;
 
@@ -41,7 +40,7 @@ internal sealed partial class CoreCluster
             if (HasLeases)
             {
                 double before = Nodes[i].Clock;
-                Nodes[i].Clock += _rates[i] / MomentsPerTick;
+                Nodes[i].Clock += Nodes[i].ClockRate / MomentsPerTick;
                 _due |= Math.Floor(Nodes[i].Clock) > Math.Floor(before) ? NodeSet.Of(i) : default;
             }
 

@@ -36,7 +36,7 @@ internal sealed partial class CoreCluster
         Checker = new ProtocolChecker(Nodes, trace);
         Network = new CoreNetwork(Nodes, Checker, trace) { CutLinksBlock = _seed % 2 == 1 };
         _sendPromises = node => Network.Send(node, promises: true);
-        (_options, _jitters, _rates, _ticks) = (new ConsensusOptions[size], new ElectionJitter[size], new double[size], new int[size]);
+        (_options, _jitters, _ticks) = (new ConsensusOptions[size], new ElectionJitter[size], new int[size]);
 
         // The draws for a node do not depend on the size of the cluster, which shrinking reduces.
         var random = new SeededRandom(_seed);
@@ -46,7 +46,8 @@ internal sealed partial class CoreCluster
         for (int i = 0; i < size; i++)
         {
             members[i] = new Member(Nodes[i].Id, $"n{Nodes[i].Id}", (byte)random.Next(priorities));
-            _rates[i] = 1 + ((clocks?.Spread ?? 0) * Math.Clamp((3 * random.NextDouble()) - 1, 0, 1));
+            double drift = Math.Clamp((3 * random.NextDouble()) - 1, 0, 1);
+            Nodes[i].ClockRate = clocks is null ? 0 : 1 + (clocks.Spread * drift);
         }
 
         var initial = new Membership(members.Take(founders), []);

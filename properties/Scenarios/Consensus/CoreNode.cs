@@ -53,6 +53,9 @@ internal sealed class CoreNode(NodeId id)
     /// <summary>The node's clock, in ticks.</summary>
     public double Clock { get; set; }
 
+    /// <summary>The ticks of that clock in one tick of true time; 0 without leases, where nodes tick at any time.</summary>
+    public double ClockRate { get; set; }
+
     /// <summary>The highest commit index checked since the node last started.</summary>
     public ulong SeenCommit { get; set; }
 
@@ -318,7 +321,8 @@ internal sealed class CoreNode(NodeId id)
         return Core is not { } core ? $"down; {disk}"
             : $"{RaftText.Of(core.Role, core.Term)}; {disk}; "
                 + (IsDurable(core.Last.Index, core.Last.Term) ? string.Empty : $"in memory up to {RaftText.Of(core.Last)}; ")
-                + $"committed up to {core.CommitIndex}; {RaftText.Of(core.Membership)}";
+                + $"committed up to {core.CommitIndex}; {RaftText.Of(core.Membership)}"
+                + (ClockRate > 0 ? FormattableString.Invariant($"; clock rate {ClockRate:0.000}") : string.Empty);
     }
 
     public LogEntry? HandedAt(ulong index) => EntryAt(Handed, index);

@@ -1,4 +1,5 @@
 using SimGraph.Properties.Consensus;
+using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -82,6 +83,15 @@ public sealed class ConsensusScriptTests
         Assert.Contains(story.Lines, static line => line.Text == "n2 votes for n1 in term 1");
         Assert.Contains(story.Lines, static line => line.Text == "n2 commits up to entry 2");
         Assert.Equal("n1 leads term 1 with the votes of n1 n2", story.Lines.Single(line => line.Event == story.StartEvent).Text);
+    }
+
+    [Fact]
+    public void The_state_of_a_node_has_the_rate_of_its_clock_only_with_leases()
+    {
+        Assert.Matches(@"; clock rate 1\.\d+$", StateOf(new CoreClocks(Bound: 0.5, Spread: 0.5)));
+        Assert.DoesNotContain("clock", StateOf(clocks: null), StringComparison.Ordinal);
+
+        static string StateOf(CoreClocks? clocks) => new CoreCluster(Lagging, new NoProbes(), clocks).Nodes[0].Describe();
     }
 
     [Fact]
