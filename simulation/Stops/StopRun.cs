@@ -146,6 +146,7 @@ internal sealed class StopRun
 
         Func<TimeSpan> elapsed = _lab.TimeStop();
         _leftovers.BeginStop();
+        NoteStop("is called");
         bool inTime = true;
         try
         {
@@ -154,6 +155,7 @@ internal sealed class StopRun
             using Alarm hang = _leftovers.FailAfter(
                 limit, "stop.hangs", $"{_component.StopName} has not returned {limit.TotalSeconds:0.###} s after the stop began");
             await _component.StopAsync(way);
+            NoteStop("returns");
         }
         catch (StopTimeoutException) when (_subject.IsStrict && Plan.Fault == StopFault.HungDisk)
         {
@@ -173,6 +175,15 @@ internal sealed class StopRun
         }
 
         return inTime;
+    }
+
+    // A user's component adds these lines itself, with the names of its methods.
+    private void NoteStop(string what)
+    {
+        if (_subject.IsStrict && !_callers.IsStopped)
+        {
+            _lab.Note("stop", $"{_component.StopName} {what}");
+        }
     }
 
     private async Task CheckStoppedAsync()

@@ -7,7 +7,9 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Stops;
+using SimGraph.Simulation.Trace;
 using Xunit;
 
 namespace SimGraph.Tests.Stops;
@@ -48,6 +50,20 @@ public sealed class StopControlTests
 
         Assert.Equal(found.Length > 0, violation is not null);
         Assert.Contains(found, violation?.Message ?? string.Empty, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_story_has_the_call_and_the_return_of_the_stop()
+    {
+        var plan = new StopPlan(
+            Seed: 1, Variant: 0, TimeSpan.FromMilliseconds(50), StopFault.None, TimeSpan.Zero, Bound, Stops: 1, TimeSpan.Zero);
+        List<TraceRecord> events = [];
+
+        Violation? violation = StopRun.Run(new Subject(Promise.TasksEnd), plan, new() { Seed = 1, TraceListener = events.Add }).Violation;
+
+        Assert.Equal(
+            ["a stop is called", "a stop returns"],
+            new RecordedRun("run", events, violation).Story.Lines.Select(static line => line.Text.Split(" stop: ")[^1]).TakeLast(2));
     }
 
     // An accidental defect in the component could hide the planted ones from the following tests.

@@ -25,4 +25,7 @@ internal enum Evidence
 
     /// <summary>The exit of a program that others need.</summary>
     Exit,
+
+    /// <summary>The call or the return of the stop that a stop property checks.</summary>
+    Stop,
 }

@@ -16,7 +16,7 @@ internal static partial class LogItems
     /// <param name="shown">The lines that the report shows as the violation, which need no repetition.</param>
     public static IEnumerable<StoryItem> Read(IReadOnlyList<TraceRecord> events, Traffic traffic, string shown) => events
         .Where(happened => !AnnouncesRole(happened, events))
-        .Select(happened => OfLogger(happened) ?? OfThreads(happened, traffic) ?? Describe(happened)).OfType<StoryItem>()
+        .Select(happened => OfLogger(happened) ?? OfTopic(happened, traffic) ?? Describe(happened)).OfType<StoryItem>()
         .Concat(PrintedEntry.Read(events).Where(entry => !IsShown(entry, shown)).Select(entry => Describe(entry, traffic)));
 
     private static bool IsShown(PrintedEntry entry, string shown) => shown.Contains(entry.Message, StringComparison.Ordinal)
@@ -57,7 +57,7 @@ internal static partial class LogItems
             : new StoryItem(note, line, level == LogLevel.Error ? StoryWeights.Fault : StoryWeights.Severe) { Evidence = Evidence.Error };
     }
 
-    private static StoryItem? OfThreads(TraceRecord note, Traffic traffic) =>
+    private static StoryItem? OfTopic(TraceRecord note, Traffic traffic) =>
         (note.Kind == TraceKind.Note ? note.Text?.Split(": ", 2) : null) switch
         {
             ["switch", var text] => new(note, $"SWITCH on {note.Machine}: {text}", StoryWeights.Background) { Evidence = Evidence.Switch },
@@ -67,6 +67,7 @@ internal static partial class LogItems
                 Explanations = [.. traffic.Handlers.OpenAt(note).Take(2)],
             },
             ["file lock", var text] => new(note, $"{note.Machine} {text}", StoryWeights.Notable) { Evidence = Evidence.Lock },
+            ["stop", _] => new(note, $"{note.Machine} {note.Text}", StoryWeights.Detail) { Evidence = Evidence.Stop },
             ["stall", var text] => new(note, $"FAULT on {note.Machine}, {text}", StoryWeights.Detail) { IsFault = true },
             _ => null,
         };

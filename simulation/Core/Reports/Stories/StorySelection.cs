@@ -68,7 +68,7 @@ internal static class StorySelection
     {
         ILookup<Evidence, StoryItem> kinds = items.OrderByDescending(static item => item.Score).ToLookup(static item => item.Evidence);
         Evidence threads = kinds.Contains(Evidence.Overlap) ? Evidence.Overlap : Evidence.Switch;
-        Evidence[] shown = [threads, Evidence.Exit, Evidence.Exception, Evidence.Error, Evidence.Lock, Evidence.Row];
+        Evidence[] shown = [threads, Evidence.Stop, Evidence.Exit, Evidence.Exception, Evidence.Error, Evidence.Lock, Evidence.Row];
         return shown.SelectMany(kind => kinds[kind].DistinctBy(static item => item.Shape).Take(EvidenceMax));
     }
 
