@@ -13,8 +13,11 @@ internal sealed class Starvation(Incarnation process, StarvedWork work) : Schedu
     private readonly Dictionary<SimulatedTask, CancellationTokenRegistration> _stops = [];
     private long _endTicks = long.MaxValue;
     private bool _hasHeld;
+    private bool _isOmitted;
 
     private Scheduler Scheduler => process.World.Scheduler;
+
+    public static bool Is(TraceRecord fault) => fault.Text?.Contains(Phrase, StringComparison.Ordinal) is true;
 
     /// <summary>Sets the end, unless it is earlier already.</summary>
     public void EndWithin(TimeSpan time)
@@ -36,13 +39,20 @@ internal sealed class Starvation(Incarnation process, StarvedWork work) : Schedu
             return false;
         }
 
+        bool strikes = !_hasHeld && _endTicks != long.MaxValue;
+        _isOmitted |= strikes && process.World.OmitsEffects;
+        if (_isOmitted)
+        {
+            return false;
+        }
+
         _held.Add(item);
         if (!_stops.ContainsKey(task))
         {
             _stops.Add(task, task.Stopping.UnsafeRegister(stopped => Release((SimulatedTask)stopped!), task));
         }
 
-        if (!_hasHeld && _endTicks != long.MaxValue)
+        if (strikes)
         {
             _hasHeld = true;
             Report(item.Cause);

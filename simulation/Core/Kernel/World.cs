@@ -117,6 +117,12 @@ public sealed partial class World
     internal bool OmitsFaults =>
         Options.Variation?.OmitsFaultsIn(Scheduler.Steps) is true || Sweep.OmitsFaultsIn(Scheduler.Steps) || Hold.IsActive;
 
+    /// <summary>
+    /// Whether a variation leaves out the present effect of a fault that was prepared earlier. A report shows a fault where it strikes, so
+    /// it must be able to omit it there. The variation without any faults keeps those that a scenario prepares with its own code.
+    /// </summary>
+    internal bool OmitsEffects => Options.Variation is { Step: > 0 } variation && variation.OmitsFaultsIn(Scheduler.Steps);
+
     /// <summary>Adds a machine, initially off.</summary>
     public Machine AddMachine(string name, MachineOptions options)
     {

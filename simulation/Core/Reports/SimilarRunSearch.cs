@@ -75,6 +75,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
     private static string NameOf(TraceRecord fault) => fault.Kind != TraceKind.Fault
         ? $"the {FaultNouns.Of(fault.Kind.ToString())} of {fault.Machine}"
+        : Starvation.Is(fault) ? $"the starved task on {fault.Machine}"
         : $"the {FaultNouns.Of(fault.Text?.Split(' ', '(').FirstOrDefault(IsName) ?? "fault")}";
 
     // The description of a planned fault may begin with its time.
@@ -99,7 +100,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     [
         .. InjectedFaults.In(failing.Events).Where(fault => fault.Number <= Last.Number).GroupBy(static fault => fault.Step)
             .Select(static step => step.FirstOrDefault(static fault => fault.Kind != TraceKind.Fault)
-                ?? step.FirstOrDefault(NetworkFaultItems.Includes) ?? step.First()),
+                ?? step.FirstOrDefault(NetworkFaultItems.Includes) ?? step.FirstOrDefault(Starvation.Is) ?? step.First()),
     ];
 
     private SimilarRun? WithFewerFaults(TraceRecord[] faults)

@@ -1,6 +1,7 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -71,6 +72,23 @@ public sealed class SimilarRunTests
         Assert.Matches("^without the crash of store at 3.0.. s and all later faults$", similar!.Difference);
         Assert.False(similar.IsDeciding);
         Assert.Single(similar.Passing.Events, static happened => happened.Kind == TraceKind.Pause);
+    }
+
+    [Fact]
+    public void A_stop_has_the_name_that_the_story_gives_it() => Assert.StartsWith(
+        "without the stop of store at ",
+        Search(new Played(static (world, harness) => PlayAsync(world, harness, Stop)).Run).Similar!.Difference, StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData(Starve, "the starved task on store")]
+    [InlineData(FailedDiskCall, "the failed file operation")]
+    public void A_fault_that_strikes_after_its_injection_has_the_time_of_the_story(MachineFaultKind kind, string name)
+    {
+        (RecordedRun failing, SimilarRun? similar) = Search(new Played((world, harness) => StrikeLaterAsync(world, harness, kind)).Run);
+        failing.Similar = similar;
+
+        Assert.Equal($"without {name} at 2.000 s", similar!.Difference);
+        Assert.Equal((similar.OmittedFault, true), (failing.Story.StartEvent, failing.Story.IsDeciding));
     }
 
     [Fact]
@@ -160,6 +178,30 @@ public sealed class SimilarRunTests
         }
 
         await store.StopAsync(Worlds.StopTimeout);
+    }
+
+    private static async Task StrikeLaterAsync(World world, IPlatform harness, MachineFaultKind kind)
+    {
+        Machine store = world.AddMachine("store", new MachineOptions());
+        Incarnation process = store.Boot(static async (platform, stop) =>
+        {
+            await platform.Clock.DelayAsync(2 * Second, stop);
+            await platform.Disk.CreateDirectoryAsync("data", stop);
+        });
+        await harness.Clock.DelayAsync(Second, CancellationToken.None);
+        if (!world.OmitsFaults)
+        {
+            world.Trace.Emit(TraceKind.Fault, store, text: $"1s {kind}");
+            Action inject = kind == Starve ? () => process.Starve("main", 5 * Second)
+                : () => store.Disk.FailNext(DiskFaultKind.MetadataError);
+            inject();
+        }
+
+        await process.Exited;
+        if (world.Now > 3 * Second)
+        {
+            world.Fail(ViolationClass.Safety, "late", "the store is late");
+        }
     }
 
     private static async Task UnluckyAtTwentyAsync(World world, IPlatform harness)

@@ -105,7 +105,7 @@ internal sealed partial class MachineFaults(IReadOnlyList<TraceRecord> events, T
         TraceKind.Fault when IsOfDisk(happened) => Fault(
             happened, OfDisk(happened.Text!.Split(' ', 2)),
             happened.Text.StartsWith("disk.stall", StringComparison.Ordinal) ? StoryWeights.Detail : StoryWeights.Fault),
-        TraceKind.Fault when happened.Text?.Contains(Starvation.Phrase, StringComparison.Ordinal) is true => Starve(happened),
+        TraceKind.Fault when Starvation.Is(happened) => Starve(happened),
         TraceKind.Fault when !NetworkFaultItems.Includes(happened) => Announce(happened),
         _ => null,
     };
