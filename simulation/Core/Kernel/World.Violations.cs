@@ -135,7 +135,10 @@ public sealed partial class World
         string[] own = Array.FindAll(state, line => line.Split(':')[0].Split(' ').Any(violation.IsOf));
         Machine[] named = [.. _machines.Where(machine => violation.IsOf(machine.Name))];
         bool showsWaits = Trace.IsRecording && !Options.HostsPrograms && TrackingGap.Reason is null;
-        IEnumerable<Incarnation> processes = _machines.Select(static machine => machine.Process).OfType<Incarnation>();
+
+        // Another machine can cause a hang, but not a leak.
+        IEnumerable<Incarnation> processes = (violation.Class == ViolationClass.Leak && named is not [] ? named : [.. _machines])
+            .Select(static machine => machine.Process).OfType<Incarnation>();
         return violation.With(SectionKind.State, own is [] ? state : own) with
         {
             Waits = showsWaits ? [.. WaitChains.Of(processes, machine => named is [] || named.Contains(machine))] : [],

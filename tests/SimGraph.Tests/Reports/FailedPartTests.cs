@@ -41,7 +41,7 @@ public sealed partial class FailedPartTests
         Assert.DoesNotContain("writer-", report, StringComparison.Ordinal);
         Assert.Matches(
             @"indexer main, since 0.0\d\d s: FailedPartTests.IndexAsync \(FailedPartTests.cs:\d+\) → "
-                + @"FailedPartTests.GiveUpAsync \(.*:\d+\)",
+                + @"FailedPartTests.GiveUpAsync \(.*:\d+\) → FailedPartTests.SleepAsync",
             report);
     }
 
@@ -50,24 +50,28 @@ public sealed partial class FailedPartTests
         Assert.Contains("indexer main, since", Show("writer-a gets no answer").ToReport().ToString(), StringComparison.Ordinal);
 
     [Fact]
+    public void A_leak_shows_no_waits_of_other_machines() => Assert.DoesNotContain(
+        "indexer main, since", Show("writer-a keeps a file", ViolationClass.Leak).ToReport().ToString(), StringComparison.Ordinal);
+
+    [Fact]
     public void A_fault_is_not_deciding_if_the_run_fails_without_it() =>
         Assert.False(Show("a document cannot be found").Run.Story.IsDeciding);
 
-    private static ShownFailure Show(string message)
+    private static ShownFailure Show(string message, ViolationClass kind = ViolationClass.Liveness)
     {
-        var scenario = new FunctionScenario("indexer", (world, harness) => PlayAsync(world, harness, message), new());
+        var scenario = new FunctionScenario("indexer", (world, harness) => PlayAsync(world, harness, message, kind), new());
         var found = new FoundFailure(scenario.Run(new ScenarioRequest { Seed = 1 }).Result.Violation!, 1, new RunCommands("again"));
         return new FailureAnalysis(scenario, Profiles.Swarm, static path => new(path)).Show(found);
     }
 
-    private static async Task PlayAsync(World world, IPlatform harness, string message)
+    private static async Task PlayAsync(World world, IPlatform harness, string message, ViolationClass kind)
     {
         world.DescribeState = static () => ["indexer: idle", "writer-a writer-b: busy"];
         Machine[] writers = [world.AddMachine("writer-a", new()), world.AddMachine("writer-b", new())];
         Array.ForEach(writers, static writer => writer.Boot(WriteAsync));
         world.AddMachine("indexer", new()).Boot(IndexAsync);
         await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(60), writers);
-        world.Fail(ViolationClass.Liveness, "search.behind", message);
+        world.Fail(kind, "search.behind", message);
     }
 
     private static async Task WriteAsync(IPlatform platform, CancellationToken stop)
@@ -90,7 +94,9 @@ public sealed partial class FailedPartTests
         await GiveUpAsync(platform, stop);
     }
 
-    private static async Task GiveUpAsync(IPlatform platform, CancellationToken stop) =>
+    private static async Task GiveUpAsync(IPlatform platform, CancellationToken stop) => await SleepAsync(platform, stop).WaitAsync(stop);
+
+    private static async Task SleepAsync(IPlatform platform, CancellationToken stop) =>
         await platform.Clock.DelayAsync(TimeSpan.FromDays(1), stop);
 
     [LoggerMessage(1, LogLevel.Information, "Failed and corrupt are only words")]

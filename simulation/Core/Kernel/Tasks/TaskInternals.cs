@@ -41,6 +41,10 @@ internal static class TaskInternals
     /// <summary>Returns the source behind a task of <c>ValueTask.AsTask</c>; null for other tasks.</summary>
     public static object? SourceOf(Task task) => Read(task, "_source");
 
+    /// <summary>Returns the first async method for which <c>WaitAsync</c>, or <c>Task.WhenAny</c> of two tasks, still waits.</summary>
+    public static Task? MethodIn(Task task) =>
+        PartsOf(task, FieldsOf(task, "_task")).FirstOrDefault(static part => !part.IsCompleted && StateMachineOf(part) is not null);
+
     /// <summary>Returns the tasks of <c>ValueTask.AsTask</c> that a combinator waits for. The runtime announces none of them.</summary>
     public static IEnumerable<Task> AdaptersIn(Task task) =>
         FieldsOf(task, "_task") is [_, ..] fields ? PartsOf(task, fields).Where(static part => SourceOf(part) is not null) : [];

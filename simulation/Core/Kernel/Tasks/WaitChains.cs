@@ -1,5 +1,5 @@
 // A suspended state machine keeps what it awaits. So the calls of a waiting task can be read from its outermost method inwards, without
-// tracking any task. A chain ends at what is not an async method: a timer, a signal, or a combinator such as Task.WhenAll.
+// tracking any task. A chain passes through a timeout, and ends at a timer, a signal, or Task.WhenAll, which does not keep its tasks.
 
 using System.Collections.Concurrent;
 using System.Reflection;
@@ -62,7 +62,7 @@ internal static class WaitChains
             object? machine = awaited as IAsyncStateMachine ?? TaskInternals.StateMachineOf(awaited);
             if (machine is null)
             {
-                awaited = awaited is Task adapter ? TaskInternals.SourceOf(adapter) : null;
+                awaited = awaited is Task adapter ? TaskInternals.SourceOf(adapter) ?? TaskInternals.MethodIn(adapter) : null;
                 continue;
             }
 
