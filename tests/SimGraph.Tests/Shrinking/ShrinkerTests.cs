@@ -1,6 +1,8 @@
 using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Kernel;
 using Xunit;
 
 namespace SimGraph.Tests.Shrinking;
@@ -76,6 +78,22 @@ public sealed class ShrinkerTests
     }
 
     [Fact]
+    public void The_fault_of_the_original_run_is_kept_although_other_runs_fail_through_another()
+    {
+        var plan = new TwoWaysPlan
+        {
+            Errands = [.. Enumerable.Range(0, 8).Select(static at => new Errand(TimeSpan.FromSeconds(at), ErrandKind.Fragile, 0))],
+            Disk = new DiskFaultOptions { ReadErrorPartsPerMillion = 1 },
+        };
+
+        var smallest = (TwoWaysPlan)new Shrinker(
+            new TwoWaysScenario(), FailingCase.Of(TwoWaysScenario.Seed, plan), new ShrinkOptions { Jobs = 1, Time = RealTime.NoTimeout })
+            .Run(TestContext.Current.CancellationToken)!.Smallest.Plan;
+
+        Assert.Equal((1, 0), (smallest.Errands.Count, smallest.Disk.ReadErrorPartsPerMillion));
+    }
+
+    [Fact]
     public void A_run_that_does_not_fail_is_not_shrunk() =>
         Assert.Null(
             new Shrinker(Scenario, FailingCase.Of(1, new ErrandPlan { Couriers = 2 }), new ShrinkOptions())
@@ -130,4 +148,37 @@ public sealed class ShrinkerTests
     private static ShrinkReport? Shrink(int jobs) =>
         new Shrinker(Scenario, Failing(), new ShrinkOptions { Jobs = jobs, Time = RealTime.NoTimeout })
             .Run(TestContext.Current.CancellationToken);
+
+    public sealed record TwoWaysPlan
+    {
+        public IReadOnlyList<Errand> Errands { get; init; } = [];
+
+        public DiskFaultOptions Disk { get; init; } = new();
+    }
+
+    /// <summary>One seed fails through a line of its plan, and every seed through the rate of read errors.</summary>
+    private sealed class TwoWaysScenario : PlannedScenario<TwoWaysPlan>
+    {
+        public const ulong Seed = 100;
+
+        public override string Name => "two-ways";
+
+        public override string Description => "for tests: two causes of one violation";
+
+        public override IReadOnlyList<string> RequiredProbes => [];
+
+        public override ScenarioOutcome Run(ScenarioRequest request, TwoWaysPlan plan) => new(
+            new World(request.ToWorldOptions()).Run((world, _) =>
+            {
+                if ((request.Seed == Seed && plan.Errands.Count > 0) || plan.Disk.ReadErrorPartsPerMillion > 0)
+                {
+                    world.Fail(ViolationClass.Safety, "store.stuck", "the store is stuck");
+                }
+
+                return Task.CompletedTask;
+            }),
+            []);
+
+        protected override TwoWaysPlan Draw(PlanChoices choices, string profile) => new();
+    }
 }

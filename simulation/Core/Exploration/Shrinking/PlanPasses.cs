@@ -1,9 +1,12 @@
-// A plan is edited by reflection, so a new option of a scenario needs no code here. Small worlds come first, each with several seeds,
-// because they cost little. FaultSearch then removes most faults in a few runs. Choices shrink by site: each site is tried with one fixed
-// answer. Most edits keep the failure, because choices are keyed by site, machine and ordinal. Runs are limited by steps and not by a
-// clock, so the result is the same on every machine, unless the time for shrinking runs out.
+// A plan is edited by reflection, so a new option of a scenario needs no code here. FaultSearch comes first, and removes most faults
+// in a few runs. Otherwise another seed could reach the same violation through another fault, and contradict the report and `cause`. A
+// brief search has no time for full runs, so it begins with small worlds, each with several seeds. Choices shrink by site: each site is
+// tried with one fixed answer. Most edits keep the failure, because choices are keyed by site, machine and ordinal. Runs are limited by
+// steps and not by a clock, so the result is the same on every machine, unless the time for shrinking runs out.
 
 using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Network;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
@@ -22,6 +25,13 @@ internal sealed class PlanPasses : IShrinkPasses
         bool Repeat(Func<object, IEnumerable<ShrinkCandidate>> pass) =>
             loop.Repeat(() => pass(loop.Smallest.Plan), (_, outcome) => FaultsOf(outcome) <= FaultsOf(loop.First));
 
+        if (!loop.IsBrief)
+        {
+            // While the rates remain, each trial draws new faults, which can take the place of the needed one.
+            Repeat(plan => loop.With(PlanEdits.ToPlainer(plan).Where(RemovesRandomFaults)));
+            RemoveLateLines(loop);
+        }
+
         // One run of the full plan takes as long as many of these.
         Repeat(plan => loop.WithSeeds(PlanEdits.ToFraction(plan), SeedsOfSmallPlans));
         RemoveLateLines(loop);
@@ -38,6 +48,8 @@ internal sealed class PlanPasses : IShrinkPasses
         // Runs once, at the end: rounding can make a number larger, so alternating with the earlier passes might never terminate.
         Repeat(plan => loop.With(PlanEdits.ToReadable(plan)));
     }
+
+    private static bool RemovesRandomFaults(PlanEdit edit) => edit.Removed is DiskFaultOptions or NetworkFaultOptions;
 
     private static long FaultsOf(ScenarioOutcome outcome) => outcome.Result.Faults.Values.Sum();
 

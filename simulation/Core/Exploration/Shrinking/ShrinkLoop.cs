@@ -18,6 +18,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     private const int RunsOfReport = 6;
 
     private static readonly TimeSpan TimeMax = TimeSpan.FromDays(1);
+    private static readonly TimeSpan BriefMax = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan WarmUpMax = TimeSpan.FromSeconds(30);
 
     /// <summary>The most that begun runs may continue after the time limit. One hosted run can take as long as a short search.</summary>
@@ -50,6 +51,9 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
 
     /// <summary>The steps of the shortest failure since <see cref="TryWithin"/> has last accepted a case.</summary>
     public long FewestSteps { get; private set; } = long.MaxValue;
+
+    /// <summary>Whether the time limit is only a few seconds, as before a report.</summary>
+    public bool IsBrief => _time <= BriefMax;
 
     public bool CanContinue => TimeLeft > TimeSpan.Zero && _candidates < RunsMax && !_cancellation.IsCancellationRequested;
 
