@@ -252,7 +252,7 @@ test('a table with twenty faults and long texts fits 1,400 pixels', () => inPage
     await page.locator('.routes tr').evaluateAll(rows => rows.forEach(row => {
         const cells = [...row.children], widest = cells.find(cell => cell.querySelector('a')) ?? cells[1];
         for (let count = cells.length - 2; count < 20; count++) widest.after(widest.cloneNode(true));
-        cells[0].append('/a'.repeat(60));
+        row.querySelector('td')?.append('/a'.repeat(60));
         cells.at(-1).append(' finished pass 1 of 4, with a concurrent duplicate and a failure at each call');
     }));
     assert.ok(await page.locator('html').evaluate(root => root.scrollWidth <= root.clientWidth));

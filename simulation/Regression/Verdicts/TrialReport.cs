@@ -88,7 +88,7 @@ internal sealed class TrialReport(TrialOptions options)
         }
 
         string[] basis = verdict.IsError ? [verdict.Basis.ToString()] : [];
-        IEnumerable<string> explanation = verdict.Explanation.Split('\n').Where(line => line != verdict.Values);
+        IEnumerable<string> explanation = verdict.Explanation.Split('\n').SkipWhile(line => line == verdict.Values);
         string[] details = [verdict.Values, .. finding.Story().Lines(), .. explanation, .. basis, .. verdict.Advice];
         return [$"{(verdict.IsError ? "error" : "warning")}: {verdict.Title}", .. details.Select(static line => $"  {line}"), string.Empty];
     }

@@ -50,8 +50,9 @@ internal sealed class RequestStory
             _ => _calls,
         };
         int fault = Array.FindIndex(_calls, static call => call.Fault is not null);
+        IEnumerable<string> tables = finding.Verdict.Tables is [] && fault >= 0 ? TableNames.ReadBy(_calls[fault]) : finding.Verdict.Tables;
         bool IsCentral(int index) => width is null ? Math.Abs(index - fault) <= 1
-            : finding.Verdict.Tables.Any(table => TableNames.IsRead(table, _calls[index]) || TableNames.IsWritten(table, _calls[index]));
+            : tables.Any(table => TableNames.IsRead(table, _calls[index]) || TableNames.IsWritten(table, _calls[index]));
         int previous = -1;
         foreach (int index in Enumerable.Range(0, _calls.Length)
             .OrderBy(index => (_calls[index].Fault is null, !IsCentral(index),

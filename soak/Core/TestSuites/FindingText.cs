@@ -199,7 +199,7 @@ internal static class FindingText
 
     private static string[] OfRequest(RequestFinding request, TestFinding finding, int linesMax) =>
     [
-        .. TestText.Lines(request.Verdict.Explanation, linesMax).Where(line => line != ValuesOf(finding)),
+        .. TestText.Lines(request.Verdict.Explanation, linesMax).SkipWhile(line => line == ValuesOf(finding)),
         .. BasisOf(finding),
         .. request.Verdict.Advice.Select(TestText.Line),
         .. request.OtherRules.Select(static rule => $"Another request of the route breaks the rule {rule}."),

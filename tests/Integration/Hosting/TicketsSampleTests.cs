@@ -62,7 +62,7 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
             path, code.Replace("BoxOffice.SellAsync", Handler, StringComparison.Ordinal), TestContext.Current.CancellationToken);
 
         // A second worker would JIT-compile the application again.
-        string report = await _tool.RunAsync(2, [.. Guide.FirstCommand("test"), "--jobs", "1"]);
+        string report = await _tool.RunAsync(2, [.. Guide.FirstCommand("test"), "--jobs", "1", "--verbose"]);
 
         Assert.Contains("Rule: lost-work", report, StringComparison.Ordinal);
         Assert.DoesNotContain("resource-leak", report, StringComparison.Ordinal);
