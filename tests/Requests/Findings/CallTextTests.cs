@@ -40,7 +40,7 @@ public sealed partial class CallTextTests
 
             Assert.InRange(shortened.Length, 1, length);
             Assert.Empty(Tokens().Matches(shortened).Select(static token => token.Value).Except(whole));
-            Assert.False(signs.AsSpan().ContainsAny("'\"()[]{}"), shortened);
+            Assert.DoesNotMatch("""['"()\[\]{}]""", signs);
         }
     }
 
