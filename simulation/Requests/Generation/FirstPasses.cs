@@ -28,13 +28,13 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
     /// <summary>The names of the tests whose first pass has begun, in this run of the search or in an earlier one.</summary>
     public List<string> Screened { get; init; } = [];
 
-    /// <summary>Whether a suspected error may pause the search after this many attempts.</summary>
+    /// <summary>Whether the search may pause by choice after this many attempts.</summary>
     public Predicate<int> MayPauseAfter { get; init; } = static _ => true;
 
     /// <summary>The start of the host, if it inserts rows. It counts as a request of every file.</summary>
     public IReadOnlyList<ObservedRequest> HostStart { get; init; } = [];
 
-    /// <summary>Whether a trial has left the host unfit for further requests, or has not ended.</summary>
+    /// <summary>Whether a trial may have left the host unfit for further requests, or has not ended.</summary>
     public bool IsHostDamaged { get; private set; }
 
     /// <summary>The files that have been added, each with the reports of its first pass.</summary>
@@ -99,6 +99,16 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
     {
         if (_suspectsError && MayPauseAfter(runner.Attempts))
         {
+            runner.Pause();
+        }
+    }
+
+    /// <summary>Asks for a new host if this one has had trials, because they may have changed its memory.</summary>
+    public void LeaveUsedHost()
+    {
+        if (_reports is not [] && MayPauseAfter(int.MaxValue) && runner.MayContinue())
+        {
+            IsHostDamaged = true;
             runner.Pause();
         }
     }

@@ -45,6 +45,7 @@ internal sealed class RouteSearch
     private readonly Dictionary<string, RequestStep> _withRivals = [];
     private readonly HashSet<Route> _reachedByFiles = [];
     private bool _includesPackages;
+    private bool _hasStalled;
 
     /// <param name="shapes">The routes.</param>
     /// <param name="omitted">Those that get no request, because one has ended an earlier search.</param>
@@ -176,6 +177,13 @@ internal sealed class RouteSearch
                 int allowed = route.Shape.IsInPackage && _includesPackages ? QuickTurn : AttemptsPerRoute;
                 Search(route, spent < allowed ? Math.Min(turn, allowed) : 2);
                 _spent[route.Route] = spent + _runner.Attempts - before;
+            }
+
+            // The trials may be the reason for the remaining refusals. A new host is cheapest before the first long turn.
+            if (_catalog.Count == known && !_hasStalled && _searched.Any(IsDue))
+            {
+                _hasStalled = true;
+                _firstPasses.LeaveUsedHost();
             }
 
             int afterStall = turn == QuickTurn ? FullTurn : 0;

@@ -30,7 +30,7 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         [.. RouteNames.HandlersOf(services).OrderBy(static one => one.Method == "*").Select(Describe)
             .DistinctBy(static shape => (shape.Method, shape.Pattern))];
 
-    // Scaffolding copies the pages of Identity into the project. Such a page gets Identity's services, and none that reaches other tables.
+    // Scaffolding copies the pages of Identity into their area of the project. A team that extends one gives it a service of its own.
     private static bool UsesOnlyIdentity(Type page)
     {
         string[][] namespaces =
@@ -160,7 +160,7 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         IEnumerable<Type?> types = handler.Action switch
         {
             ControllerActionDescriptor action => [action.ControllerTypeInfo],
-            CompiledPageActionDescriptor page when UsesOnlyIdentity(page.HandlerTypeInfo) => [],
+            CompiledPageActionDescriptor { AreaName: "Identity" } page when UsesOnlyIdentity(page.HandlerTypeInfo) => [],
             CompiledPageActionDescriptor page => [page.PageTypeInfo, page.HandlerTypeInfo],
             _ => handler.Endpoint.Metadata.SelectMany(TypesIn).Append(handler.Endpoint.RequestDelegate?.Method.DeclaringType),
         };

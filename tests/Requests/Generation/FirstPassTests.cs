@@ -18,6 +18,7 @@ namespace SimGraph.Tests.Requests.Generation;
 public sealed class FirstPassTests
 {
     private readonly List<string> _events = [];
+    private bool _closesAfterTrials;
 
     [Fact]
     public void A_writer_is_tried_when_it_is_reached_and_accounts_and_queries_at_the_end()
@@ -42,6 +43,17 @@ public sealed class FirstPassTests
 
         Assert.Equal((false, 5), (whole.IsPaused, whole.Reached.Count));
         Assert.DoesNotContain("try /ccc", _events);
+    }
+
+    [Fact]
+    public void A_route_that_trials_have_closed_is_reached_on_a_new_host()
+    {
+        _closesAfterTrials = true;
+        GeneratedRequests first = Search(faulty: []);
+        Assert.Equal((true, 4), (first.IsPaused, first.Reached.Count));
+
+        _events.Clear();
+        Assert.Equal(5, Search(faulty: [], first.Screened).Reached.Count);
     }
 
     /// <summary>Returns a search in which no request gets a first pass.</summary>
@@ -73,6 +85,11 @@ public sealed class FirstPassTests
     private Exchange Handle(HttpMessage request)
     {
         _events.Add($"send {request.Path}");
+        if (_closesAfterTrials && request.Path == "/dddd" && _events.Contains("try /ccc"))
+        {
+            return ScriptedApplication.Answer(request, 503, string.Empty);
+        }
+
         string[] statements = request.Path switch
         {
             "/a" => ["SELECT id FROM t1", "INSERT INTO t1 (id) VALUES (?)"],

@@ -76,22 +76,29 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
         return (result, standstill);
     }
 
-    private static int RefusalsIn(TrialResult result) =>
-        result.Outcomes().SelectMany(static one => (int?[])[one.Status, one.OtherStatus]).Count(static one => one == RateLimits.Status);
+    private static bool MayBeRateLimited(TrialResult result) => !result.Outcomes().Any(static one => one.IsFatal)
+        && result.Outcomes().Any(static one => one.Status == RateLimits.Status || one.OtherStatus == RateLimits.Status);
 
-    // A cooldown is kept only if it helps. An application may also answer with that status for a reason that lies in its rows.
+    // An application may also answer with that status because of its rows, as for a second reminder. Only a limiter still refuses the
+    // request when they have been restored. Time cannot be taken back, so none passes before that is known.
     private TrialResult Execute(RequestTrial trial)
     {
         TrialResult result = application.Execute(trial, Plan);
-        while (RefusalsIn(result) > 0 && !Plan.IsDirect && _untriedCooldowns.TryDequeue(out TimeSpan cooldown) && application.RestoreRows())
+        while (!Plan.IsDirect && _untriedCooldowns.Count > 0 && MayBeRateLimited(result) && IsRefusedAfter(TimeSpan.Zero))
         {
-            RequestPlan slower = Plan with { Cooldown = cooldown };
-            TrialResult repeated = application.Execute(trial, slower);
-            (Plan, result) = (RefusalsIn(repeated) < RefusalsIn(result) ? slower : Plan, repeated);
+            TimeSpan cooldown = _untriedCooldowns.Dequeue();
+            if (!IsRefusedAfter(cooldown) && application.RestoreRows())
+            {
+                Plan = Plan with { Cooldown = cooldown };
+                result = application.Execute(trial, Plan);
+            }
         }
 
         return result;
     }
+
+    private bool IsRefusedAfter(TimeSpan cooldown) => application.RestoreRows()
+        && application.Execute(new(Reference.Once), Plan with { Cooldown = cooldown }).First.Status == RateLimits.Status;
 
     /// <summary>Restores the rows, unless the trial has damaged the process.</summary>
     private void CleanUp(TrialResult result)

@@ -36,7 +36,10 @@ internal sealed class GeneratedTests : RunSeries
         {
             var method = new TestMethod(GeneratedFile.TestClass, file.Name);
             ObservedTest? observed = _progress.Found.Observed.FirstOrDefault(one => one.Name == method.Name);
-            if (!_options.MatchesFilters(method) || !(takesAll || observed?.FirstPasses is [_, ..]))
+
+            // Any file that the search has observed may supply a partner. One with status 500 only matters for its own route.
+            bool isNeeded = _options.MatchesFilters(method) && (observed is not null || IsOwn(file, method));
+            if (!isNeeded || !(takesAll || observed?.FirstPasses is [_, ..]))
             {
                 continue;
             }
@@ -56,9 +59,7 @@ internal sealed class GeneratedTests : RunSeries
 
     /// <summary>Returns a file of this shard that has not run alone yet; null if there is none.</summary>
     public SoloSeries? NextAlone(Func<GeneratedFile, bool> matches) =>
-        (from one in _files
-         where !one.Test.HasBegun && matches(one.File) && _options.IsSelected(one.File.Route) && _options.Selects(one.Test.Test)
-         select one.Test).FirstOrDefault();
+        _files.Find(one => !one.Test.HasBegun && matches(one.File) && IsOwn(one.File, one.Test.Test)).Test;
 
     /// <summary>Returns the files that must run alone before a job can.</summary>
     public SoloSeries[] AwaitedBy(RequestJob job) => [.. job.Plan.Partners.Select(SenderOf).OfType<SoloSeries>().Where(IsPending)];
@@ -82,6 +83,8 @@ internal sealed class GeneratedTests : RunSeries
     }
 
     private static bool IsPending(SoloSeries test) => test.Runs == 0;
+
+    private bool IsOwn(GeneratedFile file, TestMethod test) => _options.IsSelected(file.Route) && _options.Selects(test);
 
     private SoloSeries? SenderOf(RequestMessage partner) => Tests.FirstOrDefault(one => one.Test.Name == partner.Origin?.Tests[^1]);
 }
