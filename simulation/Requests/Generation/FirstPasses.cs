@@ -11,7 +11,7 @@ namespace SimGraph.Hosting.Requests.Generation;
 // search has seen of a file takes the place of its first run. Like any batch, this only clears trials and yields suspects.
 //
 // A suspected error needs a new host, so the search pauses for it. The next run of the search sends the same requests again, and skips
-// the first passes that have been done. To bound that repetition, a pause needs twice as many attempts as the previous one.
+// the first passes that have been done. To bound that repetition, the next pause comes only after twice as many attempts.
 /// <summary>Observes the files that a <see cref="RouteSearch"/> finds, and gives them their first pass.</summary>
 /// <param name="runner">Sends the requests of the search.</param>
 /// <param name="options">Its <see cref="TrialSearchOptions.IsWanted"/> selects the routes that get their first pass.</param>
@@ -117,13 +117,15 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
     {
         (ScreenJob job, string test) = (search.JobOfBatch, search.Target.Test.Name);
         Screened.Add(test);
-        if (runner.SendUpTo(step, job.Plan.Target, unsent: 1 + job.Plan.Partners.Count) is not [var request, .. var rivals])
+        if (runner.SendUpTo(step, job.Plan.Target, unsentCount: 1 + job.Plan.Partners.Count) is not [var request, .. var rivals])
         {
             return;
         }
 
         // The keys and tokens of the rival differ from those that it had when it was observed.
         RequestMessage[] partners = [.. job.Plan.Partners.Zip(rivals, static (observed, current) => current.InPlaceOf(observed))];
+
+        // A trial may end the run before the call returns.
         IsHostDamaged = true;
         Screening? screening = screen(request, job with { Plan = job.Plan with { Partners = partners } });
         IsHostDamaged = screening is { IsDamaged: true };

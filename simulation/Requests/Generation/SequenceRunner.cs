@@ -57,17 +57,21 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
     }
 
     /// <summary>Returns the exchanges of the whole sequence of a step that has run.</summary>
-    public Exchange[] ExchangesOf(RequestStep step) => _results[TextOf(step)] is var (before, own) ? [.. before, .. own] : [];
+    public Exchange[] ExchangesOf(RequestStep step)
+    {
+        (Exchange[] before, List<Exchange> own) = _results[TextOf(step)];
+        return [.. before, .. own];
+    }
 
     /// <summary>Sends the beginning of a sequence again, and returns the next requests unsent; none if that fails.</summary>
     /// <param name="step">A step that has run.</param>
-    /// <param name="number">The number of requests to send.</param>
-    /// <param name="unsent">The number of requests to return.</param>
-    public HttpMessage[] SendUpTo(RequestStep step, int number, int unsent)
+    /// <param name="sentCount">The number of requests to send.</param>
+    /// <param name="unsentCount">The number of requests to return.</param>
+    public HttpMessage[] SendUpTo(RequestStep step, int sentCount, int unsentCount)
     {
         // A file of the user is one step with several requests. It comes first, so the position is counted from the end.
         RequestStep[] sequence = step.Sequence();
-        int position = sequence.Length - (ExchangesOf(step).Length - number);
+        int position = sequence.Length - (ExchangesOf(step).Length - sentCount);
         if (position < 0 || sequence[position].Route is null)
         {
             return [];
@@ -76,9 +80,9 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
         Restart();
         bool isPrepared = position == 0 || Send(sequence[..position]).Own.Exists(static one => one.IsSuccess);
         _sent.Add((UnknownChange, []));
-        IEnumerable<string> texts = sequence.Skip(position).Take(unsent).Select(static one => StepText.Host + StepText.Of(one));
+        IEnumerable<string> texts = sequence.Skip(position).Take(unsentCount).Select(static one => StepText.Host + StepText.Of(one));
         HttpMessage[] next = [.. texts.Select(_player.Compose).OfType<HttpMessage>()];
-        return isPrepared && next.Length == unsent ? next : [];
+        return isPrepared && next.Length == unsentCount ? next : [];
     }
 
     private void Restart()

@@ -27,15 +27,14 @@ internal sealed class WriterReach
 
     public bool OmitsPackages { get; }
 
-    /// <summary>Returns why a run without errors is inconclusive; null if at least half of the routes have had their first pass.</summary>
-    /// <param name="hasHadFirstPass">Is asked about the routes that are reached.</param>
-    public string? ShortcomingOf(Func<Route, bool> hasHadFirstPass)
-    {
-        if (2 * Reached < Total)
-        {
-            return $"generated requests have reached only {Reached} of the routes that write, out of {Total}. {DescribeCause()}";
-        }
+    /// <summary>Why a run without errors is inconclusive; null if at least half of the routes are reached.</summary>
+    public string? Shortcoming => 2 * Reached >= Total
+        ? null
+        : $"generated requests have reached only {Reached} of the routes that write, out of {Total}. {DescribeCause()}";
 
+    /// <summary>Like <see cref="Shortcoming"/>, but a route that is reached counts only after its first pass.</summary>
+    public string? ShortcomingOfTrials(Func<Route, bool> hasHadFirstPass)
+    {
         int tried = _counted.Except(_unreached).Count(hasHadFirstPass);
         return 2 * tried >= Total ? null : $"only {tried} of the routes that write have had their first pass, out of {Total}. "
             + "If a limit has ended the trials, allow more with --time or --cpu-time";

@@ -3,9 +3,6 @@ namespace SimGraph.Hosting.Requests.Outcomes;
 /// <summary>How to get past a rate limiter that SimGraph has not replaced, such as a middleware of the application.</summary>
 internal static class RateLimits
 {
-    /// <summary>"Too Many Requests".</summary>
-    public const int Status = 429;
-
     /// <summary>The virtual times to wait, in the order in which they are tried. Each outlasts a common window.</summary>
     public static IReadOnlyList<TimeSpan> Cooldowns { get; } = [TimeSpan.FromSeconds(11), TimeSpan.FromSeconds(61)];
 }

@@ -124,15 +124,15 @@ internal sealed class RequestSearch
         Suspect[] errors = [.. judged.Select(static one => one.Suspect).OfType<Suspect>().Where(static one => one.Pass == Pass.First)];
 
         // The rival may not meet the request when it runs alone, so their overlaps are repeated then.
-        TrialResult[] cleared = [.. from one in judged where one.Suspect is null && IsFinal(one.Result.Trial) select one.Result];
+        IEnumerable<TrialResult> passed = from one in judged where one.Suspect is null select one.Result;
+        TrialResult[] cleared = [.. passed.Where(result => result.Trial.Partner is null && !HasStandstill(result.Trial))];
         Array.ForEach(cleared, result => Log.Count(result, plan, verdict: null, isDecided: true));
         _hasErrorInBatch = errors is not [];
         _states[0].ContinueAfterBatch(report, cleared, errors);
         UpdateLog();
 
         // A standstill is reported as a second trial, which only the first can show again.
-        bool IsFinal(RequestTrial trial) =>
-            trial.Partner is null && report.Trials.Count(other => other.Trial with { FurtherRequest = default } == trial) <= 1;
+        bool HasStandstill(RequestTrial trial) => report.Trials.Count(other => other.Trial with { FurtherRequest = default } == trial) > 1;
     }
 
     // A query that changes nothing and fills no cache has no use for partners, so it lacks none.

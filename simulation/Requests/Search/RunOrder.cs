@@ -5,8 +5,9 @@ using SimGraph.Hosting.Requests.Search.Targets;
 
 namespace SimGraph.Hosting.Requests.Search;
 
-// A time limit can end a command at any moment, so the likeliest defects must come first. This class alone decides that order, on three
+// A time limit can end a command at any moment, so the likeliest defects must come first. This class decides that order, on three
 // levels: Turns orders the kinds of runs, ReadyIn the requests within a pass, and RankOf says which requests are likely to have a defect.
+// The first passes within the search for generated requests follow that rank too.
 //
 // The order changes no run. A search depends only on its own results, and on those of the search that owns the SharedWork. Every shard
 // knows the searches of all shards, because it may need that owner or a partner from another.

@@ -40,7 +40,7 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
         Job = Job with { Batch = BatchResult.Of(report, cleared) };
         _unlisted = errors is not [] || report.EndedAt is not null ? Pass.First : Pass.Second;
 
-        // A screening with the rival needs a further run, which supplies its message. So the rival waits, unless only it shows an error.
+        // The rival's file must run alone first. So its overlaps wait for pass 2, unless an error shows only with the rival.
         bool needsRival = errors.GroupBy(static one => one.Expected?.Cause).Any(static same => same.All(HasPartner));
         if (report.EndedAt is null && !needsRival)
         {

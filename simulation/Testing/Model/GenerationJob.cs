@@ -13,10 +13,10 @@ internal sealed record GenerationJob
     public IReadOnlyList<string> Screened { get; init; } = [];
 
     /// <summary>The number of attempts from which a suspected error pauses it.</summary>
-    public int PauseAfter { get; init; }
+    public int AttemptsBeforePause { get; init; }
 
     /// <summary>Whether any route gets its first pass.</summary>
-    public bool Screens { get; init; } = true;
+    public bool RunsFirstPasses { get; init; } = true;
 
     /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, only the routes that match get their first pass.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
@@ -33,8 +33,8 @@ internal sealed record GenerationJob
     public Shortcuts Shortcuts { get; init; }
 
     public bool GetsFirstPass(Route route) =>
-        Screens && !Covered.Contains(route) && (Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route)));
+        RunsFirstPasses && !Covered.Contains(route) && (Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route)));
 
-    /// <summary>Removes what does not change the files of a complete run. A missing first pass only takes longer afterwards.</summary>
-    public GenerationJob WithoutSelection() => this with { Routes = [], Covered = [], Limit = null };
+    /// <summary>Removes what a later command may change and still reuse the run. A missing first pass then runs alone.</summary>
+    public GenerationJob WithoutSelection() => this with { RunsFirstPasses = true, Routes = [], Covered = [], Limit = null };
 }

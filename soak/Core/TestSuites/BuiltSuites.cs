@@ -217,7 +217,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         Func<SearchLimit>? timeLeft = options is { OnlyTrials: false, Limit: not null } ? limit.Start() : null;
         var job = new GenerationJob
         {
-            Screens = setup.Filters is [],
+            RunsFirstPasses = setup.Filters is [],
             Routes = options.Routes,
             Covered = options.Covered,
             AcceptedTables = options.AcceptedTables,
@@ -226,11 +226,11 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         WebProject project = ProjectOf(tests, timeLeft, cancellation);
         (TestAssembly assembly, GenerationProgress search) = Checked(() => project.Generate(job, cancellation), cancellation);
 
-        // The start of the application may have used up a short limit.
-        TimeSpan? unused = timeLeft?.Invoke().CpuTime, least = options.CpuTime / 3;
+        // The campaign gets at least a third, even if the start of the application has used up a short limit.
+        TimeSpan? unused = timeLeft?.Invoke().CpuTime ?? options.CpuTime, least = options.CpuTime / 3;
         options = options with
         {
-            CpuTime = unused is null ? options.CpuTime : unused > least ? unused : least,
+            CpuTime = unused > least ? unused : least,
             Generation = search,
             MatchesFilters = test => assembly.Select([test]).Count > 0,
         };
@@ -244,6 +244,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             assembly.With(assembly.Plan.Http! with { Generated = search.Tests });
             if (search.IsFinished)
             {
+                // This saves the files, so that a user can read them during the trials.
                 _ = suite.Value;
             }
         }

@@ -59,7 +59,7 @@ internal sealed class GeneratedSuite
     {
         HasGenerated = true,
         Refusing = Unreached,
-        PoorReach = ReachOf(isSelected).ShortcomingOf(route => HasHadFirstPass(route, report)) is { } reason ? [SafeText.Of(reason)] : [],
+        PoorReach = ShortcomingOf(report, isSelected) is { } reason ? [SafeText.Of(reason)] : [],
         RequestNotes =
         [
             Heading, .. DescribeWriters(), .. DescribeUnreached(Array.FindAll(Unreached, isSelected)), .. DescribeReplaced(),
@@ -83,12 +83,20 @@ internal sealed class GeneratedSuite
         return new WriterReach(found with { Reached = [.. found.Routes.Except(Unreached)] }, found.Routes.Where(isSelected.Invoke));
     }
 
-    // A route without calls has no trials. One of another shard is counted there.
-    private bool HasHadFirstPass(Route route, SuiteReport report)
+    private string? ShortcomingOf(SuiteReport report, Predicate<Route> isSelected)
     {
-        bool isTriedElsewhere = !_routes.Contains(route) || report.Search?.OfOtherShards.Contains(route) == true;
-        RouteCoverage? own = report.Search?.Coverage.FirstOrDefault(one => one.Route == route && one.FinishedPass >= Pass.First);
-        return isTriedElsewhere || own is { Trials: > 0 } || own?.Gaps.Contains(RequestGaps.NoCalls) == true;
+        // A shard may get only routes that are not reached. So the reach is judged for all shards together, and the trials for each.
+        IReadOnlyList<Route> ofOtherShards = report.Search?.OfOtherShards ?? [];
+        Route[] uncounted = ofOtherShards is [] ? [] : [.. ofOtherShards, .. Unreached];
+        return ReachOf(isSelected).Shortcoming
+            ?? ReachOf(route => isSelected(route) && !uncounted.Contains(route)).ShortcomingOfTrials(HasHadFirstPass);
+
+        // A route without calls has no trials, and compiled tests have tried the routes that get no generated requests.
+        bool HasHadFirstPass(Route route)
+        {
+            RouteCoverage? own = report.Search?.Coverage.FirstOrDefault(one => one.Route == route && one.FinishedPass >= Pass.First);
+            return !_routes.Contains(route) || own is { Trials: > 0 } || own?.Gaps.Contains(RequestGaps.NoCalls) == true;
+        }
     }
 
     private string[] DescribeWriters() => new WriterReach(_search.Generated!, _routes) is { Total: > 0 } writers

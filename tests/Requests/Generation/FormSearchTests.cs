@@ -42,7 +42,7 @@ public sealed class FormSearchTests
         GeneratedRequests result = Search([.. Enumerable.Range(10, 40).Select(static number => Post($"/{number}"))], requestsMax: 15);
 
         Assert.Equal((true, 15), (result.IsCutShort, result.Reached.Count));
-        Assert.Contains("time limit", new WriterReach(result, result.Routes).ShortcomingOf(static _ => true), StringComparison.Ordinal);
+        Assert.Contains("time limit", new WriterReach(result, result.Routes).Shortcoming, StringComparison.Ordinal);
     }
 
     [Fact]

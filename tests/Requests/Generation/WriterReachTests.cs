@@ -21,18 +21,18 @@ public sealed class WriterReachTests
     [InlineData("POST /login,POST /b", true)]
     [InlineData("POST /reset", true)]
     public void Half_of_the_selected_own_writers_must_be_reached(string selected, bool isInconclusive) =>
-        Assert.Equal(isInconclusive, new WriterReach(Search, Routes(selected)).ShortcomingOf(static _ => true) is not null);
+        Assert.Equal(isInconclusive, new WriterReach(Search, Routes(selected)).Shortcoming is not null);
 
     [Fact]
     public void The_commonest_cause_is_named() => Assert.EndsWith(
         "out of 4. The commonest cause, in 2 of them, such as PUT /c: common",
-        new WriterReach(Search, Routes("POST /a,POST /b,PUT /c,DELETE /d")).ShortcomingOf(static _ => true),
+        new WriterReach(Search, Routes("POST /a,POST /b,PUT /c,DELETE /d")).Shortcoming,
         StringComparison.Ordinal);
 
     [Fact]
     public void A_route_that_is_reached_counts_only_after_its_first_pass() => Assert.StartsWith(
         "only 0 of the routes that write have had their first pass, out of 2.",
-        new WriterReach(Search, Routes("POST /a,POST /b")).ShortcomingOf(static _ => false),
+        new WriterReach(Search, Routes("POST /a,POST /b")).ShortcomingOfTrials(static _ => false),
         StringComparison.Ordinal);
 
     private static Route[] Routes(string list) => Array.ConvertAll(list.Split(','), Route.Parse);

@@ -47,7 +47,7 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
         _calls.Clear();
         if (plan.Cooldown < RateWindow)
         {
-            return new TrialResult(trial, TakeOutcome(RateLimits.Status));
+            return new TrialResult(trial, TakeOutcome(Statuses.TooManyRequests));
         }
 
         Route partner = trial.Partner is { } index ? plan.Partners[index].Route : held.Route;

@@ -77,7 +77,7 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     }
 
     private static bool MayBeRateLimited(TrialResult result) => !result.Outcomes().Any(static one => one.IsFatal)
-        && result.Outcomes().Any(static one => one.Status == RateLimits.Status || one.OtherStatus == RateLimits.Status);
+        && result.Outcomes().Any(static one => one.Status == Statuses.TooManyRequests || one.OtherStatus == Statuses.TooManyRequests);
 
     // An application may also answer with that status because of its rows, as for a second reminder. Only a limiter still refuses the
     // request when they have been restored. Time cannot be taken back, so none passes before that is known.
@@ -98,7 +98,7 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     }
 
     private bool IsRefusedAfter(TimeSpan cooldown) => application.RestoreRows()
-        && application.Execute(new(Reference.Once), Plan with { Cooldown = cooldown }).First.Status == RateLimits.Status;
+        && application.Execute(new(Reference.Once), Plan with { Cooldown = cooldown }).First.Status == Statuses.TooManyRequests;
 
     /// <summary>Restores the rows, unless the trial has damaged the process.</summary>
     private void CleanUp(TrialResult result)

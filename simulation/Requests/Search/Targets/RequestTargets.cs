@@ -63,10 +63,13 @@ internal sealed class RequestTargets
     }
 
     /// <summary>A generated file may end with the same request of a second user. Returns that for the first user's; else null.</summary>
-    public RequestMessage? RivalOf(RequestTarget target) =>
-        target.Test.IsGenerated && !target.IsPreparation && target.Test.Report.Requests[^1].Number == target.Request.Number + 1
+    public RequestMessage? RivalOf(RequestTarget target)
+    {
+        bool isLastButOne = target.Test.Report.Requests[^1].Number == target.Request.Number + 1;
+        return target is { Test.IsGenerated: true, IsPreparation: false } && isLastButOne
             ? RelatedRequests.OfOtherUser(target, _successful.FindLast(one => one.Test.Name == target.Test.Name)!)
             : null;
+    }
 
     /// <summary>Returns all routes with what is known before their trials.</summary>
     public IEnumerable<RouteCoverage> Coverage()

@@ -150,7 +150,7 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
         Without(withheld);
 
         // A process that has died during a trial has no report, and the search is then repeated without trials.
-        bool mayHaveDiedInTrial = result.Http is null && run.Generation is { Screens: true };
+        bool mayHaveDiedInTrial = result.Http is null && run.Generation is { RunsFirstPasses: true };
         if (mayHaveDiedInTrial || (result.Http is { HasStarted: true } report && (!run.IsSearch || report.Generated is not null)))
         {
             return result;

@@ -40,12 +40,15 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     /// <summary>A search copies words from refusals into its requests, so it must not see the secrets of these files.</summary>
     public IEnumerable<string> SettingsFiles { get; init; } = [];
 
+    /// <summary>Whether status 429 makes it wait and repeat the request. A file of the user may want that status.</summary>
+    public bool WaitsForRateLimit { get; init; }
+
     /// <summary>Receives each request after its answer.</summary>
     public Action<Exchange>? Answered { get; init; }
 
     public Exchange Send(HttpMessage request)
     {
-        Exchange exchange = _program.Run(() => SendPastRateLimit(request));
+        Exchange exchange = _program.Run(() => WaitsForRateLimit ? SendPastRateLimit(request) : SendAsProgram(request));
         bool mayHaveWritten =
             exchange.Calls.Any(static call => call.Writes || call.HidesWrites) || (exchange.IsSuccess && request.Method != "GET");
         if (_program.Run(control.HasStopped))
@@ -133,7 +136,8 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     private Exchange SendPastRateLimit(HttpMessage request)
     {
         Exchange exchange = SendAsProgram(request);
-        foreach (TimeSpan cooldown in RateLimits.Cooldowns.TakeWhile(_ => exchange is { Status: RateLimits.Status, Observed: not null }))
+        bool IsRefused() => exchange is { Status: Statuses.TooManyRequests, Observed: not null };
+        foreach (TimeSpan cooldown in RateLimits.Cooldowns.TakeWhile(_ => IsRefused()))
         {
             process.Requests.RetractLatest();
             process.Sleep(cooldown);

@@ -171,7 +171,12 @@ internal sealed class HttpEngine
     private void Search(ApplicationControl control, TestMethod test)
     {
         string routes = control.DescribeRoutes();
-        var application = new HostedApplication(_observed, control, _mail) { IsSearched = true, SettingsFiles = SettingsFiles };
+        var application = new HostedApplication(_observed, control, _mail)
+        {
+            IsSearched = true,
+            WaitsForRateLimit = true,
+            SettingsFiles = SettingsFiles,
+        };
         GenerationJob job = _session.Run.Generation!;
         CapturedProgram program = Caller.CaptureProgram();
         Caller.Unsimulated(() =>
@@ -184,7 +189,8 @@ internal sealed class HttpEngine
                 HostStart = _observed.Requests.Report(_observed.Calls).Requests,
 
                 // Only a whole search shows whether a supplied connection string is needed.
-                MayPauseAfter = attempts => attempts >= job.PauseAfter && program.Run(() => control.SuspectSettings(true)) is [],
+                MayPauseAfter = attempts =>
+                    attempts >= job.AttemptsBeforePause && program.Run(() => control.SuspectSettings(_report.HasStarted)) is [],
             };
             _search = new RouteSearch(shapes, job.Omitted, runner, firstPasses);
             _search.Run(_suite.Kept.Except(job.Omitted));
@@ -196,8 +202,9 @@ internal sealed class HttpEngine
 
     private void Play(ApplicationControl control, TestMethod test)
     {
-        var application = new HostedApplication(_observed, control, _mail) { Answered = OnAnswer };
         GeneratedFile? generated = _suite.FileOf(test);
+        var application =
+            new HostedApplication(_observed, control, _mail) { Answered = OnAnswer, WaitsForRateLimit = generated is not null };
         string[] problems = Caller.Unsimulated<string[]>(() =>
         {
             var player = new HttpPlayer(application, _suite.Environment);

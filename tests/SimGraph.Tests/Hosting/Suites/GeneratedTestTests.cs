@@ -23,7 +23,7 @@ public sealed class GeneratedTestTests
     public void A_later_run_that_is_cut_short_loses_no_file_and_changes_none()
     {
         _progress.Add(ResultOf(Found("first", Sale, Refund) with { IsPaused = true, Attempts = 20, Screened = ["generated.sales"] }));
-        Assert.Equal((false, 40), (_progress.IsFinished, NextJob.PauseAfter));
+        Assert.Equal((false, 40), (_progress.IsFinished, NextJob.AttemptsBeforePause));
         Assert.Equal(["generated.sales"], NextJob.Screened);
 
         _progress.Add(ResultOf(Found("second", Sale) with { IsCutShort = true }));
@@ -39,7 +39,7 @@ public sealed class GeneratedTestTests
         var lost = new TestRunResult { Verdict = TestVerdict.Failed, Message = "Stack overflow." };
 
         _progress.Add(lost);
-        Assert.Equal((false, false), (_progress.IsFinished, NextJob.Screens));
+        Assert.Equal((false, false), (_progress.IsFinished, NextJob.RunsFirstPasses));
         _progress.Add(lost);
 
         Assert.True(_progress.IsFinished);
@@ -65,7 +65,7 @@ public sealed class GeneratedTestTests
     {
         _progress.Add(ResultOf(Found("text", Sale, Refund)));
         var tests = new GeneratedTests(_progress, new());
-        RequestMessage ofSearch = new RequestTarget(tests.TakeNew(takesAll: true)[1], RequestOf(Refund, "key-17")).ToPartner();
+        RequestMessage ofSearch = new RequestTarget(tests.TakeNew(hasSearchEnded: true)[1], RequestOf(Refund, "key-17")).ToPartner();
         var job = new ScreenJob(new RequestPlan { Route = Sale, Partners = [ofSearch] });
 
         SoloSeries file = Assert.Single(tests.AwaitedBy(job));
@@ -73,6 +73,7 @@ public sealed class GeneratedTestTests
         file.Complete(number, run, new() { Report = new ObserveReport { Requests = [RequestOf(Refund, "key-1")] } }, TimeSpan.Zero);
 
         Assert.Empty(tests.AwaitedBy(job));
+        Assert.Equal(Sale, Assert.Single(tests.Omissions).Route);
         Assert.Equal("key-1", tests.WithOwnMessages(job).Plan.Partners[0].Body);
     }
 

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Search.Jobs;
@@ -25,11 +26,17 @@ internal sealed class GeneratedTests : RunSeries
 
     public IEnumerable<SoloSeries> Tests => _files.Select(static one => one.Test);
 
+    /// <summary>The routes of the files that have not run alone yet. The work that they leave behind is still unchecked.</summary>
+    public IEnumerable<RouteCoverage> Omissions =>
+        from one in _files
+        where IsPending(one.Test) && IsOwn(one.File, one.Test.Test)
+        select new RouteCoverage(one.File.Route) { Gaps = [RequestGaps.Unfinished] };
+
     protected override double Weight => 1;
 
-    /// <summary>Returns the files that have had their first pass since the previous call, and makes tests of them.</summary>
-    /// <param name="takesAll">Whether the search has ended, so that the other files wait no longer.</param>
-    public ObservedTest[] TakeNew(bool takesAll)
+    /// <summary>Makes tests of the new files, and returns what the search has observed of them.</summary>
+    /// <param name="hasSearchEnded">Whether the search has ended. Until then, a file waits for its first pass.</param>
+    public ObservedTest[] TakeNew(bool hasSearchEnded)
     {
         List<ObservedTest> added = [];
         foreach (GeneratedFile file in _progress.Tests.ExceptBy(Tests.Select(static one => one.Test.Name), static one => one.TestName))
@@ -39,7 +46,7 @@ internal sealed class GeneratedTests : RunSeries
 
             // Any file that the search has observed may supply a partner. One with status 500 only matters for its own route.
             bool isNeeded = _options.MatchesFilters(method) && (observed is not null || IsOwn(file, method));
-            if (!isNeeded || !(takesAll || observed?.FirstPasses is [_, ..]))
+            if (!isNeeded || !(hasSearchEnded || observed?.FirstPasses is [_, ..]))
             {
                 continue;
             }
@@ -84,6 +91,7 @@ internal sealed class GeneratedTests : RunSeries
 
     private static bool IsPending(SoloSeries test) => test.Runs == 0;
 
+    // Shards divide the tests and the routes independently. A file belongs to the shard of its test.
     private bool IsOwn(GeneratedFile file, TestMethod test) => _options.IsSelected(file.Route) && _options.Selects(test);
 
     private SoloSeries? SenderOf(RequestMessage partner) => Tests.FirstOrDefault(one => one.Test.Name == partner.Origin?.Tests[^1]);

@@ -6,7 +6,7 @@ using SimGraph.Hosting.Testing.Model;
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
 // The search for requests takes several runs if it pauses for a suspected error, if a trial damages its host, or if a request ends its
-// process. Each run begins anew. So the latest one knows most, except that it may have had less time, and has skipped the earlier trials.
+// process. Each run begins anew. Its result replaces the earlier ones, but their files and first passes are kept.
 /// <summary>Joins the results of the runs of a search for requests, and says what the next one does. Not thread-safe.</summary>
 /// <param name="job">The job of the first run.</param>
 internal sealed class GenerationProgress(GenerationJob job)
@@ -42,8 +42,9 @@ internal sealed class GenerationProgress(GenerationJob job)
     {
         if (result.Http is not { Generated: { } latest } report)
         {
-            // A trial may have killed the process.
-            (IsFinished, job) = (!job.Screens, job with { Screens = false });
+            // A trial may have killed the process, so the search is tried once more without trials.
+            IsFinished = !job.RunsFirstPasses;
+            job = job with { RunsFirstPasses = false };
             Report = Report with { Problems = IsFinished ? [.. Report.Problems, ProblemOf(result)] : Report.Problems };
             return;
         }
@@ -59,8 +60,8 @@ internal sealed class GenerationProgress(GenerationJob job)
         {
             Omitted = omitsRoute ? [.. job.Omitted, latest.Current!] : job.Omitted,
             Screened = latest.Screened,
-            Screens = job.Screens && _damagedHosts < DamagedHostsMax,
-            PauseAfter = latest.IsPaused && !mayBeDamaged ? 2 * latest.Attempts : job.PauseAfter,
+            RunsFirstPasses = job.RunsFirstPasses && _damagedHosts < DamagedHostsMax,
+            AttemptsBeforePause = latest.IsPaused && !mayBeDamaged ? 2 * latest.Attempts : job.AttemptsBeforePause,
         };
         FirstResult ??= result;
         Report = report with

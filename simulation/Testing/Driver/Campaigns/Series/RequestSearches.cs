@@ -103,7 +103,7 @@ internal sealed class RequestSearches
     public void AdmitEarly(IEnumerable<SoloSeries> order)
     {
         bool hasDeadline = _options.LimitsFirstRuns;
-        AdmitGenerated(takesAll: !IsGenerating);
+        AdmitGenerated(hasSearchEnded: !IsGenerating);
         if (!_options.InjectsFaults || (!hasDeadline && (_tests.Length <= SmallSuite || _generated is not null)))
         {
             return;
@@ -126,7 +126,7 @@ internal sealed class RequestSearches
     public void AdmitAll(IEnumerable<SoloSeries> order)
     {
         AdmitEarly(order);
-        AdmitGenerated(takesAll: true);
+        AdmitGenerated(hasSearchEnded: true);
         Admit([.. _tests.Where(HasRun).Except(_admitted)], isEarly: false);
         CompareCode();
         _hasAllTests = true;
@@ -213,6 +213,7 @@ internal sealed class RequestSearches
         Coverage = RouteCoverage.Merge(
             Targets.Coverage().Where(one => IsSearched(one.Route)).Concat(Logs.Select(static log => log.Coverage))
                 .Concat(_copies.Omissions())
+                .Concat(_generated?.Omissions ?? [])
                 .Concat(_copies.ExecutedRoutes)),
         Unselected = [.. AllRoutes().Where(route => _options.Owns(route) && !_options.IsSelected(route))],
         OfOtherShards = [.. AllRoutes().Where(route => !_options.Owns(route))],
@@ -250,12 +251,12 @@ internal sealed class RequestSearches
     private RunSeries? NextUpTo(Pass pass)
     {
         // An open series has waited for a file, or the end of a stage has stopped it. Other requests may wait for it, so it comes first.
-        RunSeries? next = _open.Where(static one => one.WaitingRuns > 0).Select(static one => one.Startable).OfType<RunSeries>()
+        RunSeries? next = _open.Where(static one => one.WaitingRuns > 0).Select(static one => one.NextToStart).OfType<RunSeries>()
             .FirstOrDefault();
         while (next is null && _search.Next(pass) is { } run)
         {
             _open.Add(new RequestSeries(run, TestNamed, _generated));
-            next = _open[^1].Startable;
+            next = _open[^1].NextToStart;
         }
 
         return next;
@@ -293,9 +294,9 @@ internal sealed class RequestSearches
         Admit(Array.ConvertAll(tests, ObservedOf), isEarly);
     }
 
-    private void AdmitGenerated(bool takesAll)
+    private void AdmitGenerated(bool hasSearchEnded)
     {
-        if (_generated?.TakeNew(takesAll) is [_, ..] added)
+        if (_generated?.TakeNew(hasSearchEnded) is [_, ..] added)
         {
             Admit(added, isEarly: true);
             CompareCode();

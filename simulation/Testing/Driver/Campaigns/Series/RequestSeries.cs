@@ -14,8 +14,8 @@ internal sealed class RequestSeries(SearchRun asked, Func<string, TestMethod> te
         Job = generated?.WithOwnMessages(asked.Job) ?? asked.Job,
     };
 
-    /// <summary>Itself, or a file that must run before it; null while such a file is running.</summary>
-    public RunSeries? Startable =>
+    /// <summary>A file that must first supply a partner, or else this series; null while such a file runs.</summary>
+    public RunSeries? NextToStart =>
         generated?.AwaitedBy(asked.Job) is [_, ..] awaited ? Array.Find(awaited, static test => !test.HasBegun) : this;
 
     /// <summary>Null unless the run has shown a defect.</summary>

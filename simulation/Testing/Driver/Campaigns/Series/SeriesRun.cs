@@ -35,7 +35,7 @@ internal sealed class SeriesRun(RunSeries series, SeriesShare? share, TimeProvid
     public TimeSpan? Elapsed { get; private set; }
 
     /// <summary>Its time so far, which is negative unless it is a trial.</summary>
-    public TimeSpan LeadOfTrials => (Elapsed ?? Age) * (IsTrial ? 1 : -1);
+    public TimeSpan SignedTime => (Elapsed ?? Age) * (IsTrial ? 1 : -1);
 
     /// <summary>Whether it has ended without a result.</summary>
     public bool HasStopped => _hasStopped;

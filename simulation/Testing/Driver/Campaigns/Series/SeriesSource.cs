@@ -211,7 +211,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             count();
         }
 
-        _leadOfTrials = (_leadOfTrials + run.LeadOfTrials) ?? (run.Series is SoloSeries { Quiet.HasPassed: true } ? TimeSpan.Zero : null);
+        _leadOfTrials += run.SignedTime;
+        _leadOfTrials ??= run.Series is SoloSeries { Quiet.HasPassed: true } ? TimeSpan.Zero : null;
     }
 
     private void Withdraw(SeriesRun run)
@@ -291,7 +292,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private RunSeries? NextAmongFirstRuns()
     {
         Searches.AdmitEarly(_first.OrderBefore(_running));
-        TimeSpan lead = _running.Aggregate(_leadOfTrials ?? TimeSpan.Zero, static (sum, run) => sum + run.LeadOfTrials);
+        TimeSpan lead = _running.Aggregate(_leadOfTrials ?? TimeSpan.Zero, static (sum, run) => sum + run.SignedTime);
         return Searches.Next(() => _first.NextShared() ?? (RunSeries?)_first.Next(), lead, _time.Left);
     }
 
