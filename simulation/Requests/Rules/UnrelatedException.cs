@@ -37,7 +37,7 @@ internal sealed class UnrelatedException : RequestRule
             {
                 CallFailureTrial or TimeoutTrial or CancellationTrial => null,
                 OverlapTrial => "The other request changes a row between two calls. Answer with 404 or 409 if a result is missing.",
-                _ => "No call has failed, so let the code that throws expect this data and this order of events.",
+                _ => "No call has failed. Make the code that throws handle this data and this order of events.",
             },
             SharedCause = $"{FamilyOf(evidence)} {unrelated.Signature}",
         };

@@ -45,7 +45,7 @@ internal static class BriefFindings
             return [With(explanation.Take(1)), beginning, beginning, whole];
         }
 
-        // A reader who has chosen SQL Server does not expect that to be the reason for a missing test.
+        // Under the stand-in for SQL Server, the terminal says why there is no test. Other notes are left to the page.
         whole = whole with { Notes = found.Result.Substitution is null ? [] : [.. RegressionText.ObstacleNotesOf(found)] };
         string? place = request.BlamedFrames.Concat(request.Story().Frames).FirstOrDefault()?.Place;
         string values = TestText.Line($"{FindingText.ValuesOf(found)}    {place}".TrimEnd());

@@ -8,7 +8,7 @@ internal static class FixView
 {
     /// <param name="known">The recorded finding.</param>
     /// <param name="answer">The result of the search.</param>
-    /// <param name="state">That of the recorded finding alone.</param>
+    /// <param name="state">Whether the recorded finding is gone, regardless of new ones.</param>
     /// <param name="terminal">The destination.</param>
     public static void Write(KnownFailure known, FixAnswer answer, FixState state, Terminal terminal)
     {
@@ -31,7 +31,10 @@ internal static class FixView
         {
             terminal.Out.WriteLine();
             terminal.Out.WriteLine(group.Key ? "New findings:" : "Other findings:");
-            SuiteView.WriteFindings(BriefFindings.Fit(group, []), terminal);
+
+            // There is no page, so the finding that decides the answer is printed in full.
+            ILookup<bool, TestFinding> decides = group.ToLookup(one => one == answer.Found);
+            SuiteView.WriteFindings([.. decides[true].Select(SuiteView.Abridge), .. BriefFindings.Fit(decides[false], [])], terminal);
         }
 
         terminal.Out.WriteLine();

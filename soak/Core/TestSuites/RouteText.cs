@@ -9,7 +9,7 @@ namespace SimGraph.Soak.TestSuites;
 /// <summary>Says how far the routes of an application have been checked.</summary>
 internal static class RouteText
 {
-    private const int RoutesMax = 40, GapsMax = 20, ReasonsMax = 5, BriefGapsMax = 2;
+    private const int RoutesMax = 40, GapsMax = 20, ReasonsMax = 5, BriefGapsMax = 2, BriefRoutesMax = 3;
 
     /// <param name="report">The report.</param>
     /// <param name="isBrief">Whether to count the routes in place of listing them.</param>
@@ -166,7 +166,10 @@ internal static class RouteText
         [.. routes.Select(static route => route.ToString()).Distinct().Order(StringComparer.Ordinal)];
 
     /// <summary>Returns one line, or none without routes. The table of the page has every route.</summary>
-    private static string[] Listed(string label, IEnumerable<Route> routes, bool isBrief = false) => Sorted(routes) is [_, ..] names
-        ? [$"{label} ({Quantity.Count(names.Length, "route")}){(isBrief ? "." : TestText.Line($": {FindingText.List(names, RoutesMax)}"))}"]
-        : [];
+    private static string[] Listed(string label, IEnumerable<Route> routes, bool isBrief = false)
+    {
+        string[] names = Sorted(routes);
+        string? list = isBrief && names.Length > BriefRoutesMax ? null : TestText.Line($": {FindingText.List(names, RoutesMax)}");
+        return names is [] ? [] : [$"{label} ({Quantity.Count(names.Length, "route")}){list}{(isBrief ? "." : null)}"];
+    }
 }

@@ -14,7 +14,7 @@ internal static class SuiteView
 {
     private const int MessageLinesMax = 10;
     private const int FramesMax = 3;
-    private const int RefusalsMax = 1;
+    private const int RefusalsMax = 2;
 
     /// <param name="report">The report.</param>
     /// <param name="terminal">Its destination.</param>
@@ -35,7 +35,7 @@ internal static class SuiteView
 
         if (page is not null)
         {
-            string more = $" has all details and routes{(hasTests ? ", and regression tests" : null)}. --verbose prints them.";
+            string more = $" (all details and routes{(hasTests ? ", and regression tests" : null)}; --verbose prints them)";
             rest.WriteLine($"Page: {TestText.Line(page)}{(isBrief ? more : null)}");
         }
 
@@ -138,8 +138,7 @@ internal static class SuiteView
         output.WriteLine();
         string[] exercised = report.HasOnlyTrials ? [] : ExerciseText.Sentences(report.Counters);
         Array.ForEach([.. exercised, .. RouteText.Lines(report, isBrief), .. GapText.Lines(report.Counters)], output.WriteLine);
-        IEnumerable<string> omitted = report.RequestNotes.Where(note => isBrief && GeneratedSuite.IsRefusal(note)).Skip(RefusalsMax);
-        report.RequestNotes.Where(note => !omitted.Contains(note)).Select(TestText.Line).ToList().ForEach(output.WriteLine);
+        WriteRequestNotes(report.RequestNotes, output, isBrief ? RefusalsMax : int.MaxValue);
         WriteFaults(report.Tests, output);
         PreemptionText.Lines(report).ToList().ForEach(output.WriteLine);
         WriteNotes(report, output);
@@ -151,6 +150,22 @@ internal static class SuiteView
 
         report.BaselineNotes.ToList().ForEach(output.WriteLine);
         WriteAssumed([.. RanksOf(report)[FindingRank.Error]], output);
+    }
+
+    private static void WriteRequestNotes(IEnumerable<string> notes, TextWriter output, int refusalsMax)
+    {
+        int refusals = 0;
+        foreach (string note in notes)
+        {
+            if (!GeneratedSuite.IsRefusal(note) || ++refusals <= refusalsMax)
+            {
+                output.WriteLine(TestText.Line(note));
+            }
+            else if (refusals == refusalsMax + 1)
+            {
+                output.WriteLine("not reached: further routes, which the page lists with their refusals.");
+            }
+        }
     }
 
     private static void WriteAssumed(TestFinding[] errors, TextWriter output)

@@ -33,8 +33,12 @@ internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, Fi
     /// <summary>Whether a finding is this failure, or an error that its report has joined with it.</summary>
     public bool StandsFor(TestFinding finding) => Is(finding) || finding.Signatures.Intersect(Context.SameColumn ?? []).Any();
 
-    /// <summary>Whether its search is known not to have shown another finding.</summary>
+    /// <summary>Whether a finding was absent from the recorded search; false if the recording does not say.</summary>
     public bool IsNew(TestFinding other) => !StandsFor(other) && Context.Others?.ContainsKey(other.Key) == false;
+
+    /// <summary>Whether a finding needs a request of a route that had no part in this failure.</summary>
+    public bool NeedsFurtherRoute(TestFinding other) =>
+        Context.Routes is not [] && FindingContext.Of(other.Run).Routes.Any(route => !Context.Routes.Any(known => known.Includes(route)));
 
     /// <summary>The routes that a check must cover. Older soak state has them only as a part of the name.</summary>
     public IReadOnlyList<Route> RoutesAmong(IEnumerable<Route> all) => Context.Routes is []

@@ -175,9 +175,11 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         TestFinding[] suspects = Array.FindAll(findings, MayBeAnotherForm);
         if (Array.Find(suspects, found => found.Rank == FindingRank.Error && known.IsNew(found)) is { } error)
         {
-            // A test ends at its first failure, so only the trials of a request can show that the known one is gone.
+            // A test ends at its first failure, so only the trials of a request can show that the known one is gone. And an error of
+            // the same requests may be the known damage under another rule, for example after its exception has been swallowed.
             FixAnswer answer = StillFails($"a new error has taken its place: {error.Result.Signature}.", error);
-            return answer with { OfKnown = ofKnown ?? FixAnswer.CannotTell(answer.Reason) };
+            FixAnswer? shown = suspects.All(known.NeedsFurtherRoute) ? ofKnown : null;
+            return answer with { OfKnown = shown ?? FixAnswer.CannotTell(answer.Reason) };
         }
 
         return suspects is [var other, ..]

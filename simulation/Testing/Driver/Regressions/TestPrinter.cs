@@ -93,7 +93,8 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
         {
             _ when files is null => "its test selects SQL Server itself, and SQLite can replace that only for an .http file",
             _ when files.SqlScripts is not [] => "its scripts are for SQL Server, and a test would run on SQLite",
-            _ when shown is { IsError: false, Doubts: [] } => "it may not occur with SQL Server",
+            _ when shown is { IsError: false, Doubts: [] } =>
+                "it is only a warning, which PostgreSQL may have caused in place of SQL Server",
             OverlapTrial when calls.Any(static call => call is { Fault: not null, IsInTransaction: true }) =>
                 "it needs an overlap inside a transaction, which SQLite in place of SQL Server prevents",
             CallFailureTrial when isRepeated => "the failed call is repeated, which SQLite in place of SQL Server may not do",
@@ -157,6 +158,7 @@ internal sealed partial class TestPrinter(string assembly, HttpSuite? files)
         if (needsSqlite)
         {
             instructions.Add("Add the package Microsoft.EntityFrameworkCore.Sqlite, in the application's version of EF Core.");
+            instructions.Add("It needs AddDbContext, gets no rows from migrations, and cannot use a TransactionScope.");
             instructions.Add("SQLite replaces SQL Server, and hides overlaps of transactions. So check a repair with simgraph repro too.");
         }
         else if (view.Calls.Any(static call => call.Protocol != CallProtocol.Sqlite))

@@ -53,7 +53,7 @@ public sealed class RequestFixTests
 
     [Theory]
     [InlineData("partial POST /transfers", "POST /transfers", "The recorded finding is still there.\n\nerror: ")]
-    [InlineData("lost POST /transfers", "POST /transfers", "The recorded finding is gone.\n\nNew findings:\n\nerror: ")]
+    [InlineData("lost POST /transfers", "POST /transfers", "The search has not shown the recorded finding again, but it may remain.")]
     [InlineData("lost POST /transfers", "GET /health", "The search has not shown the recorded finding again, but it may remain.\n\nNew ")]
     public void The_answer_begins_with_the_recorded_finding_and_a_new_error_keeps_the_exit_code(string name, string route, string start)
     {
@@ -67,6 +67,13 @@ public sealed class RequestFixTests
 
         Assert.StartsWith($"\n{start}", output.ToString(), StringComparison.Ordinal);
         Assert.Equal((2, true), (answer.ExitCode, hasProgress));
+    }
+
+    [Fact]
+    public void Only_an_error_with_a_further_route_cannot_be_the_recorded_damage()
+    {
+        Assert.False(Known.NeedsFurtherRoute(Found));
+        Assert.True((Known with { Context = new() { Routes = [Route.Parse("POST /refunds")] } }).NeedsFurtherRoute(Found));
     }
 
     [Fact]
