@@ -49,7 +49,7 @@ internal static class EffectText
         };
     }
 
-    /// <summary>Describes a place at which two effects differ, in two phrases. The second has only what differs, such as a number.</summary>
+    /// <summary>Describes a place at which two effects differ. The second phrase has only what differs, such as a number.</summary>
     public static (string Actual, string Expected) Contrast(EffectPart place, Effect actual, Effect expected)
     {
         (int count, int usual) = (actual.At(place).Count(), expected.At(place).Count());

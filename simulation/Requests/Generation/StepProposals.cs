@@ -78,7 +78,9 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             where input is { IsUnusual: true, IsExpected: true }
             from value in _choices.For(step, input, refused: null).Except([step[input], InputValue.Omitted]).Take(2)
             select step.With(input, value);
-        return [step.After(step), .. afterOthers.Take(3), .. withOthers.Take(5), .. withUnusual];
+
+        // The search may have dropped inputs whose rows did not exist yet, such as the items of an order before the first product.
+        return [step.After(step), .. afterOthers.Take(3), .. withOthers.Take(5), .. withUnusual, First(step.Route)];
     }
 
     private static bool IsSameKey(RouteInput one, RouteInput other) =>

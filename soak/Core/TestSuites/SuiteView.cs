@@ -14,7 +14,7 @@ internal static class SuiteView
 {
     private const int MessageLinesMax = 10;
     private const int FramesMax = 3;
-    private const int RefusalsMax = 2;
+    private const int RefusalsMax = 1;
 
     /// <param name="report">The report.</param>
     /// <param name="terminal">Its destination.</param>

@@ -61,6 +61,22 @@ public sealed class RouteSearchTests
     }
 
     [Fact]
+    public void An_input_that_was_dropped_for_lack_of_a_row_is_tried_again_when_that_exists()
+    {
+        RouteInput key = new() { Name = "toolId", Kind = InputKind.Integer };
+        RouteInput item = new() { Name = "item", Kind = InputKind.Object, Children = [key] };
+        RouteInput items = new() { Name = "items", Kind = InputKind.List, Children = [item] };
+        RouteInput body = new() { Name = "loan", Kind = InputKind.Object, Children = [items] };
+        RouteInput shelf = new() { Name = "shelfId", Place = InputPlace.Query, Kind = InputKind.Integer };
+        RouteShape[] shapes =
+            [new("POST", "/loans", "/loans") { Inputs = [body] }, new("POST", "/tools/new", "/tools/new") { Inputs = [shelf] }];
+        RouteSearch search = FirstPassTests.WithoutTrials(shapes, new SequenceRunner(_application, environment: null));
+        search.Run([]);
+
+        Assert.Contains(search.Result().Files, static file => file.Name == "post-loans.2");
+    }
+
+    [Fact]
     public void A_kept_file_opens_further_routes_and_its_secret_is_not_copied()
     {
         _application.Files["own.http"] = Encoding.UTF8.GetBytes($"GET /audit\nKey: {ApiKey}");
@@ -124,6 +140,9 @@ public sealed class RouteSearchTests
             ["boxes"] when !request.Text.Contains("Small", StringComparison.Ordinal) => Refuse(400, "Size must be one of: Small, Large."),
             ["boxes"] => CreateBox($"{++_lastKey}"),
             ["list", var action] => UseList(action),
+            ["tools", _] => Write("INSERT INTO", "tools", "77"),
+            ["loans"] when !request.Text.Contains("toolId", StringComparison.Ordinal) => Write("INSERT INTO", "loans", "1"),
+            ["loans"] => request.Text.Contains("77", StringComparison.Ordinal) ? Write("INSERT INTO", "lent", "1") : Refuse(500, "items"),
             [_, var id, _] when !_rows.Contains($"boxes {id}") => Refuse(404, string.Empty, "boxes"),
             [_, var id, "items"] when _rows.Contains($"seals {id}") => Refuse(409, string.Empty, "boxes"),
             [_, var id, "items"] => Write(_rows.Contains($"items {id}") ? "UPDATE" : "INSERT INTO", "items", id),
@@ -132,7 +151,7 @@ public sealed class RouteSearchTests
             ["noop"] => Refuse(200, string.Empty),
             _ => Refuse(request.ValuesOf("Key").Contains(ApiKey) ? 200 : 401, string.Empty),
         };
-        return exchange with { Route = Route.OfHttp(request.Method, Regex.Replace(request.Path, @"\d+", "{id}")) };
+        return exchange with { Route = Route.OfHttp(request.Method, Regex.Replace(request.Path.Split('?')[0], @"\d+", "{id}")) };
 
         Exchange Refuse(int status, string text, params string[] tables) => ScriptedApplication.Answer(request, status, text) with
         {

@@ -113,7 +113,7 @@ public sealed class TestPrinterTests
 
         Assert.Contains("setup: new() { UseSqlite = true }", Under(ofFiles, found).Code, StringComparison.Ordinal);
         Assert.Matches("is repeated", Under(ofFiles, found with { Result = found.Result with { First = retried } }).Obstacle);
-        Assert.Matches("may not occur", Under(ofFiles, found with { Verdict = found.Verdict with { IsError = false } }).Obstacle);
+        Assert.Matches("only a warning", Under(ofFiles, found with { Verdict = found.Verdict with { IsError = false } }).Obstacle);
         Assert.Matches("selects SQL Server itself", Under(_printer, found).Obstacle);
     }
 
