@@ -1,6 +1,8 @@
-// Without IsValidEnd, a state without a step may be the end of the work or a deadlock. A model whose work ends has a goal after which every
-// execution stops. One that can go on for ever after each goal is meant to keep running. The search itself keeps no edges, and so cannot
-// tell the two apart. This second pass is needed only if all the ends that it has met lie before a goal.
+// Without IsValidEnd, a state without a step may be the end of the work or a deadlock. If every execution stops after every goal, the work
+// of the model ends. If it can go on for ever after each goal, it is meant to keep running. The search itself keeps no edges, and so cannot
+// tell the two apart. These further passes can, and their answers do not depend on the order of the steps.
+
+using System.Collections.Immutable;
 
 namespace SimGraph.Simulation.States;
 
@@ -9,12 +11,12 @@ internal enum Future
 {
     Ends,
 
-    /// <summary>A bound forbids its next step, so it may or may not end.</summary>
+    /// <summary>The search does not follow one of its timers, so it may or may not end.</summary>
     ReachesBound,
     Endless,
 }
 
-/// <summary>Finds depth first what can follow the goals of a model.</summary>
+/// <summary>Finds what can follow the goals of a model, and whether it can stop without one.</summary>
 /// <param name="space">A space whose search is complete.</param>
 /// <param name="triesAllOrders">Whether other orders of the sets of a state lead to other states.</param>
 internal sealed class GoalFutures<TState, TStep>(IUserSpace<TState, TStep> space, bool triesAllOrders)
@@ -23,30 +25,59 @@ internal sealed class GoalFutures<TState, TStep>(IUserSpace<TState, TStep> space
     private readonly Dictionary<ValueDigest, Future> _futures = [];
     private readonly Stack<Visit> _path = [];
 
-    /// <summary>Returns the shortest future of any goal; null if it is cancelled.</summary>
-    public Future? FindShortest(CancellationToken cancellation)
+    /// <summary>Returns the futures of the given goals, and of all goals after them. They are incomplete if it is cancelled.</summary>
+    public HashSet<Future> Find(IEnumerable<TState> goals, CancellationToken cancellation)
     {
-        TState initial = space.Initial();
-        Enter(initial, KeyOf(initial));
-        Future shortest = Future.Endless;
-        while (shortest != Future.Ends && _path.TryPeek(out Visit? visit))
+        HashSet<Future> found = [];
+        foreach (TState goal in goals.Where(goal => !_futures.ContainsKey(KeyOf(goal))))
         {
-            if (cancellation.IsCancellationRequested)
+            Enter(goal, KeyOf(goal));
+            while (!cancellation.IsCancellationRequested && _path.TryPeek(out Visit? visit))
             {
-                return null;
-            }
-
-            if (visit.Steps.MoveNext())
-            {
-                Follow(visit, space.Next(visit.State, visit.Steps.Current));
-            }
-            else if (Leave(visit) is var future && future < shortest && space.IsGoal(visit.State))
-            {
-                shortest = future;
+                if (visit.Steps.MoveNext())
+                {
+                    Follow(visit, space.Next(visit.State, visit.Steps.Current));
+                }
+                else if (Leave(visit) is var future && !found.Contains(future) && space.IsGoal(visit.State))
+                {
+                    found.Add(future);
+                }
             }
         }
 
-        return shortest;
+        return found;
+    }
+
+    /// <summary>Returns a shortest execution that stops without having reached a goal; null if there is none, or it is cancelled.</summary>
+    public TStep[]? FindStopBeforeGoal(CancellationToken cancellation)
+    {
+        TState initial = space.Initial();
+        HashSet<ValueDigest> seen = [KeyOf(initial)];
+        Queue<(TState State, ImmutableStack<TStep> Steps)> open = new([(initial, ImmutableStack<TStep>.Empty)]);
+        while (!cancellation.IsCancellationRequested && open.Count > 0)
+        {
+            (TState state, ImmutableStack<TStep> steps) = open.Dequeue();
+            if (space.IsGoal(state))
+            {
+                continue;
+            }
+
+            foreach (TStep step in space.Steps(state))
+            {
+                TState next = space.Next(state, step);
+                if (seen.Add(KeyOf(next)))
+                {
+                    open.Enqueue((next, steps.Push(step)));
+                }
+            }
+
+            if (!space.HasStep(state))
+            {
+                return [.. steps.Reverse()];
+            }
+        }
+
+        return null;
     }
 
     private ValueDigest KeyOf(TState state) => triesAllOrders ? space.DigestOf(state) : ValueDigest.Of(space.DigestOf(state).Content);
@@ -60,7 +91,7 @@ internal sealed class GoalFutures<TState, TStep>(IUserSpace<TState, TStep> space
     private void Follow(Visit visit, TState next)
     {
         ValueDigest key = KeyOf(next);
-        if (key.Content == visit.Key.Content)
+        if (key.Content == visit.Key.Content && space.AreEqual(next, visit.State))
         {
             return;
         }
@@ -78,20 +109,20 @@ internal sealed class GoalFutures<TState, TStep>(IUserSpace<TState, TStep> space
     private Future Leave(Visit visit)
     {
         _path.Pop().Steps.Dispose();
-        Future future = _futures[visit.Key] = visit.Longest ?? (space.HasStep(visit.State) ? Future.ReachesBound : Future.Ends);
+        visit.Add(space.HasUnfollowedTimer(visit.State) ? Future.ReachesBound : Future.Ends);
+        _futures[visit.Key] = visit.Longest;
         if (_path.TryPeek(out Visit? before))
         {
-            before.Add(future);
+            before.Add(visit.Longest);
         }
 
-        return future;
+        return visit.Longest;
     }
 
     private sealed record Visit(TState State, ValueDigest Key, IEnumerator<TStep> Steps)
     {
-        /// <summary>Null until a step has led to another state.</summary>
-        public Future? Longest { get; private set; }
+        public Future Longest { get; private set; }
 
-        public void Add(Future ofSuccessor) => Longest = Longest > ofSuccessor ? Longest : ofSuccessor;
+        public void Add(Future future) => Longest = Longest > future ? Longest : future;
     }
 }

@@ -71,6 +71,10 @@ internal sealed class GuardedSpace<TState, TStep>(IStateSpace<TState, TStep> spa
     // A blocked thread is often modelled by a step that changes nothing. The search has taken all steps by now, but a replay has not.
     public bool HasStep(GuardedState<TState> state) => state.WasLeft || (guard.IsReplay && Steps(state).Any(step => Leaves(state, step)));
 
+    public bool HasUnfollowedTimer(GuardedState<TState> state) => false;
+
+    public bool AreEqual(GuardedState<TState> first, GuardedState<TState> second) => first.Digest.Content == second.Digest.Content;
+
     public string LineOf(TStep step) => ValueText.Of(step);
 
     public IEnumerable<string> Describe(GuardedState<TState> state) => [ValueText.Of(state.Value)];

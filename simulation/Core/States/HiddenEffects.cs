@@ -51,7 +51,7 @@ internal static class HiddenEffects
         _ => false,
     };
 
-    /// <summary>Whether a call can run code or reach a field that the IL does not name. A report gives it as an example.</summary>
+    /// <summary>Whether a call can run code or reach a field that the IL does not name. A pass names one such call.</summary>
     public static bool UsesReflection(MethodBase callee) => NameOf(callee) switch
     {
         ("System.Reflection", _) or ("System", "Type" or "Activator" or "Delegate") =>

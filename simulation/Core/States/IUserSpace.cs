@@ -18,6 +18,12 @@ internal interface IUserSpace<TState, TStep> : IStateSpace<TState, TStep>
     /// <summary>Whether anything but a fault can happen in a state. A search asks after it has taken the steps of that state.</summary>
     bool HasStep(TState state);
 
+    /// <summary>Whether a timer is set that leads to no further state, because a bound forbids it or it only sets itself again.</summary>
+    bool HasUnfollowedTimer(TState state);
+
+    /// <summary>Compares the whole content, also what a model's own fingerprint leaves out.</summary>
+    bool AreEqual(TState first, TState second);
+
     /// <summary>The line of a script.</summary>
     string LineOf(TStep step);
 

@@ -148,6 +148,11 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
         return false;
     }
 
+    public bool HasUnfollowedTimer(int[] state) => Enumerable.Range(0, Nodes).Select(node => NodeOf(state, node))
+        .Any(node => node.Timers.Any(timer => state[Timeouts] >= _bounds?.Timeouts || IsIgnored(node, _table.After(node, timer))));
+
+    public bool AreEqual(int[] first, int[] second) => DigestOf(first).Content == DigestOf(second).Content;
+
     public ValueDigest DigestOf(int[] state)
     {
         ValueDigest digest = ValueDigest.Of(state[Timeouts]).Then(ValueDigest.Of(state[Crashes])).Then(ValueDigest.Of(state[Duplicates]));

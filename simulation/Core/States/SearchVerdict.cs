@@ -17,7 +17,9 @@ internal static class SearchVerdict
             { States: 1 } => "nothing happens, because no step changes the first state",
             { HasReachedGoal: false } => "IsGoal holds in no state, so the invariants may hold only because nothing is achieved",
             { End: SearchEnd.PossibleDeadlock } =>
-                "this looks like a deadlock, because the model can stop before its goal, and keeps a timer set after it",
+                "this looks like a deadlock, because some executions stop, while others keep running after a goal. Add IsValidEnd",
+            { End: SearchEnd.PossibleDeadlockAtBound } => "this looks like a deadlock, because some executions stop before a goal, "
+                + "while those that reach one run until the bound of timeouts. Add IsValidEnd",
             _ when surroundings.Code.DescribeCall(HiddenEffects.IsRandom) is { } random =>
                 $"{random}, and the search sees only some of its results. Make each choice a step, or keep a seeded Random in the state",
             _ => surroundings.Obstacle,

@@ -34,7 +34,7 @@ internal sealed record StateScript(string Model, IReadOnlyList<string> Steps)
 
         string[] commands = Array.FindAll(lines, static line => line[0] != '#');
         return commands is [var first, .. var steps] && first.StartsWith(ModelPrefix, StringComparison.Ordinal)
-            ? new StateScript(first[ModelPrefix.Length..].Trim(), steps) { MustContinue = lines[^1] == Continuation }
+            ? new StateScript(first[ModelPrefix.Length..].Trim(), steps) { MustContinue = lines.Contains(Continuation) }
             : throw new UsageException($"the first line after the comments must be '{ModelPrefix}NAME'");
     }
 }

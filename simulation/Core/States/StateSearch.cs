@@ -18,13 +18,16 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
 
     /// <summary>By the content of a state, the visit of its last order; null once that has begun.</summary>
     private readonly Dictionary<ulong, LinkedListNode<Visit>?> _lastOrders = [];
+
+    /// <summary>The first goal of each path, if the model has no <c>IsValidEnd</c>. All other goals can be reached from these.</summary>
+    private readonly List<TState> _firstGoals = [];
     private Path? _path;
     private long _entered;
     private int _depth;
     private bool _hasReachedGoal;
     private int _ends;
     private Visit? _shownEnd;
-    private bool _hasEndAfterGoal;
+    private bool _areEndsGoals = true;
 
     /// <summary>The steps to the state at which the search is, or has failed.</summary>
     public IReadOnlyList<TStep> CurrentSteps() => StepsOf(_path);
@@ -43,6 +46,7 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
         catch (OutOfMemoryException)
         {
             _open.Clear();
+            _firstGoals.Clear();
             result = Result(SearchEnd.Memory);
         }
 #pragma warning disable CA1031 // Whatever the searched code throws is the result.
@@ -131,19 +135,27 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
     /// <summary>A model that is meant to keep running has a deadlock if it stops before its goal.</summary>
     private SearchEnd JudgeUndeclaredEnds(CancellationToken cancellation)
     {
-        if (_user is not { DeclaresEnds: false } || !_hasReachedGoal || _shownEnd is null || _hasEndAfterGoal)
+        if (_user is not { DeclaresEnds: false } || !_hasReachedGoal || _shownEnd is null)
         {
             return SearchEnd.Complete;
         }
 
         _path = _shownEnd.Path;
-        return new GoalFutures<TState, TStep>(_user, options.TriesAllOrders).FindShortest(cancellation) switch
+        var goals = new GoalFutures<TState, TStep>(_user, options.TriesAllOrders);
+        HashSet<Future> futures = goals.Find(_firstGoals, cancellation);
+
+        // A protocol that retries meets the bound of timeouts after some goals, although its work ends. Each of its ends must be a goal.
+        bool isMeantToStop = futures.Contains(Future.Ends) && !futures.Contains(Future.Endless) && (futures.Count == 1 || _areEndsGoals);
+        TStep[]? stop = futures.Count == 1 && !isMeantToStop ? goals.FindStopBeforeGoal(cancellation) : null;
+        if (stop is not null && futures.Contains(Future.Endless))
         {
-            null => SearchEnd.Cancelled,
-            Future.Ends => SearchEnd.Complete,
-            Future.ReachesBound => SearchEnd.PossibleDeadlock,
-            _ => SearchEnd.Deadlock,
-        };
+            _path = stop.Aggregate((Path?)null, static (before, step) => new Path(before, step, (before?.Length ?? 0) + 1));
+            return SearchEnd.Deadlock;
+        }
+
+        return cancellation.IsCancellationRequested ? SearchEnd.Cancelled
+            : isMeantToStop ? SearchEnd.Complete
+            : stop is null ? SearchEnd.PossibleDeadlock : SearchEnd.PossibleDeadlockAtBound;
     }
 
     private IEnumerator<TStep> Begin(Visit visit)
@@ -180,6 +192,11 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
         // Only the ends of a user's model need the goals of each path. For other spaces, one goal is enough.
         bool isAfterGoal = (_user is null ? _hasReachedGoal : from?.IsAfterGoal == true) || space.IsGoal(state);
         _hasReachedGoal |= isAfterGoal;
+        if (isAfterGoal && from?.IsAfterGoal != true && _user is { DeclaresEnds: false })
+        {
+            _firstGoals.Add(state);
+        }
+
         var visit = new Visit(state, digest.Content, _path, isAfterGoal, novelty);
         LinkedListNode<Visit> open = options.IsDepthFirst ? _open.AddFirst(visit) : _open.AddLast(visit);
         if (novelty == Novelty.ReorderedLate)
@@ -199,7 +216,7 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
         }
 
         _ends += visit.Novelty == Novelty.New ? 1 : 0;
-        _hasEndAfterGoal |= visit.IsAfterGoal;
+        _areEndsGoals = _areEndsGoals && space.IsGoal(visit.State);
         if (_shownEnd is null || (_shownEnd.IsAfterGoal && !visit.IsAfterGoal))
         {
             _shownEnd = visit;
@@ -211,7 +228,6 @@ internal sealed class StateSearch<TState, TStep>(IStateSpace<TState, TStep> spac
     private StateSearchResult Result(SearchEnd end) => new(_seen.Count, _depth, end, _hasReachedGoal)
     {
         Ends = _ends,
-        HasEndAfterGoal = _hasEndAfterGoal,
         HasSkippedOrders = _lastOrders.Count > 0,
     };
 

@@ -16,8 +16,11 @@ internal enum SearchEnd
     /// <summary>A state has no step, and is not a valid end, or the model is not meant to stop.</summary>
     Deadlock,
 
-    /// <summary>No state is left. The model stops before its goal, and a bound hides whether it is meant to stop at all.</summary>
+    /// <summary>No state is left. The model can stop, and its goals do not show whether it is meant to.</summary>
     PossibleDeadlock,
+
+    /// <summary>No state is left. The model stops before its goal, and a bound hides whether it is meant to stop at all.</summary>
+    PossibleDeadlockAtBound,
 }
 
 /// <summary>The result of a <see cref="StateSearch{TState, TStep}"/>.</summary>
@@ -31,9 +34,6 @@ internal sealed record StateSearchResult(int States, int Depth, SearchEnd End, b
 
     /// <summary>The number of states without a step. Only those of a user's model are counted.</summary>
     public int Ends { get; init; }
-
-    /// <summary>Whether the execution that has led to one of the <see cref="Ends"/> has reached a goal.</summary>
-    public bool HasEndAfterGoal { get; init; }
 
     /// <summary>Whether a state was skipped that differs from a visited one in the order of a set.</summary>
     public bool HasSkippedOrders { get; init; }

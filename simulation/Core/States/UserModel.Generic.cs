@@ -76,8 +76,8 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
         }
 
         ModelVerdict verdict = SearchVerdict.Of(result, space.Coverage, surroundings);
-        return result.End is SearchEnd.Complete or SearchEnd.PossibleDeadlock && search.ShownEnd() is { } end
-            ? WithEnd(verdict, result, space, end, surroundings) : verdict;
+        return result.End is SearchEnd.Complete or SearchEnd.PossibleDeadlock or SearchEnd.PossibleDeadlockAtBound
+            && search.ShownEnd() is { } end ? WithEnd(verdict, result, space, end, surroundings) : verdict;
     }
 
     private ModelVerdict WithEnd(
@@ -89,7 +89,7 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
         return verdict with
         {
             Summary = $"{verdict.Summary}\n  {count} without a step, {judgement}. For example, after {StepCount(end.Steps.Count)}:",
-            Story = result.HasEndAfterGoal || space.DeclaresEnds
+            Story = result.End == SearchEnd.Complete
                 ? [.. space.Describe(end.State).Select(static part => $"#   {part}")]
                 : Take([.. end.Steps.Select(space.LineOf)], mustContinue: false, surroundings).Story,
         };
@@ -146,9 +146,9 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
             return new(ViolationClass.Liveness, $"{deadlock}, and IsValidEnd does not hold.");
         }
 
-        const string Reason = "The model stops here before its goal, but can go on for ever after it.";
+        const string Reason = "This execution stops before it reaches a goal, while those that reach one can go on for ever.";
         return mustContinue && !space.DeclaresEnds && !space.HasStep(state)
-            ? new(ViolationClass.Liveness, $"{deadlock}.\n  {Reason} If this end is intended, say so in IsValidEnd.")
+            ? new(ViolationClass.Liveness, $"{deadlock}.\n  {Reason}\n  An intended end needs IsValidEnd; add it if this is one.")
             {
                 MustContinue = true,
             }
@@ -191,7 +191,7 @@ internal sealed class UserModel<TState, TStep>(object model, Func<ModelGuard, IU
     private ModelVerdict Confirm(StateSearchResult result, string[] steps, ModelSurroundings surroundings) =>
         Take(steps, mustContinue: result.Failure is null, surroundings) switch
         {
-            // Only without IsValidEnd has the search visited all states.
+            // The count is complete only here: with IsValidEnd, the search stops at the first deadlock.
             { MustContinue: true } stop => stop with
             {
                 Summary = $"{stop.Summary}\n  {ModelVerdict.Count(result.Ends, "state", "states")} without a step. For example:",

@@ -18,7 +18,7 @@ public sealed class StateSpaceTests
         ModelVerdict verdict = Search(new OppositeLocks());
 
         Assert.Equal(ViolationClass.Liveness, verdict.Class);
-        Assert.Matches("(?s)^deadlock after 2 steps.*say so in IsValidEnd.*1 state without a step", verdict.Summary);
+        Assert.Matches("(?s)^deadlock after 2 steps.*An intended end needs IsValidEnd.*1 state without a step", verdict.Summary);
         Assert.Equal("#   (1, 1)", verdict.Story[^1]);
 
         StateScript script = ScriptOf(verdict);
@@ -27,23 +27,35 @@ public sealed class StateSpaceTests
         Assert.Null(Replay(new OppositeLocks(), script with { MustContinue = false }).Class);
     }
 
-    // Each pair of letters is a step. The first state is A, and the goal is G.
+    // Each pair of letters is a step. The first state is A, and the goals are G and H.
     [Theory]
-    [InlineData("AG GE", false)]
-    [InlineData("AF AG GE", false)]
-    [InlineData("AE AG GE", false)]
-    [InlineData("AE AG GE GG", false)]
-    [InlineData("AE AB BA BG GE", false)]
-    [InlineData("AG GA GE", false)]
-    [InlineData("AG GA", false)]
-    [InlineData("AE AG GA", true)]
-    [InlineData("AE AG GB BC CB", true)]
-    public void A_model_whose_work_ends_has_no_deadlock(string steps, bool hasDeadlock) =>
-        Assert.Equal(hasDeadlock ? ViolationClass.Liveness : null, Search(new Graph(steps.Split(' '))).Class);
+    [InlineData("AG GE", null)]
+    [InlineData("AF AG GE", null)]
+    [InlineData("AE AG GE", null)]
+    [InlineData("AE AG GE GG", null)]
+    [InlineData("AE AB BA BG GE", null)]
+    [InlineData("AG GA", null)]
+    [InlineData("AG GA GE", ViolationClass.Harness)]
+    [InlineData("AE AG AH GA HE", ViolationClass.Harness)]
+    [InlineData("AE AG GA GH", ViolationClass.Harness)]
+    [InlineData("AE AG GA", ViolationClass.Liveness)]
+    [InlineData("AE AG GB BC CB", ViolationClass.Liveness)]
+    [InlineData("AG AB GE BE GA", ViolationClass.Liveness)]
+    public void The_futures_of_all_goals_decide_about_an_end_in_any_order_of_the_steps(string steps, ViolationClass? expected)
+    {
+        Assert.Equal(expected, Search(new Graph(steps.Split(' '))).Class);
+        Assert.Equal(expected, Search(new Graph([.. Enumerable.Reverse(steps.Split(' '))])).Class);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void A_stop_before_the_goal_is_no_pass_if_a_bound_hides_what_follows_the_goal(int crashes) => Assert.Matches(
+        "(?s)^inconclusive.*looks like a deadlock.*Add IsValidEnd.*without a step", Search(new Heartbeat { Crashes = crashes }).Summary);
 
     [Fact]
-    public void A_stop_before_the_goal_is_no_pass_if_a_bound_hides_what_follows_the_goal() =>
-        Assert.Matches("(?s)^inconclusive.*looks like a deadlock.*without a step", Search(new Heartbeat { Crashes = 0 }).Summary);
+    public void A_comment_at_the_end_of_a_script_keeps_its_deadlock() =>
+        Assert.Equal(ViolationClass.Liveness, Replay(new OppositeLocks(), ScriptOf(Search(new OppositeLocks()), "# a note")).Class);
 
     [Fact]
     public void A_state_without_a_step_is_a_deadlock_unless_it_is_a_valid_end()
@@ -118,8 +130,9 @@ public sealed class StateSpaceTests
     private static ModelVerdict Replay(object model, StateScript script) =>
         UserModel.Of(model, new ProtocolBounds()).Replay(script, TestContext.Current.CancellationToken);
 
-    private static StateScript ScriptOf(ModelVerdict verdict) =>
-        StateScript.Parse(StateScript.TextOf("Model", verdict).Split('\n').Select(static text => new TextLine(1, text, default)));
+    private static StateScript ScriptOf(ModelVerdict verdict, string ending = "") =>
+        StateScript.Parse((StateScript.TextOf("Model", verdict) + ending).Split('\n')
+            .Select(static text => new TextLine(1, text, default)));
 
     private sealed class Graph(string[] steps) : IStateSpace<char, string>
     {
@@ -131,7 +144,7 @@ public sealed class StateSpaceTests
 
         public void Check(char state) => Assert.InRange(state, 'A', 'G');
 
-        public bool IsGoal(char state) => state == 'G';
+        public bool IsGoal(char state) => state is 'G' or 'H';
     }
 
     /// <summary>A node begins its heartbeats only if the message 1 comes first.</summary>
