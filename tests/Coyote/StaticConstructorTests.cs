@@ -50,6 +50,24 @@ public sealed class StaticConstructorTests
             "a static constructor waits", Failures.Of(static _ => Task.WhenAll(Task.Run(Read), Task.Run(Read))), StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_static_constructor_finishes_after_the_test_has_returned()
+    {
+        CoyoteTest.Run(static _ => StartInBackgroundAsync(static () => Loaded<byte>.Value), Failures.Few);
+        Assert.Equal(1, Loaded<byte>.Value);
+    }
+
+    [Fact]
+    public void A_static_constructor_that_cannot_finish_after_the_test_is_refused() => Assert.Contains(
+        "The static constructor of Endless still waits",
+        Failures.Of(static _ => StartInBackgroundAsync(static () => Endless.Value)), StringComparison.Ordinal);
+
+    private static Task StartInBackgroundAsync(Func<int> read)
+    {
+        new Thread(() => read()) { IsBackground = true }.Start();
+        return Task.Delay(1);
+    }
+
     private static void HoldsForBoth(Func<int> first, Func<int> second) => CoyoteTest.Run(
         async _ => Assert.Equal(2, (await Task.WhenAll(Task.Run(first), Task.Run(second))).Sum()), Failures.Few);
 
@@ -76,6 +94,11 @@ public sealed class StaticConstructorTests
     private static class Polled
     {
         internal static readonly int Value = Load();
+    }
+
+    private static class Endless
+    {
+        internal static readonly int Value = new TaskCompletionSource<int>().Task.Result;
     }
 
     private static class Hen

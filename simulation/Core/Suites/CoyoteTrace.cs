@@ -25,6 +25,11 @@ internal sealed partial record CoyoteTrace
     /// <summary>The first line of a verdict; the failure follows, if there is one.</summary>
     public const string VerdictHead = "simgraph-fine-lane-verdict 1";
 
+    /// <summary>Reported instead of a pass if an uncontrolled thread has run code of the test during a replay.</summary>
+    public const string Undecided = "The failure did not come back, but this trace cannot show that it is gone. An earlier version "
+        + "has recorded it without the steps of some threads, such as those of PLINQ. Run the test again without the trace: Coyote "
+        + "controls those threads now, and the trace of a failure has their steps.";
+
     public const string FileEnding = ".trace";
 
     /// <summary>The folder, in the output of a user's project, with the rewritten copies of its assemblies.</summary>

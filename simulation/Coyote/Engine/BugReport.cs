@@ -7,11 +7,6 @@ namespace SimGraph.Coyote.Engine;
 /// <summary>Rewords Coyote's report for a user, who has neither its command nor its options, and adds the last steps.</summary>
 internal static class BugReport
 {
-    /// <summary>Replaces the pass of a replay in which <see cref="Schedule.HasRealThread"/>.</summary>
-    internal const string OfRealThread = "The failure did not come back, but this trace cannot show that it is gone. An earlier version "
-        + "has recorded it without the steps of some threads, such as those of PLINQ. Run the test again without the trace: Coyote "
-        + "controls those threads now, and the trace of a failure has their steps.";
-
     private const string Workaround = " As a workaround, ";
 
     internal static string Of(string bug, int stepLimit)
@@ -36,7 +31,8 @@ internal static class BugReport
         else if (lines[0].Contains($"{nameof(TestEnds)} detected ", StringComparison.Ordinal))
         {
             lines[0] = $"The test did not end within {stepLimit} steps: a liveness bug, or it needs a higher StepLimit. "
-                + "The platform's timers fire only when all tasks wait.";
+                + "The platform's timers fire only when all tasks wait."
+                + (Schedule.Latest?.Classes.UnfinishedName is { } type ? $" The static constructor of {type} still waits." : string.Empty);
         }
 
         if (Schedule.Latest?.Time is { Stalled.Ticks: > 0 } time)

@@ -82,10 +82,11 @@ internal sealed class PlatformScenario
             "The task of Task.Run at {0} still runs at the end of the test. Await it.", unfinished);
         string? timer = _clock.PeriodicTimerPlace;
         Specification.Assert(timer is null, "The periodic timer from {0} is still set at the end of the test. Dispose it.", timer);
+        FinishStaticConstructors(schedule);
         Promise.Keep<TestEnds>();
     }
 
-    private static void CheckForgottenTasks()
+    private static void WaitUntilQuiet()
     {
         object runtime = CoyoteInternals.RuntimeOfThread!;
         object self = CoyoteInternals.OperationOfThread!;
@@ -93,8 +94,36 @@ internal sealed class PlatformScenario
         // The step updates which operations can run.
         SchedulingPoint.Interleave();
         Operation.PauseUntil(() => !CoyoteInternals.CanAnotherRun(runtime, self));
+    }
+
+    private static void CheckForgottenTasks()
+    {
+        object runtime = CoyoteInternals.RuntimeOfThread!;
+        WaitUntilQuiet();
         string? problem = ForgottenTasks.ProblemOf(CoyoteInternals.TasksOf(runtime));
         Specification.Assert(problem is null, "{0}", problem);
+    }
+
+    private static string? UnfinishedClassOf(Schedule schedule)
+    {
+        using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
+        return schedule.Classes.UnfinishedName;
+    }
+
+    // The end of a schedule interrupts its threads, and .NET never repeats a static constructor that has failed.
+    private void FinishStaticConstructors(Schedule schedule)
+    {
+        while (schedule.IsRunning && UnfinishedClassOf(schedule) is { } type)
+        {
+            Specification.Assert(
+                _clock.HasTimers,
+                "The static constructor of {0} still waits at the end of the test, so no later schedule could use the class. "
+                    + "Let it finish before the test ends.",
+                type);
+            schedule.ThrowIfEnded();
+            FireEarliestTimers(schedule, isOvertaking: false);
+            WaitUntilQuiet();
+        }
     }
 
     private void AdvanceTime(Schedule schedule)
@@ -109,10 +138,15 @@ internal sealed class PlatformScenario
                 return;
             }
 
-            foreach (Action callback in schedule.Time.Advance(isOvertaking: IsBusy()))
-            {
-                _ = Task.Run(() => Fire(callback));
-            }
+            FireEarliestTimers(schedule, isOvertaking: IsBusy());
+        }
+    }
+
+    private static void FireEarliestTimers(Schedule schedule, bool isOvertaking)
+    {
+        foreach (Action callback in schedule.Time.Advance(isOvertaking))
+        {
+            _ = Task.Run(() => Fire(callback));
         }
     }
 

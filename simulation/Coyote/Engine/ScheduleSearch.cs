@@ -86,7 +86,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
 
         CoyoteOutcome search = SearchFrom(DefaultSeed, schedules);
         CoyoteOutcome warm = search.Trace == trace ? search : Replay(trace);
-        return warm.Bug is null && Schedule.Latest is { HasRealThread: true } ? warm with { Bug = BugReport.OfRealThread } : warm;
+        return warm.Bug is null && Schedule.Latest is { HasRealThread: true } ? warm with { Bug = CoyoteTrace.Undecided } : warm;
     }
 
     private SuiteBatch RunBatch(SuiteExploration session, uint seed, uint schedules)

@@ -111,7 +111,7 @@ internal static class CodeHooks
     {
         CountInitializer(1);
 
-        // Coyote suppresses the steps of all threads, also of those that run while this one waits. Only its models need that.
+        // Suppress affects all threads, also those that run while this one waits. So only the replay of a trace without a seed uses it.
         if (IsFormer())
         {
             SchedulingPoint.Suppress();
@@ -142,7 +142,7 @@ internal static class CodeHooks
         if (ScheduleThread.Current is { } thread)
         {
             thread.Initializers += change;
-            thread.Schedule.Classes.Count(thread, change);
+            thread.Schedule.Classes.ChangeDepth(thread, change);
         }
     }
 

@@ -13,20 +13,24 @@ namespace SimGraph.Coyote.Hooks.Patched;
 [SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleClasses(Schedule schedule)
 {
-    private readonly Dictionary<nint, ScheduleThread> _initializers = [];
+    private readonly Dictionary<nint, ScheduleThread> _threadByClass = [];
     private readonly Dictionary<ScheduleThread, nint> _awaited = [];
 
     /// <summary>How many static constructors each thread is in. Another thread reads it.</summary>
     private readonly ConcurrentDictionary<Thread, int> _depths = [];
 
     /// <summary>The name of a class for whose static constructor a thread waits, or null.</summary>
-    internal string? AwaitedName => _awaited.Values.Select(static type => Type.GetTypeFromHandle(HandleOf(type))?.Name).FirstOrDefault();
+    internal string? AwaitedName => _awaited.Values.Select(NameOf).FirstOrDefault();
+
+    /// <summary>The name of a class whose static constructor has begun but not ended, or null. Reflection hides the name.</summary>
+    internal string? UnfinishedName => _depths.All(static thread => thread.Value == 0) ? null
+        : _threadByClass.Keys.Select(NameOf).FirstOrDefault() ?? "a class";
 
     /// <summary>Whether a static constructor has begun, but not ended, on any other thread.</summary>
     internal bool IsInitializingBeside(Thread thread) => _depths.Any(other => other.Key != thread && other.Value > 0);
 
     /// <summary>Notes that the calling thread enters a static constructor (1), or leaves it (-1).</summary>
-    internal void Count(ScheduleThread thread, int change)
+    internal void ChangeDepth(ScheduleThread thread, int change)
     {
         using ScheduleThread.Scope scheduler = thread.EnterScheduler();
         _depths[Thread.CurrentThread] = _depths.GetValueOrDefault(Thread.CurrentThread) + change;
@@ -43,13 +47,13 @@ internal sealed class ScheduleClasses(Schedule schedule)
                 return null;
             }
 
-            if (!_initializers.TryAdd(type, thread))
+            if (!_threadByClass.TryAdd(type, thread))
             {
                 return WaitFor(thread, type);
             }
 
             handle = HandleOf(type);
-            Count(thread, 1);
+            ChangeDepth(thread, 1);
         }
 
         try
@@ -63,27 +67,30 @@ internal sealed class ScheduleClasses(Schedule schedule)
             using ScheduleThread.Scope scheduler = thread.EnterScheduler();
             if (schedule.IsRunning)
             {
-                _initializers.Remove(type);
-                Count(thread, -1);
+                _threadByClass.Remove(type);
+                ChangeDepth(thread, -1);
             }
         }
     }
 
     private static RuntimeTypeHandle HandleOf(nint type) => RuntimeTypeHandle.FromIntPtr(type);
 
+    private static string? NameOf(nint type) => Type.GetTypeFromHandle(HandleOf(type))?.Name;
+
     private object? WaitFor(ScheduleThread thread, nint type)
     {
         // If constructors need each other, .NET lets the last thread use the unfinished class.
-        for (nint next = type; _initializers.TryGetValue(next, out ScheduleThread? owner); next = _awaited.GetValueOrDefault(owner))
+        for (nint next = type; _threadByClass.TryGetValue(next, out ScheduleThread? owner); next = _awaited.GetValueOrDefault(owner))
         {
             if (owner == thread)
             {
+                // The same thread: .NET handles the recursion. A cycle through other threads: skip the call, which would block.
                 return next == type ? null : PatchedCalls.Done;
             }
         }
 
         _awaited[thread] = type;
-        schedule.Waits.Until(() => !_initializers.ContainsKey(type), Timeout.Infinite);
+        schedule.Waits.Until(() => !_threadByClass.ContainsKey(type), Timeout.Infinite);
         _awaited.Remove(thread);
         return null;
     }

@@ -87,6 +87,12 @@ internal sealed class CoyoteRepro(Terminal terminal)
             return ExitCodes.Held;
         }
 
+        if (bug == CoyoteTrace.Undecided)
+        {
+            terminal.Out.WriteLine($"Inconclusive. {bug}");
+            return ExitCodes.Harness;
+        }
+
         return WriteBug(terminal, trace.Name, bug);
     }
 
