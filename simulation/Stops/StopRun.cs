@@ -177,7 +177,7 @@ internal sealed class StopRun
         return inTime;
     }
 
-    // A user's component adds these lines itself, with the names of its methods.
+    // Only the database's components are strict; a user's adds these lines itself. A repeated stop needs none.
     private void NoteStop(string what)
     {
         if (_subject.IsStrict && !_callers.IsStopped)

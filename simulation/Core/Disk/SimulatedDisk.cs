@@ -255,7 +255,8 @@ public sealed partial class SimulatedDisk : MachineDevice
     /// <summary>Returns true if the fault occurs now, by chance or on request, and then counts and traces it.</summary>
     internal bool Strikes(DiskFaultKind kind, string path, bool isForced = false)
     {
-        if (!(_requests.Take(kind) || isForced || Chance(_faultSites[(int)kind], Faults.PartsPerMillion(kind))) || _world.OmitsEffects)
+        bool isDue = _requests.Take(kind) || isForced || Chance(_faultSites[(int)kind], Faults.PartsPerMillion(kind));
+        if (!isDue || _world.OmitsEffects)
         {
             return false;
         }

@@ -136,7 +136,7 @@ public sealed partial class World
         Machine[] named = [.. _machines.Where(machine => violation.IsOf(machine.Name))];
         bool showsWaits = Trace.IsRecording && !Options.HostsPrograms && TrackingGap.Reason is null;
 
-        // Another machine can cause a hang, but not a leak.
+        // A hang may be caused by any machine, but a leak only by the one that the message names.
         IEnumerable<Incarnation> processes = (violation.Class == ViolationClass.Leak && named is not [] ? named : [.. _machines])
             .Select(static machine => machine.Process).OfType<Incarnation>();
         return violation.With(SectionKind.State, own is [] ? state : own) with

@@ -119,7 +119,7 @@ public sealed partial class World
 
     /// <summary>
     /// Whether a variation leaves out the present effect of a fault that was prepared earlier. A report shows a fault where it strikes, so
-    /// it must be able to omit it there. The variation without any faults keeps those that a scenario prepares with its own code.
+    /// it must be able to omit it there. Step 0 is the run without faults, which must keep the errors that a scenario's own code requests.
     /// </summary>
     internal bool OmitsEffects => Options.Variation is { Step: > 0 } variation && variation.OmitsFaultsIn(Scheduler.Steps);
 

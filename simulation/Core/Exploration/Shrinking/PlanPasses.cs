@@ -1,8 +1,9 @@
-// A plan is edited by reflection, so a new option of a scenario needs no code here. FaultSearch comes first, and removes most faults
-// in a few runs. Otherwise another seed could reach the same violation through another fault, and contradict the report and `cause`. A
-// brief search has no time for full runs, so it begins with small worlds, each with several seeds. Choices shrink by site: each site is
-// tried with one fixed answer. Most edits keep the failure, because choices are keyed by site, machine and ordinal. Runs are limited by
-// steps and not by a clock, so the result is the same on every machine, unless the time for shrinking runs out.
+// A plan is edited by reflection, so a new option of a scenario needs no code here. The fault rates are removed first, and then FaultSearch
+// removes most planned faults. Other seeds come later, because they can reach the same violation through another fault than the one that
+// the report and `cause` name. A brief search has no time for full runs, so it begins with small worlds, each with several seeds. Choices
+// shrink by site: each site is tried with one fixed answer. Most edits keep the failure, because choices are keyed by site, machine and
+// ordinal. Runs are limited by steps and not by a clock, so the result is the same on every machine, unless the time for shrinking runs
+// out.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
