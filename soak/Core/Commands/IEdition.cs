@@ -12,7 +12,7 @@ namespace SimGraph.Soak.Commands;
 internal interface IEdition
 {
     const string SoakCommandName = "soak";
-    const string CheckCommandName = "check";
+    const string StatesCommandName = "states";
 
     /// <summary>The built-in scenarios.</summary>
     IReadOnlyList<IScenario> Scenarios { get; }

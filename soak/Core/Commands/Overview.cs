@@ -3,41 +3,50 @@ using System.CommandLine;
 namespace SimGraph.Soak.Commands;
 
 /// <summary>The text of <c>simgraph --help</c>, which fits on a terminal of 24 lines and 80 columns.</summary>
+/// <remarks>Its checks are the rows of the README's table.</remarks>
 internal static class Overview
 {
-    private static readonly (string Name, string Summary)[] MainCommands =
+    private static readonly (string Name, string Summary)[] PortableChecks =
     [
-        (DemoCommand.Name, "Find, shrink and explain a planted bug, in a few seconds"),
-        (TestCommand.Name, "Run existing tests under faults (--faults), or find the flaky ones"),
-        (RunCommand.Name, "Explore seeds of a scenario until a check fails"),
-        (HostCommand.Name, "Test a Compose file, an AppHost or .NET programs under faults"),
+        (RunCommand.Name, "Does my system survive crashes, partitions and disk faults?"),
+        ("StopTest", "Does a task outlive Stop?"),
+        ("CoyoteTest", "Can threads race or deadlock?"),
+        (IEdition.StatesCommandName, "Is my protocol safe in every state?"),
+    ];
+
+    private static readonly (string Name, string Summary)[] LinuxChecks =
+    [
+        (TestCommand.Name, "Why is a test flaky?"),
+        ($"{TestCommand.Name} --faults", "Can a web request lose or duplicate data?"),
+        (HostCommand.Name, "Do my unmodified services survive faults together?"),
+    ];
+
+    private static readonly (string Name, string Summary)[] FailureCommands =
+    [
+        (IEdition.SoakCommandName, "Explore for hours, and track new, known and fixed failures"),
         (ReproCommand.Name, "Reproduce a failure, or check that it is fixed"),
         (ShrinkCommand.Name, "Minimize a failed run, and write it as an xunit test"),
         (CauseCommand.Name, "Find the faults and choices that a failure needs"),
-        (IEdition.SoakCommandName, "Explore for hours, and track new, known and fixed failures"),
-        (IEdition.CheckCommandName, "Check whether a recorded history is linearizable"),
     ];
 
     public static void Write(Command root, TextWriter output)
     {
         IEnumerable<string> others = root.Subcommands.Where(static command => !command.Hidden).Select(static command => command.Name)
-            .Except(MainCommands.Select(static command => command.Name));
+            .Except([DemoCommand.Name, .. PortableChecks.Concat(LinuxChecks).Concat(FailureCommands).Select(static row => row.Name)]);
 
-        // The launcher's path is valid only in the current folder.
-        string start = Launcher.IsUsed ? $"Start with your integration tests:   {Launcher.Command} test FOLDER --faults"
-            : "Start in the folder of your integration tests:   simgraph test --faults";
         string tool = Launcher.Command ?? "simgraph";
         output.WriteLine(
             $"""
             Tests distributed .NET systems in virtual time, with faults that a seed repeats.
-
-            {start}
-            It makes each call of each request fail, and checks what the database keeps.
-
+            To see a planted bug found and explained:   {tool} {DemoCommand.Name}
             Usage: {tool} COMMAND [options]   {tool} COMMAND --help   {tool} --version
 
-            {string.Join(Environment.NewLine, MainCommands.Select(static command => $"  {command.Name,-8}{command.Summary}"))}
-
+            Checks on any OS (StopTest and CoyoteTest are classes for your unit tests):
+            {Lines(PortableChecks)}
+            Checks on Linux, of unmodified code:
+            {Lines(LinuxChecks)}
+            Seeds and failures:
+            {Lines(FailureCommands)}
             Advanced: {string.Join(' ', others)}
 
             Exit codes: 0 passed, 1 wrong usage, 2 safety, 3 liveness, 4 leak after a stop,
@@ -45,4 +54,7 @@ internal static class Overview
             130 interrupted.
             """);
     }
+
+    private static string Lines((string Name, string Summary)[] rows) =>
+        string.Join(Environment.NewLine, rows.Select(static row => $"  {row.Name,-15}{row.Summary}"));
 }

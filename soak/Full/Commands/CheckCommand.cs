@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Commands;
 /// <summary><c>simgraph check</c>: checks histories that were recorded elsewhere, or by <c>repro --history</c>.</summary>
 internal static class CheckCommand
 {
-    public const string Name = IEdition.CheckCommandName;
+    public const string Name = "check";
 
     private const string Description =
         """

@@ -19,16 +19,15 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
     public async Task The_guide_leads_from_the_finding_of_the_readme_to_its_repair()
     {
         Guide.Copy("Api", "Tests");
-        Assert.Contains($"    ./simgraph {string.Join(' ', Guide.FirstCommand("test"))}", Readme.Lines);
+        Assert.Contains($"`./simgraph {string.Join(' ', Guide.FirstCommand("test"))}`", string.Concat(Readme.Lines));
 
         string report = await _tool.RunAsync(2, Guide.FirstCommand("test"));
 
-        Readme.AssertShows("finding", report);
         Guide.AssertShows("finding", report);
         Assert.True(File.Exists(Path.Join(_tool.Folder, "artifacts", "report.html")), "the page that the guide names is missing");
 
         string replay = await _tool.RunAsync(2, [.. Guide.FirstCommand("repro"), "--no-build"]);
-        Readme.AssertShows("finding", replay);
+        Guide.AssertShows("finding", replay, withoutLine: "regression");
         Assert.DoesNotMatch(@"#\d+ <-\d+", replay);
 
         Guide.ApplyEdit("Api/TicketsDb.cs");

@@ -101,7 +101,7 @@ public sealed class LauncherTests : IAsyncLifetime
         "", builds: 1);
 
     [Theory]
-    [InlineData("./simgraph", "--help", "  ./simgraph test FOLDER --faults")]
+    [InlineData("./simgraph", "--help", "  ./simgraph demo")]
     [InlineData("./simgraph", "run --help", "  ./simgraph run --seeds")]
     [InlineData("/a clone/simgraph", "--unknown", "(see '/a clone/simgraph' --help)")]
     [InlineData("../simgraph", "repro 7 --scenario interleavings-lock-order-inversion", " ../simgraph repro 7 ")]

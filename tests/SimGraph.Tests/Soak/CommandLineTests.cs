@@ -253,9 +253,10 @@ public sealed class CommandLineTests
         Assert.InRange(lines.Length, 1, 24);
         Assert.All(lines, static line => Assert.InRange(line.Length, 0, 80));
         Assert.Equal(
-            ["demo", "test", "run", "host", "repro", "shrink", "cause", "soak", "check"],
+            ["run", "StopTest", "CoyoteTest", "states", "test", "test", "host", "soak", "repro", "shrink", "cause"],
             lines.Where(static line => line.StartsWith(' ')).Select(static line => line.Split(' ')[2]));
-        Assert.Contains("Advanced: explore guide scenarios coyote zoom bench mutants coverage states", lines);
+        Assert.EndsWith(" simgraph demo", lines[1], StringComparison.Ordinal);
+        Assert.Contains("Advanced: explore guide scenarios coyote zoom check bench mutants coverage", lines);
     }
 
     [Fact]

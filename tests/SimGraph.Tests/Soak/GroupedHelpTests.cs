@@ -29,13 +29,9 @@ public sealed class GroupedHelpTests
     });
 
     [Fact]
-    public void Faults_come_first()
-    {
-        Assert.Contains("simgraph test --faults", CommandRun.Of(ScenarioCatalog.All, "--help").Out, StringComparison.Ordinal);
-        Assert.Matches(
-            @"(?s)Usual options:\n  --faults .*Reports:.*\[default:\s+artifacts].*Examples:",
-            CommandRun.Of(ScenarioCatalog.All, "test", "--help").Out);
-    }
+    public void Faults_come_first() => Assert.Matches(
+        @"(?s)Usual options:\n  --faults .*Reports:.*\[default:\s+artifacts].*Examples:",
+        CommandRun.Of(ScenarioCatalog.All, "test", "--help").Out);
 
     [Theory]
     [InlineData("--sarif")]
