@@ -1,4 +1,7 @@
 // The test loads the Compose files again instead of repeating the recorded system, so a repair in those files also makes it pass.
+//
+// A test that shrink --test writes looks for its Compose files in the folders above its assembly. Its paths start at the root of the Git
+// repository, or else at the nearest folder that contains the test and those files.
 
 using System.Globalization;
 using SimGraph.Hosting.Driver.Failures;

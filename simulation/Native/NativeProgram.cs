@@ -1,3 +1,5 @@
+// The machine stops when its first process ends, and an end by signal n has the exit code 128 + n.
+
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Native.Descriptors;

@@ -8,6 +8,9 @@
 // - Long campaigns: profile-guided optimization, which pays off after a few minutes, applies only to code that starts with quick JIT.
 //
 // This code is compiled before the restart, and again after it, so it avoids LINQ and generic code over value types.
+//
+// On Linux, simgraph restarts itself once with these variables, and does not pass them to child processes. An empty DOTNET_ADDITIONAL_DEPS
+// turns off the precompiled code of demo, repro, shrink and cause.
 
 using SimGraph.Soak.Commands;
 

@@ -1,3 +1,7 @@
+// ExistsAsync and ListAsync fail when the answer is unknown, for instance on a real disk without permission. Each simulated call takes a
+// random latency and takes effect as a whole at its end, so overlapping calls end in any order. As with real files, a cancellation token is
+// checked only when a call begins, and a call that has begun also completes if its file is disposed.
+
 using System.Runtime.CompilerServices;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Pooling;

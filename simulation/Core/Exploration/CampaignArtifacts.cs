@@ -1,3 +1,6 @@
+// The recording of a failure is saved when it is found, so a cancelled job keeps it. The exception is a run whose schedule a strategy has
+// chosen: it is recorded when the command ends.
+
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 

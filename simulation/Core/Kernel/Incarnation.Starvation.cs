@@ -5,6 +5,9 @@
 // A drawn fault selects from the tasks that are alive, so a new task is starved without a change of the scenario. Work that never awaits
 // cannot lag. A stop ends the starvation, so no timeout of a stop has to allow for it. A check that bounds a delay during faults must
 // treat a starved process like a paused one.
+//
+// A starvation ends early when the scenario heals its faults or the process crashes, and 5 ms after the process is asked to stop. A task
+// whose stop token is cancelled is never held back. The threads of unmodified programs get random stalls instead.
 
 namespace SimGraph.Simulation.Kernel;
 

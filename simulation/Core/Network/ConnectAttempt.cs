@@ -1,6 +1,8 @@
 // The handshake of a connect, as a TCP user sees it: the request travels to the server and the response travels back. A request that meets
 // a cut link, a machine that is off or a full backlog gets no response. It is retried after 1, 2, 4 ... seconds until the kernel times out
 // after about two minutes, as on Linux.
+//
+// Connecting takes one round trip, even if the connection is refused because the port has no listener.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;

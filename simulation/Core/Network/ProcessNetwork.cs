@@ -1,3 +1,5 @@
+// A machine reaches itself as 127.0.0.1, ::1 or localhost. A listener on one of these accepts no connection from another machine.
+
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;

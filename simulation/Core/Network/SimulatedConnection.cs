@@ -1,4 +1,7 @@
 // Models the connection both as the process sees it and as the kernel keeps it after the process has closed it.
+//
+// Abort resets the connection. Disposing it ends the stream normally, but resets it if received bytes were unread or the peer sends more.
+// What arrived before a reset can still be read, as on Linux.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;

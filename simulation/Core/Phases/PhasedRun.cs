@@ -1,5 +1,11 @@
 // The phases of a distributed system test. During faults, the system must be safe, and make progress whenever it is healthy enough. Then
 // everything heals, and the system must work again within a time limit. Finally, every program is stopped and must leave no resources.
+//
+// A system can be stuck for as long as a fault lasts, and recover when it ends. To find that, give RequireProgress one goal for each
+// client. If progress is possible but there is none for HoldAfter, the run holds its faults: machines stay off, links stay cut, and no new
+// fault begins. The run also holds its faults once at their end, before it heals them. If progress resumes within the recovery time, the
+// run continues; otherwise it fails. To be held, a fault must run in the scope that the method Start receives. Delays, such as a stalled
+// disk, end on time even then; DespiteAsync can repeat them.
 
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;

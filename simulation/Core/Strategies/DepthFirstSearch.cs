@@ -10,6 +10,8 @@
 // The families take memory. Running the lower bounds again would need none, but would repeat schedules, and could not tell the size of the
 // next bound. One seed fixes latencies and faults, because a search of those would finish no bound. So machines on a network gain little,
 // because latencies decide their order.
+//
+// A bound stays unfinished if its list of schedules needs more than 128 MB, or if a run has more than --decisions steps with a choice.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;

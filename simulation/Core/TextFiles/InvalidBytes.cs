@@ -1,3 +1,6 @@
+// In the output of a simulated program, a byte that is not UTF-8 appears in the form \xE9. An event of a history that contains one is
+// reported as history.malformed.
+
 using System.Buffers;
 using System.Text;
 using System.Text.Unicode;

@@ -1,4 +1,6 @@
 // Walking a stack is fast compared with finding its source lines. So each call site is formatted once, and equal stacks share one string.
+//
+// A send or a file change that a library's background loop makes has no stack frames of the tested code.
 
 using System.Diagnostics;
 using System.Reflection;

@@ -1,3 +1,6 @@
+// Precompiling takes a minute or two, and saves each later command some seconds. Later commands use that runtime until .NET or SimGraph is
+// updated.
+
 using System.Collections.Concurrent;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Cache;

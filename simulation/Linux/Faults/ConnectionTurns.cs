@@ -1,3 +1,8 @@
+// Connections within a machine do not count. HTTP/1.1 and other protocols that alternate have one turn per call, and Expect: 100-continue
+// adds one. Each round trip of a TLS handshake or a login is a turn too, and a session ticket can be a response. HTTP/2 and gRPC send
+// settings, acknowledgments and concurrent calls on one connection, so their turns are not calls, and a lost response fails all calls on
+// that connection.
+
 using System.Text;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;

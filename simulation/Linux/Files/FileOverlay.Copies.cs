@@ -1,3 +1,6 @@
+// A real file or folder is copied when a program changes, moves or deletes it; a copy of more than 256 MiB or 10,000 entries fails with
+// EROFS. Descriptors that were already open, and other real links to the file, keep the old content.
+
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 

@@ -1,3 +1,5 @@
+// The umask starts as 022. Reading does not change the access time.
+
 using System.Text;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Choices;

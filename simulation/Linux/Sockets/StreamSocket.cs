@@ -1,3 +1,5 @@
+// After 100 reads at the end of a stream, each further one takes 10 ms, so that timeouts can end a busy loop.
+
 namespace SimGraph.Hosting.Linux.Sockets;
 
 /// <summary>A socket that listens for connections, or carries a stream of bytes.</summary>

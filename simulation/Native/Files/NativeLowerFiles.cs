@@ -1,3 +1,5 @@
+// Native programs do not see the real inode number of a real file, or its real place in a listing.
+
 using System.Text;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;

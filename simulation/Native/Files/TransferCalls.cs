@@ -1,3 +1,6 @@
+// For a native program, reading or opening a file takes no time unless a fault can affect the call. A write that fails after it has
+// extended the file returns a short count, and the next one returns the error.
+
 using System.Buffers;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;

@@ -1,3 +1,5 @@
+// With --seed, SIMGRAPH_NATIVE_LOG=FILE turns the log on. Two logs show where two runs diverge.
+
 using System.Globalization;
 using System.Text;
 using SimGraph.Simulation.Kernel;

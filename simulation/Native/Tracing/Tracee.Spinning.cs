@@ -1,6 +1,8 @@
 // A thread is examined at a real time, which must not influence the run. So a loop counts as a spin only with proof that it cannot end by
 // itself: one round restores all registers and all writable memory. Then it is found on a machine of any speed, and the number of rounds
 // leaves no trace. Any other computation just continues.
+//
+// Other threads run if a loop has at most 300 instructions and changes nothing. Any other endless loop without a system call fails the run.
 
 using System.IO.Hashing;
 using System.Runtime.InteropServices;

@@ -1,5 +1,9 @@
 // Only the thread that has attached to a process may control it, but the scheduler of a hosted run moves between threads. So the scheduler
 // lends its step to the tracer's thread, which answers calls until one blocks: two thread switches per step instead of per call.
+//
+// A preloaded library was rejected, because it would be native code to build and ship, and static programs bypass it. Containers behind a
+// proxy have neither virtual time nor power losses. Notifications of seccomp are faster than the stops of ptrace, but signals, fork and
+// execve would still need ptrace as a second mechanism.
 
 using System.Runtime.ExceptionServices;
 using SimGraph.Simulation.Kernel;

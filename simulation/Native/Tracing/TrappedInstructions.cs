@@ -1,3 +1,8 @@
+// If the processor can trap cpuid, the simulator hides rdrand and rdseed from programs; SIMGRAPH_TRAP_CPUID=0 switches that off. Without
+// the trap, as on many AMD processors and virtual machines, a program that uses those instructions does not repeat, which --twice shows.
+// MariaDB, MongoDB, native .NET programs and Node.js run differently with and without the trap. To get the same run of Node.js in both
+// cases, set OPENSSL_ia32cap=~0x4000000000000000:~0x40000 in its environment.
+
 using System.Runtime.Intrinsics.X86;
 
 namespace SimGraph.Hosting.Native.Tracing;

@@ -1,3 +1,5 @@
+// Long reports are shortened, and findings beyond 5,000 results, 10 MB of SARIF or 1 MiB of Markdown are omitted, warnings first.
+
 namespace SimGraph.Soak.Results;
 
 /// <summary>The limits of GitHub's page "SARIF support for code scanning", and of its runner. .ci/action has that of annotations.</summary>

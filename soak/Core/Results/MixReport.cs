@@ -1,3 +1,5 @@
+// --summary describes the scenario that decides the exit code, or else cluster. Its member scenarios has all of them.
+
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 

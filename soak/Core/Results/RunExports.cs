@@ -1,3 +1,6 @@
+// An earlier --picture or --trace is removed when the command starts. The files of --history, --output and shrink --test stay until there
+// is a new one.
+
 namespace SimGraph.Soak.Results;
 
 /// <summary>The picture and the trace of a single run. Unlike a <see cref="ResultFile"/>, they have no form without a run.</summary>

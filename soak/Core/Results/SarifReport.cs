@@ -1,6 +1,8 @@
 // Accepted findings are omitted, because GitHub shows suppressed results as open alerts. GitHub refuses a file if a result has no
 // location, so a finding without a source line is located at the working folder. A fingerprint is the hash of a baseline's entry without
 // its severity, so it contains no line and no seed.
+//
+// A finding has at most ten locations.
 
 using System.Reflection;
 using System.Text.Json;

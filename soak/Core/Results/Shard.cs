@@ -1,3 +1,5 @@
+// Each --shard starts 2^40 seeds after the previous one, and gets the full limits of seeds and time.
+
 using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;

@@ -1,3 +1,5 @@
+// Builds do not count toward the time limit of a session. The start of each scenario counts only with --tests or --postgres.
+
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Soak.Nightly;

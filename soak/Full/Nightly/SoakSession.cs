@@ -1,5 +1,8 @@
 // The method `explore` uses only fair strategies, and its failures are not shrunk. The method `guide` saves its kept runs between
 // sessions. The command of --on-new runs again for a failure only if the session was killed meanwhile.
+//
+// A session writes the report of a failure as soon as that is new. It writes it again at its end if it has found a simpler run, or if the
+// report is of another build.
 
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;

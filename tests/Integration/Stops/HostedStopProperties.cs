@@ -1,3 +1,6 @@
+// Each component is stopped with a peer that works, is silent or is absent. Pending calls get one virtual millisecond to unwind before the
+// check.
+
 using System.Text.Json;
 using FsCheck;
 using FsCheck.Fluent;

@@ -27,7 +27,7 @@ public sealed class DemoCommandTests
     }
 
     [Fact, Slow]
-    public void The_guide_shows_the_report_of_the_demo()
+    public void The_manual_shows_the_report_of_the_demo()
     {
         static IEnumerable<string> Comparable(string text) => LinesOf(text).SkipWhile(static line => line != Heading)
             .TakeWhile(static line => line is not ("" or "```"))
@@ -36,7 +36,7 @@ public sealed class DemoCommandTests
         using var folder = new TemporaryFolder();
         string[] printed = [.. Comparable(CommandRun.Of([], "demo", "--artifacts", folder.Path).Out)];
         Assert.InRange(printed.Length, 10, 14);
-        Assert.Equal(printed, Comparable(File.ReadAllText(RepositoryFiles.Find("docs", "guide", "library.md"))));
+        Assert.Equal(printed, Comparable(File.ReadAllText(RepositoryFiles.Find("docs", "reference", "reports.md"))));
     }
 
     [Fact, Slow]

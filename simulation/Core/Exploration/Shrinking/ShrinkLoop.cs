@@ -2,6 +2,10 @@
 // (delta debugging, Zeller and Hildebrandt 2002, over plans instead of lines). Candidates have a fixed order, and the first successful one
 // in that order wins, whichever thread finishes first. The result therefore does not depend on the number of threads, unless the time runs
 // out.
+//
+// Shrinking edits plans and whole sites of choices. A failing run of a cluster has some hundred thousand choices. Hypothesis deletes single
+// choices from a list, but keyed choices have no list, and a readable plan matters more. The lowest value of a draw means "no fault", so
+// lower values remove faults. Hosted programs and tests have their own passes, because their workload is not part of the plan.
 using System.Diagnostics;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;

@@ -4,6 +4,8 @@
 //
 // A task arrives in two steps, because ActiveTaskHook is called before the runtime changes its table. The first call has only the task's
 // ID: Announce notes which simulated task is running. At the next call, or in Collect, the task is in the table, and Receive stores it.
+//
+// Tracking takes a process-wide lock at each await of a task, which limits the gain from many cores.
 
 using System.Diagnostics;
 

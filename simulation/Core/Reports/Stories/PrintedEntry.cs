@@ -1,3 +1,5 @@
+// An entry of the console logger appears when the logger's thread prints it, so an entry that is still queued at a crash is missing.
+
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace;

@@ -1,5 +1,8 @@
 // A test's scenario is a lambda that may capture the test's arguments, so only running the test can create it. The IL shows which tests
 // reach an entry point. Only these are invoked, and the entry point then hands its subject to the collector instead of running it.
+//
+// The chosen test is invoked again, to run its scenario. A command that runs one scenario class invokes no test; only soak does so even
+// then.
 
 using System.Collections.Concurrent;
 using System.Globalization;

@@ -1,5 +1,8 @@
 // A hosted run takes a thousand times as long as a scenario's, and its workload is not part of the plan. So the search begins with edits
 // that usually succeed, and tries other seeds last.
+//
+// Shrinking removes faults, scheduling options and a special start date, and also tries other seeds with fewer faults. It never removes the
+// faults of a script. The printed number of remaining faults includes the scripted ones, and each fault that still occurs by chance.
 
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;

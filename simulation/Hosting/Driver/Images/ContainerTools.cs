@@ -1,3 +1,5 @@
+// With skopeo, a tag is copied again when it has moved; without its registry, the last copy is used.
+
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Syntax;

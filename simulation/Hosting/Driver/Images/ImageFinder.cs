@@ -1,3 +1,6 @@
+// In the folders of SIMGRAPH_IMAGES, the image mongo is also used for mirror.example/hub/mongo. An image without a name is named after its
+// file.
+
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Syntax;

@@ -1,6 +1,9 @@
 // The reference behavior of a seed is its run in a new process. A warm process cannot reset everything, such as native libraries and the
 // runtime's intern pool. So the failure that a campaign reports for each check, and a sample of all other runs, are also executed in new
 // processes and compared. A single difference disables reuse.
+//
+// Possible causes of such a difference are the state of native libraries, string.Intern, and a GC.Collect while only a local variable
+// refers to an object. The campaign reports it, and continues in new processes.
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Channel;

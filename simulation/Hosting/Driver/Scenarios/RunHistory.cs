@@ -1,3 +1,5 @@
+// One event of a history may have 1 MiB, and all events 128 MiB.
+
 using System.Globalization;
 using System.Text.Json;
 using SimGraph.Hosting.Model.Channel;

@@ -5,6 +5,8 @@
 //
 // Services have fewer faults of more kinds, so that a failure shrinks quickly. Their outages may last minutes, because they have a healing
 // phase and restart policies.
+//
+// With --machine, faults occur at random times, and in swarm also at events, such as between a write and its flush.
 
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Description;

@@ -4,6 +4,12 @@
 // A rate per message would either miss a short run or overwhelm a long one, and a fault at a random time rarely falls between a flush and
 // the next send. Measuring the workload first would double the cost of a seed, and faults change its length. Rates that decay during a run
 // could be neither shrunk one fault at a time nor scripted. The price is that most faults of a plan never occur in a short run.
+//
+// In the profile swarm, one seed in eight has no faults apart from an upgrade, and each other seed draws from a subset of the kinds. The
+// profiles lite and brutal draw from all kinds, and performance has no random faults and no upgrade. The durations of faults are
+// log-uniform from one millisecond up.
+//
+// Seven seeds in eight upgrade a service, within its first 32 sends, or within the first half of the fault time.
 
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;

@@ -1,5 +1,8 @@
 // A process ends in one of three ways. If it exits by itself, its restart policy applies. If a fault ends it, the fault decides when it
 // starts again, and the healing does so at the latest. If the supervisor or a script stops it, it stays off.
+//
+// In a graceful stop, a server that is installed or runs from an image gets one minute more than its stop_grace_period, except when the
+// stop is an injected fault.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Linux.Files;

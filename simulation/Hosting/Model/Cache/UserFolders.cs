@@ -1,3 +1,5 @@
+// Without a writable home folder, the cache is in simgraph-home-* in the temporary folder.
+
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Linux.Files;
 

@@ -5,6 +5,9 @@
 //     public static readonly LibraryHook Proceed = Mocks.In("Castle.DynamicProxy.AbstractInvocation").Rewritten("Proceed");
 //
 // The code that needs the member takes its name from the declaration, and HookGaps compares the declaration with each loaded assembly.
+//
+// A member that keeps its name and changes its meaning is not noticed in this way, so the nightly job also runs tests with old and new
+// versions of the libraries.
 
 namespace SimGraph.Hosting.Model.Hooks;
 

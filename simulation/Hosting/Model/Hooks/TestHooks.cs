@@ -1,3 +1,5 @@
+// TUnit and Testcontainers need no hooks, because SimGraph uses only the public members of TUnit, and the HTTP requests of Testcontainers.
+
 namespace SimGraph.Hosting.Model.Hooks;
 
 /// <summary>The hooks into test frameworks and mocks. The test runner also links to public members, whose absence fails a run.</summary>

@@ -1,3 +1,6 @@
+// A recording of a test also needs the images that other tests of its assembly had started. A replay downloads a missing image unless its
+// service had pull_policy: never.
+
 using System.Text.Json.Serialization;
 
 namespace SimGraph.Hosting.Model.Images;

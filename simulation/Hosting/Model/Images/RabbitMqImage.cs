@@ -1,5 +1,7 @@
 // Erlang makes each file call on another thread, which costs a dozen trapped calls. And while RabbitMQ reads its configuration, it replaces
 // the cached folders of its code path by uncached ones, so a boot tries to open 25,000 files that do not exist.
+//
+// An image named rabbitmq receives a value of ERL_AFLAGS, which the user's own value replaces.
 
 using SimGraph.Hosting.Linux.Files;
 

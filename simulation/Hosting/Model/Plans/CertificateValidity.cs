@@ -1,3 +1,6 @@
+// If a program has a certificate that became valid after the epoch, runs start on the day after that. SimGraph looks for certificates in
+// volumes, in the program's own and working folders, and where an argument, a variable or appsettings.json names them.
+
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;

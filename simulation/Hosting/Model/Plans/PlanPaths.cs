@@ -1,3 +1,6 @@
+// In another clone, SimGraph uses the recorded relative paths if all exist below the current folder. Otherwise, it prefers each recorded
+// absolute path that exists. Paths within arguments and variables stay as they are.
+
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Programs;
 

@@ -1,3 +1,6 @@
+// With the profiles swarm and brutal, a quarter of the seeds start up to a minute before midnight, the end of a month or year, or a change
+// of daylight saving time, in Berlin unless --time-zone names a zone. --start switches that off.
+
 using System.Globalization;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Programs;

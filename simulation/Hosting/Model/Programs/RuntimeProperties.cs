@@ -1,3 +1,7 @@
+// Properties that the runtime itself reads, such as System.GC.*, apply to all machines. System.Globalization.Invariant applies only if all
+// programs set it. Dynamic code is always supported, also with PublishAot. The runtime's own DOTNET_ variables and native libraries such as
+// OpenSSL use the environment of simgraph.
+
 using System.Text.Json;
 using System.Text.Json.Nodes;
 

@@ -1,3 +1,6 @@
+// A name such as mirror.example/hub/postgres is taken for a mirror of postgres, and gets its preset. bitnami/redis and other names on
+// Docker Hub get none.
+
 using System.Text.RegularExpressions;
 
 namespace SimGraph.Hosting.Model.Servers;

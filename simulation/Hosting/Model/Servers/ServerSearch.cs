@@ -1,3 +1,6 @@
+// The search prefers the exact version of the tag, then the same major version, then the next newer version, and otherwise takes the
+// newest. It skips a server that cannot start, for example because a library is found only through LD_LIBRARY_PATH.
+
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Kernel;

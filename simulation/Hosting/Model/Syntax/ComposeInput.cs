@@ -1,3 +1,5 @@
+// A Compose file may have 1 MiB, and all input may have 16 MiB once its aliases and variables are expanded.
+
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.TextFiles;
 

@@ -1,6 +1,9 @@
 // All workers of a campaign that have the same build share one session. Its work is cut into numbered blocks. A block is stored as the
 // turn with its number, which is a primary key, so it counts exactly once. There is no queue that could disagree with the results: a
 // block is open as long as its turn is missing.
+//
+// Without a queue, no crash can leave a block done in one place and missing in another. A job library such as Hangfire would keep a second
+// record of progress, and has retries of its own that a worker can neither bound nor report.
 
 using System.Diagnostics;
 using SimGraph.Soak.Nightly.State;

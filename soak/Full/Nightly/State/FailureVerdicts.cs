@@ -4,6 +4,10 @@
 // A run counts towards that verdict only if its profile and method have shown the failure, and if its commit descends from one that
 // failed and is the current commit or an ancestor of it. With --change, a failure that was first seen in a change stays new on every
 // attempt, and for other commits such as an amended one, until a session without --change has seen it.
+//
+// A failure is identified by its signature, which is mainly the check that has failed. Messages, whole stacks and the faults that remain
+// after shrinking vary between seeds, and would report one defect as new every night. The price is that two defects with the same signature
+// count as one failure, and one exception in two different tasks counts as two.
 
 using SimGraph.Soak.Nightly.Commits;
 

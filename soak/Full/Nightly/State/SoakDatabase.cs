@@ -1,5 +1,9 @@
 // A server can end a connection at any moment, even between a commit and its answer. The statement or the whole transaction is then
 // repeated on a new connection. That is safe because every row has a key, and an insert skips a row that exists.
+//
+// The results of all nights are in one SQLite file. JSON files were rejected, because a killed process leaves them half-written. A database
+// server is optional, because each team would have to operate it. A session writes only rows of its own, so files are merged by copying
+// rows.
 
 using System.Data;
 using System.Data.Common;

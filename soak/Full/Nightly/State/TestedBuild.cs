@@ -4,6 +4,8 @@
 // Packages count by their bytes. The user's own assemblies count by their code and data, because their bytes depend on the folder of the
 // clone. Machines with different compilers therefore do not share work. In a fleet, another build gets a session of its own: refusing it
 // would also stop the build that repairs a failure.
+//
+// Two clones in different folders have the same build, unless a tool writes the folder or the time into their code.
 
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;

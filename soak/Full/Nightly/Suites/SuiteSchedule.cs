@@ -1,3 +1,6 @@
+// For the database's stop properties, one seed stands for as many cases as that test runs in dotnet test. With --assembly, one seed is one
+// schedule or plan.
+
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Variants;
 

@@ -1,4 +1,7 @@
 // The files are named by the failure, so another failure of the same seed leaves them alone, and a simpler run replaces them.
+//
+// A new process explains each failure, and only it writes files. The worker that has found the failure has the static state of thousands of
+// runs, which its user will not have. A recording from each turn would bury the folder in runs of one known failure.
 
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;

@@ -1,5 +1,10 @@
 // A seed draws its faults before it knows the calls of its workload, so it rarely hits one call among hundreds. A survey therefore repeats
 // a seed without random faults and lists its calls, and later sweeps aim at each. Other sweeps repeat seeds with thread switches.
+//
+// A campaign adds sweeps after its eighth seed, at most one for each seed.
+//
+// The summary also counts two other kinds of extra runs as sweeps. One seed in eight is repeated as with --races, and a run with a new data
+// race is repeated for each order of the two accesses.
 
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;

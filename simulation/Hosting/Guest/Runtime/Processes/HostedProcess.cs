@@ -1,3 +1,6 @@
+// Each hosted process has its own assemblies, plug-ins, environment variables, runtimeconfig.json properties, AppContext data, default
+// culture, time zone and AppDomain events. They start fresh after a restart.
+
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Files;
 using SimGraph.Hosting.Guest.Runtime.Races;

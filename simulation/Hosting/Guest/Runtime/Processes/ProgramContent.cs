@@ -1,5 +1,9 @@
 // A program expects to start in its own folder, where its settings and static files are. But relative paths in its arguments refer to the
 // simulator's working folder. So it starts there, and the entries of its own folder appear in that folder as if they were symbolic links.
+//
+// For a program of --machine, a name that exists in both places is that of the working folder, except for appsettings*.json and wwwroot. A
+// listing of the working folder does not show the files next to the assembly, and a file name in an argument always refers to the working
+// folder. With PWD=folder, the program sees exactly that folder's content.
 
 using System.Runtime.InteropServices;
 using System.Text.Json;

@@ -6,6 +6,10 @@
 // Accidental synchronization, such as a shared counter, hides a race in that run.
 //
 // Memory is bounded by the CheckLimits. These bounds can hide a race, but cannot invent one.
+//
+// In a large program, a search rarely finds the one bad interleaving. But if no synchronization orders two accesses, their happens-before
+// order shows that in almost any schedule that executes both. The detector does not see order that passes through another process, a file,
+// a memory barrier alone or a plain field of a package. That can cause a false report, so a race alone is only a warning.
 
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Patching;

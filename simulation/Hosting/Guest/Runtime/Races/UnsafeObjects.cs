@@ -1,3 +1,6 @@
+// SimGraph derives from the code of each class of .NET whether it is thread-safe. Passing a collection to LINQ or to a JSON serializer
+// counts as a read, and every method of a DbContext, a hash algorithm or a cipher counts as a write.
+
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Model.Hooks;

@@ -1,5 +1,8 @@
 // Ended programs leak native memory and pinned buffers, so a warm process is replaced once it is too large. But a large application needs
 // a gigabyte just for its code, and a new process would compile all of it again. So the limit follows the size after the first runs.
+//
+// A worker process may use 1 GiB, or 512 MiB more than it needed in its first eight runs. Near that limit, it is replaced after its run. If
+// three quarters of the machine's memory are in use, only the 1 GiB applies.
 
 using System.Runtime.InteropServices;
 

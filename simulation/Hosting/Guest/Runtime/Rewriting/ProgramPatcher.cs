@@ -1,5 +1,9 @@
 // P/Invokes in a program's own assemblies bypass the framework. Those that NativeLibraries does not list are refused when called, because
 // the effects of a native library are unknown. The program's files are not modified.
+//
+// SimGraph rewrites assemblies, so method bodies, metadata tokens and the order of types can differ, and P/Invokes appear as ordinary
+// methods. Where static fields are reset between runs, the framework's types have no TypeInitializer. A stack trace lacks dynamic methods,
+// and the frames of libraries that could be inlined.
 
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;

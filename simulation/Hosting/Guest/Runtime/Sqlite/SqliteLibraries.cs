@@ -2,6 +2,8 @@
 // library, whose calls of the C library lead to the simulator. So a process that is killed inside SQLite affects no other process.
 //
 // A replaced VFS was rejected, because it would bypass SQLite's own code for locks and shared memory.
+//
+// The statement pragma threads starts no threads.
 
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Libc;

@@ -1,5 +1,8 @@
 // OpenSSL opens files and reads variables through the C library, where it would find those of the real machine. So the process reads each
 // file itself, with the faults of its disk, and OpenSSL receives a copy in memory.
+//
+// Certificate files and the user's stores belong to the program's machine. New keys and signatures depend only on the seed. Revocation
+// lists are not cached. OpenSSL's own configuration, engines and providers read real files.
 
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;

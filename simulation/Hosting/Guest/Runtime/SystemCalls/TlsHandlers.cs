@@ -1,4 +1,6 @@
 // SslStream encrypts with one call of OpenSSL, or with a write and a read of a memory buffer. All these calls reach the real library.
+//
+// Reports show what a .NET program writes to an SslStream over TCP, but not what a native program encrypts.
 
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;

@@ -1,6 +1,8 @@
 // Computing takes no virtual time, so a loop that waits for a timer or for the clock would never end. A thread therefore pauses after each
 // round of the calls that are typical of such loops. The pauses grow with the duration of the loop, so that a long wait costs few rounds
 // and ends at most 3 % late. They are bounded, because a long computation looks the same and may have a timeout.
+//
+// After thousands of spins or clock readings, a thread pauses for 1 to 250 ms.
 
 using SimGraph.Simulation.Kernel;
 

@@ -1,6 +1,10 @@
 // The runtime's timers count with CLOCK_MONOTONIC_COARSE, which lags behind the precise clock by up to one tick of the kernel. A timer
 // normally waits for its full time, and then for the tick. But if the timer thread wakes for another reason, it fires every timer whose
 // tick has come, which is early by a Stopwatch. Sleeps and timeouts of the kernel are never early.
+//
+// For hosted programs, the seed also chooses whether the thread pool grows slowly, and whether timers are a few milliseconds early or late.
+// In the profiles swarm and brutal, a ready thread may wait for up to 100 or 250 ms, respectively. The profile performance has 10
+// processors, and none of these variations.
 
 using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Threads;

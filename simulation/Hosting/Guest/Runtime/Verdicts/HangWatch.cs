@@ -1,5 +1,8 @@
 // Virtual time alone does not show a hang: a program may sleep for days, and other machines may stay busy for ever. The workload hangs when
 // its own code does not run, and no timer of it will make it run. The watch schedules no events, so it does not change the run.
+//
+// If other programs were in a Task.Delay when the workload began to wait, its 30 minutes begin when those delays have ended, but after two
+// days at the latest. Recurring machine faults are suspended during such a wait.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;

@@ -1,3 +1,5 @@
+// With --seed, the report has only the innermost stack frame of the earlier access, because the whole stack comes from a repeated run.
+
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Model.Coverage;

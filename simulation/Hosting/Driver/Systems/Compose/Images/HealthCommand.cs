@@ -1,3 +1,6 @@
+// If a service has an image, its health check runs inside that, except that the simulator itself makes the request of [CMD, nc, -z, HOST,
+// PORT] and [CMD, curl, -f, URL] in a Compose service.
+
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
 using SimGraph.Hosting.Model.Servers;

@@ -1,3 +1,5 @@
+// The shell of a native service has the service's program in its PATH. A script of one plain command only supplies the program's arguments.
+
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Programs;
