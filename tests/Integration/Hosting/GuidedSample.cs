@@ -34,11 +34,12 @@ internal sealed class GuidedSample(HostedTool tool, string sample, params string
     }
 
     /// <summary>An excerpt has whole lines of the output in their order. An ellipsis stands for any text within a line.</summary>
-    public void AssertShows(string excerpt, string output, string? withoutLine = null)
+    /// <remarks>A line that begins with the word <paramref name="exceptLine"/> is not compared.</remarks>
+    public void AssertShows(string excerpt, string output, string? exceptLine = null)
     {
         string[] printed = output.Split('\n');
         int position = -1;
-        foreach (string shown in Block($"output: {excerpt}").Where(line => line.TrimStart().Split(' ')[0] != withoutLine))
+        foreach (string shown in Block($"output: {excerpt}").Where(line => line.TrimStart().Split(' ')[0] != exceptLine))
         {
             string pattern = string.Join(".*", shown.Split('…').Select(Regex.Escape));
             position = Array.FindIndex(printed, position + 1, line => Regex.IsMatch(line, $"^{pattern}$"));

@@ -27,7 +27,10 @@ public sealed class TicketsSampleTests(PatchingFixture fixture) : IDisposable
         Assert.True(File.Exists(Path.Join(_tool.Folder, "artifacts", "report.html")), "the page that the guide names is missing");
 
         string replay = await _tool.RunAsync(2, [.. Guide.FirstCommand("repro"), "--no-build"]);
-        Guide.AssertShows("finding", replay, withoutLine: "regression");
+
+        // Only the report of a search adds a source line to the values.
+        Guide.AssertShows("finding", replay, exceptLine: "Shows");
+        Assert.Contains("Shows 1 FreeSeats 100 → 99; in sequence 98", replay, StringComparison.Ordinal);
         Assert.DoesNotMatch(@"#\d+ <-\d+", replay);
 
         Guide.ApplyEdit("Api/TicketsDb.cs");
