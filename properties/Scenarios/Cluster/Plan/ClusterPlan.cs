@@ -166,6 +166,9 @@ public sealed partial record ClusterPlan
     /// <summary>Whether the operator's two tasks share one client.</summary>
     public bool SharesAdministrator { get; init; }
 
+    /// <summary>Whether the operator reads the membership so often that a read meets each change before its commit.</summary>
+    public bool PollsMembers { get; init; }
+
     /// <summary>Faults of a minority that outlast the safety phase; null for none.</summary>
     public PlannedOutage? Outage { get; init; }
 

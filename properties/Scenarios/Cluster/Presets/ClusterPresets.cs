@@ -23,5 +23,6 @@ internal static class ClusterPresets
         new("deposed-leaders", 12, DeposedLeaders.Draw),
         new("full-disks", 12, StorageUpkeep.OnFullDisks),
         new("slow-reads", 12, StorageUpkeep.WithSlowReads),
+        new("lost-changes", 10, LostChanges.Draw),
     ];
 }

@@ -106,7 +106,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     {
         while (true)
         {
-            await platform.Clock.DelayAsync(plan.ElectionTimeout / 2, stop);
+            await platform.Clock.DelayAsync(plan.ElectionTimeout / (plan.PollsMembers ? 20 : 2), stop);
             try
             {
                 await reader.DescribeAsync(stop);
