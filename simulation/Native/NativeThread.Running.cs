@@ -1,5 +1,7 @@
 // Each thread is a task of the simulator. In a step, the real thread runs from call to call, until a call blocks or its quantum is used up.
 // So one thread runs at a time, and the seed chooses which.
+//
+// A system call or a reading of a clock takes about 1 µs of virtual time.
 
 using SimGraph.Hosting.Native.Processes;
 using SimGraph.Hosting.Native.Tracing;

@@ -1,5 +1,3 @@
-// --time counts from the end of the first run, which also compiles the code, but at the latest after 30 seconds.
-
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>

@@ -1,8 +1,7 @@
 // One run of a DepthFirstSearch. The turn belongs to the task that ran last, or else to the oldest continuation. The run follows that
 // order, except at the preemptions that the search prescribes.
 //
-// A required probe that is missed does not fail the search, because one seed cannot be expected to reach them all. A task loses its turn
-// after 100 decisions in a row, so code that polls makes progress.
+// A task loses its turn after 100 decisions in a row, so code that polls makes progress.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;

@@ -1,3 +1,5 @@
+// GetProcessPath is among these calls, so Environment.ProcessPath is the dotnet of the private runtime.
+
 using System.Collections.Frozen;
 
 namespace SimGraph.Hosting.Patching;

@@ -1,4 +1,4 @@
-// The umask starts as 022. Reading does not change the access time.
+// Reading does not change the access time.
 
 using System.Text;
 using SimGraph.Runtime.Disk;

@@ -1,5 +1,4 @@
-// A native program's changes reach the disk at the next call that uses the file, or when the machine stops. Large writable mappings are
-// slow. Shared memory ends with the program.
+// Large writable mappings are slow. Shared memory ends with the program.
 
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;

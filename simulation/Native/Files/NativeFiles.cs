@@ -1,3 +1,5 @@
+// Of the real /tmp, a program without an image sees only the entries that its path, arguments, variables or working folder name.
+
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;

@@ -1,5 +1,5 @@
 // Without an image, a native program runs as the unprivileged user postgres, who owns all files. It sees generated files in /etc, /dev and
-// /proc. Of the real /tmp, it sees only the entries that its path, arguments, variables or working folder name.
+// /proc.
 
 using System.Collections.Frozen;
 using System.Runtime.Intrinsics.X86;

@@ -1,5 +1,3 @@
-// A system call or a reading of a clock takes about 1 µs of virtual time.
-
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Linux;
 

@@ -6,8 +6,6 @@
 // function from its failure to a text, so a late failure, such as that of the baseline, keeps the findings. That function runs at least
 // twice, and must not need a database or a process. A refused command line may have a wrong path too, so it replaces only files that begin
 // with the same word as their format does.
-//
-// A project, a solution, a .cs file or a .dll is refused as a result file, so that --junit Shop.csproj cannot destroy it.
 
 namespace SimGraph.Soak.Results;
 

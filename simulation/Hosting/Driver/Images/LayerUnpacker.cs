@@ -1,4 +1,4 @@
-// Layers may unpack to 8 GiB and a million entries. Devices, named pipes and extended attributes are left out.
+// Devices, named pipes and extended attributes are left out.
 
 using System.Formats.Tar;
 using SimGraph.Hosting.Linux.Files;

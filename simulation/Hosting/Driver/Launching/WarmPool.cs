@@ -2,8 +2,7 @@
 // runtime's intern pool. So the failure that a campaign reports for each check, and a sample of all other runs, are also executed in new
 // processes and compared. A single difference disables reuse.
 //
-// Possible causes of such a difference are the state of native libraries, string.Intern, and a GC.Collect while only a local variable
-// refers to an object. The campaign reports it, and continues in new processes.
+// A GC.Collect can also cause such a difference, while only a local variable refers to an object.
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Channel;

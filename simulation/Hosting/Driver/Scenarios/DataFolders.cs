@@ -1,5 +1,8 @@
 // A job runs inside the simulator, with a fixed seed and date. So it needs no privileges, opens no real socket, and creates the same bytes
 // on every machine that has the same builds of the server and the simulator.
+//
+// The jobs are the first boot of an image, and PostgreSQL's initdb with its init scripts. Their date is 2025-12-31. What they write is
+// cached in ~/.cache/simgraph/data until their inputs change. The cache may be deleted at any time.
 
 using System.Security.Cryptography;
 using SimGraph.Hosting.Driver.Launching;

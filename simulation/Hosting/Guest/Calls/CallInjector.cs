@@ -1,8 +1,6 @@
 // The trigger of a call's fault acts within the send and takes no step, which lets the trials of tests and the sweeps of systems share it.
 //
-// A transient error has the same consequences as on the real server. In PostgreSQL, a statement that has got 40001 gets it again after
-// ROLLBACK TO SAVEPOINT. In MySQL and MariaDB, an XA transaction, such as that of a TransactionScope, can only be rolled back after a
-// deadlock: further statements and the commit get error 1399 or 1614.
+// A transient error has the same consequences as on the real server. PostgresConversation and MySqlXa reproduce them.
 
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Simulation.Faults;

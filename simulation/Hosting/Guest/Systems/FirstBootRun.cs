@@ -1,6 +1,3 @@
-// The first boot of an image is cached, and its date is always 2025-12-31. A service initialises in every run instead if it has replicas or
-// depends_on, is started by a script, looks up another service, or does not become healthy alone.
-
 using System.Text;
 using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Linux.Files;

@@ -1,6 +1,4 @@
-// In an image, a health check first waits, for up to a minute, until the server accepts other machines, because the temporary server that
-// an entry script starts for its initialization would otherwise pass the check. A server that ends before it has passed its check fails the
-// run, also with the exit code 0.
+// The server of an image that ends before it has passed its check fails the run, also with the exit code 0.
 //
 // A health check runs as soon as the program listens, and then once per interval.
 

@@ -1,5 +1,3 @@
-// The source of a volume may have 256 MiB and 10,000 entries.
-
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Simulation.Disk;
 

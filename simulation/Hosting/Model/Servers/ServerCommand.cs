@@ -1,5 +1,4 @@
-// If the command or the entry point of a preset names a client, such as psql, the service is an ordinary native program. A health check
-// with pg_isready, psql or redis-cli is replaced by that of the preset, and keeps its time limits.
+// If the command or the entry point of a preset names a client, such as psql, the service is an ordinary native program.
 
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Syntax;

@@ -1,5 +1,3 @@
-// A replacement or an upgrade without a Dockerfile keeps the ENV, WORKDIR and VOLUME of the original one.
-
 using SimGraph.Hosting.Driver.Images;
 using SimGraph.Hosting.Driver.Systems.Compose.Images;
 using SimGraph.Hosting.Driver.Systems.Compose.Syntax;

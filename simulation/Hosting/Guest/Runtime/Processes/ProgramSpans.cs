@@ -2,8 +2,6 @@
 //
 // An activity without a listener has only its name. A program that brings a newer System.Diagnostics.DiagnosticSource than the framework
 // has no spans.
-//
-// An Activity appears as a span with up to six tags.
 
 using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Threads;

@@ -2,8 +2,7 @@
 // timing of background compilation. So a process sees a list that depends only on what it does: each assembly that it loads explicitly or
 // defines, together with everything that its own assemblies reference.
 //
-// Everything that the program's own assemblies reference counts as loaded from the start. Collectible contexts stay in memory.
-// AssemblyDependencyResolver reads only real files.
+// Collectible contexts stay in memory. AssemblyDependencyResolver reads only real files.
 
 using System.Reflection;
 using System.Runtime.Loader;

@@ -1,5 +1,3 @@
-// Two readings of Stopwatch or DateTime.UtcNow differ by at least 100 ns.
-
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 

@@ -1,7 +1,7 @@
 // The simulator runs on the threads of a program, so the runtime's counters include its allocations. A meter adds up only the intervals in
 // which the program's code runs. It starts when the program first reads a counter, and costs almost nothing until then.
 //
-// Allocation counts start at a program's first reading, so only their differences are meaningful.
+// So only the differences between a program's readings are meaningful.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 

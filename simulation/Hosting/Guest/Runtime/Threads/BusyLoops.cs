@@ -3,6 +3,8 @@
 // and ends at most 3 % late. They are bounded, because a long computation looks the same and may have a timeout.
 //
 // After thousands of spins or clock readings, a thread pauses for 1 to 250 ms.
+//
+// Two readings of Stopwatch or DateTime.UtcNow differ by at least 100 ns.
 
 using SimGraph.Simulation.Kernel;
 

@@ -1,7 +1,6 @@
 // Handles the runtime methods that start, block and wake threads. A negative result lets the original method run.
 //
-// Thread ids are not reused. Thread.GetCurrentProcessorId is constant, and may exceed the number of processors. Environment.ProcessPath is
-// the dotnet of the private runtime.
+// Thread ids are not reused. Thread.GetCurrentProcessorId is constant, and may exceed the number of processors.
 
 using System.Runtime.CompilerServices;
 using Microsoft.Win32.SafeHandles;

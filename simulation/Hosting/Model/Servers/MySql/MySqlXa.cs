@@ -1,3 +1,6 @@
+// After a deadlock, an XA transaction, such as that of a TransactionScope, can only be rolled back: further statements and the commit get
+// error 1399 or 1614.
+
 using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;

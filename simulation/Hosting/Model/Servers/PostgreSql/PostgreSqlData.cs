@@ -1,6 +1,3 @@
-// The program initdb and the init scripts run inside the simulator, with the virtual date 2025-12-31. What they write below PGDATA is
-// cached in ~/.cache/simgraph/data until their inputs change. The cache may be deleted at any time.
-
 using System.Collections.Immutable;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Programs;

@@ -1,6 +1,3 @@
-// For an unknown base image, ASP.NET Core gets the port of EXPOSE. A Dockerfile can refer to the variables of Microsoft's images, and to
-// PATH and APP_UID.
-
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;

@@ -1,5 +1,8 @@
 // If a service has an image, its health check runs inside that, except that the simulator itself makes the request of [CMD, nc, -z, HOST,
 // PORT] and [CMD, curl, -f, URL] in a Compose service.
+//
+// For a preset, a health check with one of its clients, such as pg_isready or redis-cli, is replaced by that of the preset, and keeps its
+// time limits.
 
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
