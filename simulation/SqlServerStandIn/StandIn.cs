@@ -10,6 +10,9 @@ namespace SimGraph.SqlServerStandIn;
 // The real UseSqlServer still runs, with the application's callback, but on a draft of the options. When it returns, the settings of the
 // draft are given to UseNpgsql on the real options. So no overload needs code of its own, and this assembly needs no reference to the
 // provider for SQL Server.
+//
+// EF Core's provider is rewritten when it is loaded, which covers every caller and leaves the build alone. SQLite was rejected as the
+// stand-in, because its lock of the whole database hides races inside transactions.
 /// <summary>Configures Npgsql wherever an application configures SQL Server. Each simulated process has one instance.</summary>
 internal sealed class StandIn(StandInReports reports)
 {

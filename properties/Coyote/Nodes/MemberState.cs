@@ -1,3 +1,5 @@
+// States during the set-up and the restart count too.
+
 using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Coyote.Tests.Nodes;

@@ -1,6 +1,12 @@
 // Without IsValidEnd, a state without a step may be the end of the work or a deadlock. If every execution stops after every goal, the work
 // of the model ends. If it can go on for ever after each goal, it is meant to keep running. The search itself keeps no edges, and so cannot
 // tell the two apart. These further passes can, and their answers do not depend on the order of the steps.
+//
+// The first of these cases that applies decides:
+// - The model stops after a goal, on the shortest way to one of its ends; or it has a goal after which every execution stops. That is a
+//   pass, which cannot tell an intended end from a deadlock.
+// - It has a goal after which it runs until the bound of timeouts stops it. That is inconclusive.
+// - It can go on for ever after each goal, as threads do that take locks in a loop. That is a deadlock.
 
 using System.Collections.Immutable;
 

@@ -1,3 +1,15 @@
+// This class and the other checks of a model give these results:
+// - Two results for the same input give no verdict (exit code 5). Each handler runs twice. Of an IStateSpace, the first 4,096 calls do,
+//   then one in 64, and every call of a violation. If the code can read a clock or make a Guid, every call runs twice, and a pass says so.
+// - Code that can draw random numbers without a seed is inconclusive, unless there is a violation.
+// - A change of a field of the model, or of a static field that its code uses, gives no verdict, even if that is a cache. It is
+//   inconclusive if the field holds something that is refused in a state. Fields of generated code are exempt.
+// - Code that can start a thread, a timer or a task on the pool, write a file or an environment variable, or use a socket, gives no
+//   verdict, even if no step takes that branch.
+// - An exception in a task that nobody observes, or in an async void method, is a violation.
+// - A Debug.Assert or another [Conditional] check that the build has removed is inconclusive. In another assembly than the model's, the
+//   pass names it.
+
 using System.Runtime.ExceptionServices;
 
 namespace SimGraph.Simulation.States;

@@ -1,5 +1,13 @@
 // An object is compared by its fields, which hold all that it knows. The exceptions are the framework's collections, whose fields include
 // spare capacity and counts of changes, and the objects whose content is not in their fields.
+//
+// These contents are special:
+// - A set or a dictionary is compared without its order. The search also visits 50,000 other orders, and then one for each state,
+//   typically the reverse. If one of them leads to a new state, it begins again with all orders. A pass says if it has skipped any.
+// - An object of a class without Equals is also compared by which fields refer to the same object, and a record only by its content.
+// - An iterator that has begun, or a waiting async method, is compared with its position.
+// - A query, such as Where, is compared by its items. It is refused if it reads a mutable part of a node's state.
+// - A handle, a pointer, a thread, a timer, a weak reference, Random.Shared, AsyncLocal, ThreadLocal and an inline array are refused.
 
 using System.Collections;
 using System.Collections.Concurrent;

@@ -9,6 +9,9 @@ namespace SimGraph.Regression.Files;
 
 // A copy has its whole original path below a temporary folder, so that ".." stays within that folder. A symbolic link becomes a copy of
 // its target, since a write would follow it.
+//
+// The copies lack the content of bin, obj and node_modules. The folders beside the content root are not copied, so ".." does not find
+// them.
 
 /// <summary>Gives an application copies of its content root and its web root, and deletes them at the end. Thread-safe.</summary>
 internal sealed class ScratchFiles : IDisposable

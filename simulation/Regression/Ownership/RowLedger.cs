@@ -13,6 +13,9 @@ namespace SimGraph.Regression.Ownership;
 //
 // Any other change has an unknown writer. It might be the request, through Dapper, or a stranger. Keeping it would falsify the next trial,
 // and undoing it might destroy data. So the ledger then refuses all further work.
+//
+// Restoring just the tables that a request writes would still delete another client's rows in them, and would let a write through Dapper
+// pass uncompared.
 
 /// <summary>Accounts for each change of a database, and restores only what the observed calls have written. Thread-safe.</summary>
 internal sealed class RowLedger

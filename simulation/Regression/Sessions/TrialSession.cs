@@ -25,6 +25,8 @@ namespace SimGraph.Regression.Sessions;
 //   2. The request runs to its end undisturbed, but the test does not get the response yet.
 //   3. If it belongs to the route and has succeeded, the search undoes its changes, and executes its trials on copies.
 //   4. The rows of step 2 are restored, and the test gets its response.
+//
+// A route is inconclusive if it uses two host names with the same port and database name, because those may be one database or two.
 
 /// <summary>One call of <see cref="Trials.RunAsync"/>.</summary>
 internal sealed class TrialSession(string route, TrialOptions options, TestHosts hosts, DatabaseEvents events)

@@ -12,6 +12,9 @@ namespace SimGraph.Hosting.Requests.Generation;
 //
 // A suspected error needs a new host, so the search pauses for it. The next run of the search sends the same requests again, and skips
 // the first passes that have been done. To bound that repetition, the next pause comes only after twice as many attempts.
+//
+// A generated file runs alone only to supply the second request of an overlap, to confirm a status 500, and at the very end, to show the
+// work that it leaves behind.
 /// <summary>Observes the files that a <see cref="RouteSearch"/> finds, and gives them their first pass.</summary>
 /// <param name="runner">Sends the requests of the search.</param>
 /// <param name="options">Its <see cref="TrialSearchOptions.IsWanted"/> selects the routes that get their first pass.</param>

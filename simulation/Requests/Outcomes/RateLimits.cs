@@ -1,3 +1,6 @@
+// If a rate limiter answers with status 429, each trial first waits for the shortest of the cooldowns that helps. A longer window of the
+// limiter leaves the route only partly checked.
+
 namespace SimGraph.Hosting.Requests.Outcomes;
 
 /// <summary>How to get past a rate limiter that SimGraph has not replaced, such as a middleware of the application.</summary>

@@ -6,6 +6,9 @@ namespace SimGraph.Hosting.Requests.Search;
 // The set-up of a production suite costs more than the first pass of a request. So the requests of tests that may share a host get their
 // first pass in one run, called a batch. A batch only clears trials. Its rows differ from those of a test that runs alone, so a suspect is
 // screened again by itself. Overlaps with other routes wait for the second pass, where the test has its own keys and users.
+//
+// A batch has up to eight HTTP requests of one test class or collection. Its suspect is screened alone just before its confirmation, and
+// the other trials of that request are repeated only if it takes another path when it runs alone.
 
 /// <summary>Groups the requests that wait for their first pass.</summary>
 internal sealed class Batches

@@ -11,6 +11,22 @@ namespace SimGraph.Hosting.Requests.Search;
 //
 // The order changes no run. A search depends only on its own results, and on those of the search that owns the SharedWork. Every shard
 // knows the searches of all shards, because it may need that owner or a partner from another.
+//
+// These are the rules of the order:
+// - While tests still wait for their first run, they share the time equally with pass 1. Later passes wait, because they need the requests
+//   of all tests.
+// - The earliest pass that has work comes first. Within it, a request with a suspected error comes first. The other requests take turns,
+//   beginning with the routes that failed in the previous command, or whose code has changed since. Then their calls decide: a request
+//   that reads a table and changes it precedes other writers, accounts, queries and the routes of packages.
+// - A request confirms its suspected errors before it is screened further. A suspected warning waits at least for pass 2.
+// - Screening judges each trial at once, so that it can postpone to pass 4 those that would probably repeat an error: the same fault with
+//   the same requests, at another call. They return to their own pass if the error is not confirmed.
+// - One request tries the faults of the background workers on behalf of all. The others begin pass 2 when it has listed those faults.
+// - Before pass 3, each route gets simultaneous copies: two requests that run freely under the race detector.
+//
+// Without a limit, all trials run anyway, and each separate pass would repeat the set-up. So one screening then has passes 2 to 4, and
+// simultaneous copies come last. A suite of at most 32 tests then runs all its tests first. If they reach only one route, one screening
+// has all four passes.
 
 /// <summary>Decides what runs next.</summary>
 internal sealed class RunOrder(TrialSearchOptions options)

@@ -1,3 +1,6 @@
+// An option counts as varied if a scenario assigns it a computed value, or two different constants. An asynchronous method counts as used
+// if a scenario can reach it, and a command or query if a scenario constructs it.
+
 using System.IO.Enumeration;
 using Mono.Cecil;
 using SimGraph.Properties;

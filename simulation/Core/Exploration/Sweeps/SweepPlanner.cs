@@ -5,6 +5,11 @@
 // Rarity is counted here, over the campaign. A run only reports its sites, so a seed still depends on no earlier run. A probe at the start
 // of a rare procedure gives it priority. All turns of a loop have the same sites, so the system marks the steps of long operations.
 // Sweeping every window completely would take hundreds of runs for each probe, so a short campaign tries only the most promising points.
+//
+// Some defects need a fault between two particular steps of a rare procedure, such as the installation of a snapshot. A seed draws its
+// faults before it knows whether that procedure will occur, so the two rarely coincide. A sweep therefore repeats an earlier seed with one
+// more fault at such a moment. That fault is part of the plan, so recording and shrinking need nothing new. Copying the world at that
+// moment would save the repeated steps, but .NET cannot copy suspended async methods.
 
 using System.Runtime.InteropServices;
 using SimGraph.Simulation.Choices;

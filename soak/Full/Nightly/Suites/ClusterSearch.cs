@@ -1,5 +1,7 @@
 // `simgraph coyote --three-nodes` runs tests of the suite `coyote` as a soak session does, but keeps no file of state. Each job starts one
 // process after the other, in which the tests get equal times. The start of a process and the first schedule of a test are extra.
+//
+// A schedule that has begun always finishes.
 
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;

@@ -4,6 +4,8 @@
 // Coyote finds races only in the scenarios that it is given, and for a suspected component the best scenario is the failing run. Each
 // component reports its own calls, because a decorator around it would not see its position. Payloads are omitted, because no check needs
 // them. The replay checks the component's promises, not the verdict of the simulated run.
+//
+// To add a component, let it report each call to a log from IProbes.OpenInputLog, and add a scenario to properties/Coyote/Zoom.
 
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Inputs;

@@ -2,6 +2,9 @@
 // tell, because one delete or one small put may hide megabytes, and a snapshot may have kept old versions inside a single table. So the
 // survey picks bytes evenly from all tables, and asks the compaction's own filter about the version or range tombstone at each. The cost
 // depends on the number of levels, not on the size of the tree, and nothing has to be stored.
+//
+// About 5 s after a start or a change, the tree samples 128 places of its tables. If more than a quarter is garbage, and at least 256 KiB,
+// it compacts those places.
 
 using SimGraph.Runtime;
 using SimGraph.Storage.Lsm.Cursors;

@@ -1,3 +1,7 @@
+// Under a time limit, a test whose first run takes more than about a twelfth of that time, and three times as long as the median of the
+// others, is set aside, and tried again near the end. The next command begins with the flaky tests, and then with those that were not
+// reached; SuiteMemory keeps them in ~/.cache/simgraph/tests. With --faults, spare time goes to flaky tests.
+
 using SimGraph.Hosting.Testing.Model;
 
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
