@@ -96,9 +96,11 @@ internal sealed class SystemSwarm(HostedPlan plan, PlanChoices choices, string p
         };
     }
 
-    // Ordinary care does not withstand these: they need replication, file locks, or a connect to several addresses at once.
-    // FileStream does not even report a failed flush.
-    private static bool IsOptIn(MachineFaultKind kind) =>
+    /// <summary>
+    /// Whether only a list of faults enables the kind. Ordinary care does not withstand these: they need replication, file locks, or a
+    /// connect to several addresses at once. FileStream does not even report a failed flush.
+    /// </summary>
+    public static bool IsOptIn(MachineFaultKind kind) =>
         kind is Wipe or StartTwice or OutputStall or DeadAddress or StatError or FailedFlush or FailingDevice or StorageOutage;
 
     private static string[] EventsOf(MachineFaultKind kind) => kind switch

@@ -14,7 +14,7 @@ public sealed class ComposeSchemaTests
         JsonNode.Parse(File.ReadAllText(RepositoryFiles.Find("docs", "x-simgraph.schema.json")))!["definitions"]!;
 
     [Fact]
-    public void The_schema_the_reference_and_the_reader_have_the_same_keys()
+    public void The_schema_and_the_reader_have_the_same_keys()
     {
         var schema = new Dictionary<string, string[]>
         {
@@ -29,9 +29,16 @@ public sealed class ComposeSchemaTests
             ComposeKeys.ByPath.Where(static path => path.Key.Contains(ComposeKeys.Extension, StringComparison.Ordinal) && path.Value != "*")
                 .SelectMany(static path => path.Value.Split(' '), static (path, key) => $"{path.Key} {key}").Order(),
             schema.SelectMany(static path => path.Value, static (path, key) => $"{path.Key} {key}").Order());
+    }
 
+    // The reference explains these in sentences and examples. Its tables of the other keys are generated from the schema.
+    [Fact]
+    public void The_reference_names_the_keys_of_programs_scripts_and_events()
+    {
         string reference = File.ReadAllText(RepositoryFiles.Find("docs", "reference", "compose-reference.md"));
-        Assert.All(schema.Values.SelectMany(static keys => keys), key => Assert.Matches($"[`{{ ]{key}[`:]", reference));
+        JsonNode?[] mappings = [_definitions["program"]!["anyOf"]![1], _definitions["script"], _definitions["event"]];
+
+        Assert.All(mappings.SelectMany(KeysOf), key => Assert.Matches($"[`{{ ]{key}[`:]", reference));
     }
 
     [Fact]
