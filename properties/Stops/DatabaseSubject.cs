@@ -12,6 +12,15 @@ internal abstract class DatabaseSubject : StopSubject
 {
     public override bool IsStrict => true;
 
+    /// <summary>
+    /// The bound in docs/architecture.md, which holds for the default options and any load; null if it is not a fixed time. It is longer
+    /// than <see cref="StopSubject.Bound"/> if the subject shortens a limit, or knows how long its own work takes.
+    /// </summary>
+    public virtual TimeSpan? PromisedBound => Bound;
+
+    /// <summary>What that page says beside the bound, in Markdown. Subjects with the same bound and text share a row.</summary>
+    public virtual string BoundNote => string.Empty;
+
     // One task calls the stop several times concurrently, so it may be resumed during a change of the disk.
     public override MachineOptions MachineOptions { get; } = StrictMachines.Options with { ChangesAreAwaited = false };
 

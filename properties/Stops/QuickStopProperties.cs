@@ -12,7 +12,7 @@ public sealed class QuickStopProperties
 {
     private const int Plans = 15;
 
-    private static readonly StopSubject[] Subjects =
+    internal static readonly StopSubject[] Subjects =
     [
         .. Clients.ClientsStopProperties.Subjects, .. Copies.CopiesStopProperties.Subjects, .. Node.NodeStopProperties.Subjects,
         .. Queries.QueriesStopProperties.Subjects, .. Services.ServicesStopProperties.Subjects, .. Storage.StorageStopProperties.Subjects,

@@ -7,7 +7,7 @@ namespace SimGraph.Tests.Stops;
 
 /// <summary>
 /// No component outlives its stop, whatever it, its peers and its disk were doing, and however many callers stop it. The table in
-/// docs/architecture.md has a row for each component. SIMGRAPH_STOPS_SEED sets the seed and SIMGRAPH_STOPS_FACTOR multiplies the number of
+/// docs/architecture.md has the bound of each one. SIMGRAPH_STOPS_SEED sets the seed and SIMGRAPH_STOPS_FACTOR multiplies the number of
 /// stops. <c>simgraph soak</c> supplies its own seeds.
 /// </summary>
 internal static class StopProperties

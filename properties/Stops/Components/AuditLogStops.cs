@@ -22,6 +22,8 @@ internal sealed class AuditLogStops : DatabaseSubject
 
     public override TimeSpan Bound => TaskScope.DefaultStopLimit;
 
+    public override string BoundNote => "the limit of its `TaskScope`";
+
     public override IReadOnlyList<StopFault> Faults => DiskFaults;
 
     public override IReadOnlyList<string> States => ["starting", "writing"];

@@ -19,6 +19,10 @@ internal sealed class BackupStops : DatabaseSubject
 
     public override TimeSpan Bound => DiskCalls;
 
+    public override TimeSpan? PromisedBound => null;
+
+    public override string BoundNote => "ended by its token, after the rest of the disk call in progress";
+
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults.Where(fault => fault != StopFault.HungDisk)];
 
     public override IReadOnlyList<string> States => ["starting", "taking", "following", "restoring"];

@@ -20,6 +20,10 @@ internal sealed class ChangeFeedStops : DatabaseSubject
 
     public override TimeSpan Bound => Options.StopLimit;
 
+    public override TimeSpan? PromisedBound => new ChangeFeedOptions().StopLimit;
+
+    public override string BoundNote => "`StopLimit`; also for a `Subscription`";
+
     // An operation that began just before the stop still makes its own pauses: three of at most 0.8 ms.
     public override TimeSpan AnswerTimeout => TimeSpan.FromMicroseconds(3 * 800);
 

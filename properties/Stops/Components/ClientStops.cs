@@ -53,6 +53,8 @@ internal sealed class ClientStops(string name, Func<IPlatform, ClientStops.Calls
     // A client's stop waits for neither a disk nor a peer.
     public override TimeSpan Bound => TimeSpan.Zero;
 
+    public override string BoundNote => "the stop waits for nothing that takes time";
+
     public override IReadOnlyList<StopFault> Faults => NetworkFaults;
 
     public override IReadOnlyList<string> States => ["asking", "idle", "operations", "refusals"];

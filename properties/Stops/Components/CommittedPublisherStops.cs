@@ -15,6 +15,8 @@ internal sealed class CommittedPublisherStops : DatabaseSubject
 
     public override TimeSpan Bound => 2 * ClusterAround.Publishing(1).StopLimit;
 
+    public override string BoundNote => "2 × `StopLimit`";
+
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, StopFault.TakenPorts];
 
     public override IReadOnlyList<string> States => ["starting", "publishing", "followed"];

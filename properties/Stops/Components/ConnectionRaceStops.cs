@@ -14,6 +14,8 @@ internal sealed class ConnectionRaceStops : DatabaseSubject
 
     public override TimeSpan Bound => TimeSpan.Zero;
 
+    public override string BoundNote => "ended by its token";
+
     public override IReadOnlyList<StopFault> Faults => NetworkFaults;
 
     public override IReadOnlyList<string> States => ["racing", "connected"];

@@ -16,6 +16,8 @@ internal sealed class DiscoveringNodeStops : DatabaseSubject
 
     public override TimeSpan Bound => Options(1).StopBound;
 
+    public override string BoundNote => "`StopBound`";
+
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. PortFaults, .. DiskFaults];
 
     public override IReadOnlyList<string> States => ["starting", "searching", "in a cluster"];

@@ -15,6 +15,8 @@ internal sealed class DiscoveryServiceStops : DatabaseSubject
 
     public override TimeSpan Bound => 2 * Options(3).StopLimit;
 
+    public override string BoundNote => "2 × `StopLimit`";
+
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. PortFaults, .. DiskFaults];
 
     public override IReadOnlyList<string> States => ["starting", "alone", "among others", "refusals"];

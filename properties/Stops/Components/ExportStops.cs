@@ -16,6 +16,10 @@ internal sealed class ExportStops : DatabaseSubject
 
     public override TimeSpan Bound => TimeSpan.FromSeconds(2);
 
+    public override TimeSpan? PromisedBound => null;
+
+    public override string BoundNote => "ended by its token, after the rest of the disk call in progress";
+
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults.Where(fault => fault != StopFault.HungDisk)];
 
     public override IReadOnlyList<string> States => ["exporting", "verifying", "done"];

@@ -24,6 +24,8 @@ internal sealed class HttpServiceStops : DatabaseSubject
     private static readonly string[] Pages =
         ["/labels", "/imports", "/nodes/4096", "/status", "/labels", "/health/ready", "/export", "/scan?at-least=1000000"];
 
+    private static readonly HttpOptions Defaults = new() { Cluster = null };
+
     private static readonly HttpOptions Options = new()
     {
         Cluster = ClusterAround.Client(1),
@@ -44,6 +46,10 @@ internal sealed class HttpServiceStops : DatabaseSubject
     public override string Name => "HttpService";
 
     public override TimeSpan Bound => Options.DrainLimit + Options.StopLimit;
+
+    public override TimeSpan? PromisedBound => Defaults.DrainLimit + Defaults.StopLimit;
+
+    public override string BoundNote => "`DrainLimit` + `StopLimit`";
 
     public override TimeSpan AnswerTimeout => Options.ExplainLimit;
 

@@ -26,6 +26,8 @@ internal sealed class ImportStops : DatabaseSubject
 
     public override TimeSpan Bound => TimeSpan.Zero;
 
+    public override string BoundNote => "ended by its token";
+
     public override IReadOnlyList<StopFault> Faults => NetworkFaults;
 
     public override IReadOnlyList<string> States => ["writing in several lanes"];

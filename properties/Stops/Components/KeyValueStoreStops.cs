@@ -21,6 +21,8 @@ internal sealed class KeyValueStoreStops : DatabaseSubject
 
     public override TimeSpan Bound => TaskScope.DefaultStopLimit;
 
+    public override string BoundNote => "the limit of its `TaskScope`";
+
     public override IReadOnlyList<StopFault> Faults => DiskFaults;
 
     public override IReadOnlyList<string> States => ["starting", "writing"];

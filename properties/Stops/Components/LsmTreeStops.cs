@@ -22,6 +22,8 @@ internal sealed class LsmTreeStops : DatabaseSubject
 
     public override TimeSpan Bound => Options.StopLimit;
 
+    public override string BoundNote => "`StopLimit`; also for `GraphStore`";
+
     public override IReadOnlyList<StopFault> Faults => DiskFaults;
 
     public override IReadOnlyList<string> States => ["starting", "compacting"];

@@ -1,5 +1,6 @@
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Stops;
 
@@ -14,6 +15,10 @@ internal sealed class MessageServerStops : DatabaseSubject
     public override string Name => "MessageServer";
 
     public override TimeSpan Bound => Work;
+
+    public override TimeSpan? PromisedBound => TaskScope.DefaultStopLimit;
+
+    public override string BoundNote => "ended by its token, within the limit of its `TaskScope`";
 
     public override IReadOnlyList<StopFault> Faults => NetworkFaults;
 

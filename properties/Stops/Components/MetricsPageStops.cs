@@ -13,6 +13,8 @@ internal sealed class MetricsPageStops : DatabaseSubject
 
     public override TimeSpan Bound => TimeSpan.Zero;
 
+    public override string BoundNote => "the stop waits for nothing that takes time";
+
     public override IReadOnlyList<StopFault> Faults => [];
 
     public override IReadOnlyList<string> States => ["listening"];

@@ -18,6 +18,10 @@ internal sealed class PipelineStops : DatabaseSubject
 
     public override TimeSpan Bound => Options.StopLimit;
 
+    public override TimeSpan? PromisedBound => new StreamOptions().StopLimit;
+
+    public override string BoundNote => "`StopLimit`; also for its stages, which its disposal ends";
+
     public override IReadOnlyList<StopFault> Faults => [];
 
     public override IReadOnlyList<string> States => ["idle", "streaming"];

@@ -23,6 +23,8 @@ internal sealed class ReadReplicaStops : DatabaseSubject
 
     public override TimeSpan Bound => ClusterAround.Following("m").StopBound;
 
+    public override string BoundNote => "`StopBound`";
+
     // Only a hung disk lets the loop outlast the stop of its state, so that fault counts three times.
     public override IReadOnlyList<StopFault> Faults => [.. NetworkFaults, .. DiskFaults, StopFault.HungDisk, StopFault.HungDisk];
 

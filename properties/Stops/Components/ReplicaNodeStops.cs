@@ -51,6 +51,9 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
 
     public override TimeSpan Bound => ClusterAround.Options(1, 1).StopBound;
 
+    public override string BoundNote =>
+        "`StopBound`. Half of it allows for a concurrent start or stop, and most of the rest for a disk that hangs";
+
     // A lagging node applies its entries first. The component checks the other situations.
     public override TimeSpan BoundWithoutFault => Bound;
 

@@ -13,6 +13,8 @@ internal sealed class TaskGrowthAlertStops : DatabaseSubject
 
     public override TimeSpan Bound => TimeSpan.Zero;
 
+    public override string BoundNote => "ended by its token";
+
     public override IReadOnlyList<StopFault> Faults => [];
 
     public override IReadOnlyList<string> States => ["quiet", "raised"];

@@ -1,5 +1,6 @@
 using SimGraph.Http.Access;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Stops;
 
@@ -13,6 +14,10 @@ internal sealed class TokenFileStops : DatabaseSubject
     public override string Name => "TokenFile";
 
     public override TimeSpan Bound => ReadTime;
+
+    public override TimeSpan? PromisedBound => TaskScope.DefaultStopLimit;
+
+    public override string BoundNote => "the limit of its `TaskScope`";
 
     public override IReadOnlyList<StopFault> Faults => [];
 

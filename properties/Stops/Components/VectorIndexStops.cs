@@ -17,6 +17,10 @@ internal sealed class VectorIndexStops : DatabaseSubject
 
     public override TimeSpan Bound => TimeSpan.FromSeconds(1);
 
+    public override TimeSpan? PromisedBound => TaskScope.DefaultStopLimit;
+
+    public override string BoundNote => "ended by its owner, within the limit of its `TaskScope`";
+
     public override IReadOnlyList<StopFault> Faults => [StopFault.SlowDisk];
 
     public override IReadOnlyList<string> States => ["building", "following"];

@@ -15,6 +15,10 @@ internal sealed class WorkerPoolStops : DatabaseSubject
 
     public override TimeSpan Bound => Options.StopLimit;
 
+    public override TimeSpan? PromisedBound => new WorkerPoolOptions().StopLimit;
+
+    public override string BoundNote => "`StopLimit`";
+
     public override IReadOnlyList<StopFault> Faults => [];
 
     public override IReadOnlyList<string> States => ["idle", "working"];

@@ -13,6 +13,8 @@ internal sealed class WriteAheadLogStops : DatabaseSubject
 
     public override TimeSpan Bound => new WriteAheadLogOptions().StopLimit;
 
+    public override string BoundNote => "`StopLimit`";
+
     public override IReadOnlyList<StopFault> Faults => DiskFaults;
 
     public override IReadOnlyList<string> States => ["starting", "appending"];

@@ -202,7 +202,7 @@ public sealed record ReplicaOptions
 
     /// <summary>
     /// Upper bound on the time until a stop completes or reports the tasks that are still alive, whatever the peers and the disk do. It
-    /// includes waiting for a concurrent start or stop to close everything. By default 71 s, or 111 s with discovery.
+    /// includes waiting for a concurrent start or stop to close everything. By default 71 s, or 91 s with discovery.
     /// </summary>
     public TimeSpan StopBound => 2 * CloseBound;
 
