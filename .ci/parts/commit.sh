@@ -23,6 +23,7 @@ beside_slow_tests() {
 part_lint() {
     get_programs
     step "planted defects apply" planted_defects_apply
+    step "figures are listed" .ci/measure/figures --list
     step "shell" .ci/lint/shell
     step "python" .ci/lint/python
     step "javascript" .ci/lint/javascript
