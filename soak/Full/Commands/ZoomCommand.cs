@@ -16,7 +16,7 @@ internal static class ZoomCommand
     private const string Description =
         """
         Replays a run, records the calls of one component of one machine, and repeats these calls under Coyote on many schedules,
-        to find races between threads (docs/coyote.md).
+        to find races between threads (docs/reference/testing.md).
         Needs a checkout. Exit codes: 0 all checks passed, 1 wrong usage, 2 the component breaks a promise, 3 a call never completes.
         """;
 
