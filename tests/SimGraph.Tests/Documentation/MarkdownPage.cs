@@ -8,6 +8,7 @@ internal sealed partial class MarkdownPage
 {
     private const string CodeSource = "<!-- code: ";
     private const string CodeSourceEnd = " -->";
+    private const string SavedFile = "<!-- save: ";
 
     private readonly List<string> _text = [];
     private readonly List<string> _codeLines = [];
@@ -20,7 +21,10 @@ internal sealed partial class MarkdownPage
 
     public string Path { get; }
 
-    /// <summary>The C# blocks, each with the file that the comment above it names.</summary>
+    /// <summary>
+    /// The C# blocks, each with the file that the comment above it names. A block that the reader saves as a file is left out, because
+    /// .ci/checks/tutorial compiles and runs it.
+    /// </summary>
     public List<(string? Source, string[] Lines)> CSharpBlocks { get; } = [];
 
     /// <summary>Link targets, excluding external URLs.</summary>
@@ -72,6 +76,11 @@ internal sealed partial class MarkdownPage
 
     private void Add(string[] block, bool isCSharp, string above)
     {
+        if (above.StartsWith(SavedFile, StringComparison.Ordinal))
+        {
+            return;
+        }
+
         if (isCSharp)
         {
             string? source = above.StartsWith(CodeSource, StringComparison.Ordinal) ? above[CodeSource.Length..^CodeSourceEnd.Length]
