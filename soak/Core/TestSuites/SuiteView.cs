@@ -35,7 +35,8 @@ internal static class SuiteView
 
         if (page is not null)
         {
-            string more = $" (all details and routes{(hasTests ? ", and regression tests" : null)}; --verbose prints them)";
+            string? refusals = report.RequestNotes.Count(GeneratedSuite.IsRefusal) > RefusalsMax ? ", further refusals" : null;
+            string more = $" (all details and routes{refusals}{(hasTests ? ", and regression tests" : null)}; --verbose prints them)";
             rest.WriteLine($"Page: {TestText.Line(page)}{(isBrief ? more : null)}");
         }
 
@@ -160,10 +161,6 @@ internal static class SuiteView
             if (!GeneratedSuite.IsRefusal(note) || ++refusals <= refusalsMax)
             {
                 output.WriteLine(TestText.Line(note));
-            }
-            else if (refusals == refusalsMax + 1)
-            {
-                output.WriteLine("not reached: further routes, which the page lists with their refusals.");
             }
         }
     }

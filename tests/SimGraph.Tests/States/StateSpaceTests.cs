@@ -142,7 +142,7 @@ public sealed class StateSpaceTests
 
         public char Next(char state, string step) => step[1];
 
-        public void Check(char state) => Assert.InRange(state, 'A', 'G');
+        public void Check(char state) => Assert.InRange(state, 'A', 'H');
 
         public bool IsGoal(char state) => state is 'G' or 'H';
     }

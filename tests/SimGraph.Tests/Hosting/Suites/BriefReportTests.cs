@@ -39,9 +39,9 @@ public sealed class BriefReportTests
         Assert.DoesNotContain(lines, static line => line.Contains("/orders/", StringComparison.Ordinal));
         Assert.Contains("Partly checked (10 routes). Reason 0. Remedy.", lines);
         Assert.Contains("Partly checked for other reasons (30 routes).", lines);
-        Assert.Equal(
-            ["not reached: GET /0.", "not reached: further routes, which the page lists with their refusals."],
-            lines.Where(GeneratedSuite.IsRefusal));
+        Assert.Equal(["not reached: GET /0."], lines.Where(GeneratedSuite.IsRefusal));
+        Assert.Contains(lines, static line => line.StartsWith("Page: ", StringComparison.Ordinal)
+            && line.Contains("further refusals", StringComparison.Ordinal));
     }
 
     [Fact]
