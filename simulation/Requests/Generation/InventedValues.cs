@@ -90,8 +90,9 @@ internal static partial class InventedValues
 
     private static string Day(int offset) => FormattableString.Invariant($"{{{{$datetime 'yyyy-MM-dd' {offset} d}}}}");
 
+    // A name can mislead: an arrival ends a flight, but begins a stay. So a start also gets a day after the first one of an end.
     private static int[] DaysFor(RouteInput input, bool isEnd) =>
-        InputNames.Has(input.Name, "birth|dob") ? [-11_000] : isEnd ? [9, 7, -1, 60] : [7, -2, 9, 0];
+        InputNames.Has(input.Name, "birth|dob") ? [-11_000] : isEnd ? [9, 7, -1, 60] : [7, -2, 10, 0];
 
     // A row begins in its first state, so an update to that state would change nothing.
     private static List<string> ExamplesOf(RequestStep step, RouteInput input) =>

@@ -60,6 +60,26 @@ public sealed class RouteSearchTests
         Assert.Contains(search.Result().Files, static file => file.Name == "post-list-milk.2");
     }
 
+    [Theory]
+    [InlineData("arrival", "departure")]
+    [InlineData("departure", "arrival")]
+    public void Two_dates_are_tried_in_both_orders(string first, string second)
+    {
+        static RouteInput Date(string name) => new() { Name = name, Place = InputPlace.Query, Kind = InputKind.DateTime };
+        var application = new ScriptedApplication(request =>
+        {
+            string DateOf(string name) => Regex.Match(request.Path, $"{name}=([^&]*)").Groups[1].Value;
+            bool isInFuture = string.CompareOrdinal("2030-01-16", DateOf(first)) < 0;
+            bool isValid = isInFuture && string.CompareOrdinal(DateOf(first), DateOf(second)) < 0;
+            return ScriptedApplication.Answer(request, isValid ? 200 : 400, string.Empty) with { Route = Route.OfHttp("GET", "/stays") };
+        });
+        RouteShape[] shapes = [new("GET", "/stays", "/stays") { Inputs = [Date(first), Date(second)] }];
+        RouteSearch search = FirstPassTests.WithoutTrials(shapes, new SequenceRunner(application, environment: null));
+        search.Run([]);
+
+        Assert.Null(Assert.Single(search.Result().Files).Refusal);
+    }
+
     [Fact]
     public void An_input_that_was_dropped_for_lack_of_a_row_is_tried_again_when_that_exists()
     {
