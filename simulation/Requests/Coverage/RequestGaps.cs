@@ -77,6 +77,9 @@ internal static class RequestGaps
 
     public static CoverageGap NewHostFails => NewHost("does not start");
 
+    public static CoverageGap RepetitionRefused(int status) =>
+        NoNewHost($"a repetition of the request gets status {status}", "Switch off rate limits and caches in the test.");
+
     /// <param name="problem">Continues "a new host".</param>
     public static CoverageGap NewHost(string problem) => NoNewHost(
         $"a new host of the test's factory {problem}",

@@ -1,5 +1,5 @@
-// If a rate limiter answers with status 429, each trial first waits for the shortest of the cooldowns that helps. A longer window of the
-// limiter leaves the route only partly checked.
+// If a rate limiter refuses a request, each trial first waits for the shortest of the cooldowns that helps. With a longer window, the
+// remaining trials move to new hosts. A limiter that refuses even the references leaves the route only partly checked.
 
 namespace SimGraph.Hosting.Requests.Outcomes;
 

@@ -29,6 +29,12 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
     /// <summary>It refuses all requests that have not waited this long.</summary>
     public TimeSpan RateWindow { get; init; }
 
+    /// <summary>The number of requests that it still admits, however long they wait.</summary>
+    public int Permits { get; set; } = int.MaxValue;
+
+    /// <summary>The status of a request without a permit.</summary>
+    public int Refusal { get; init; } = Statuses.TooManyRequests;
+
     public RequestMessage? Request => null;
 
     public ApplicationStatus Status => new() { Steps = _step };
@@ -50,10 +56,21 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
             return new TrialResult(trial, TakeOutcome(Statuses.TooManyRequests));
         }
 
+        if (--Permits < 0)
+        {
+            return new TrialResult(trial, TakeOutcome(Refusal));
+        }
+
         Route partner = trial.Partner is { } index ? plan.Partners[index].Route : held.Route;
         using IEnumerator<ObservedCall> request = Sell(held.Route, CallOwners.Request), other = Sell(partner, CallOwners.Other);
         (var first, var second) = trial.IsOfPartner || trial.Kind == Reference.PartnerFirst ? (other, request) : (request, other);
         RunUntil(first, trial.Call, trial.Kind.Fault);
+        if (trial.Kind is OverlapTrial && --Permits < 0)
+        {
+            RunUntil(first);
+            return new TrialResult(trial, TakeOutcome(200) with { OtherStatus = Refusal }) { IsInjected = true };
+        }
+
         if (trial.Kind is OverlapTrial)
         {
             int heldCall = _calls.Count - 1;

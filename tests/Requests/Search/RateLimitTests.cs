@@ -24,4 +24,19 @@ public sealed class RateLimitTests
         Assert.Equal(TimeSpan.FromSeconds(cooldown), screening.Report().Cooldown);
         Assert.Equal(findsError, screening.Report().Trials.Any(static one => one is { IsInjected: true, First.Rows: [_] }));
     }
+
+    [Theory]
+    [InlineData(429)]
+    [InlineData(503)]
+    public void An_overlap_whose_second_request_has_no_permit_remains_to_be_tried(int refusal)
+    {
+        // The five references leave one permit.
+        var plan = new RequestPlan { Route = Route.Parse("POST /a") };
+        var screening = new Screening(new ScreenJob(plan), new FakeApplication(plan, ["POST /a"]) { Permits = 6, Refusal = refusal });
+
+        screening.Execute();
+
+        Assert.Empty(screening.Report().Trials);
+        Assert.IsType<OverlapTrial>(screening.Report().EndedAt?.Kind);
+    }
 }

@@ -29,8 +29,14 @@ internal sealed class NewHostCheck(IApplication application, RestoredTrials tria
         gaps.Freeze();
         int databases = application.Status.Databases;
         TrialResult restart = trials.Try(RequestTrial.IdleRestart);
-        if (application.Status.HasNewHostFailed || restart.First.Status != _judge.Expected.Alone.Status)
+        if (application.Status.HasNewHostFailed)
         {
+            return null;
+        }
+
+        if (restart.First.Status != _judge.Expected.Alone.Status)
+        {
+            gaps.OfHosts = RequestGaps.RepetitionRefused(restart.First.Status);
             return null;
         }
 

@@ -23,6 +23,9 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     /// <summary>Whether the process can take no further trial.</summary>
     public bool IsDamaged { get; private set; }
 
+    /// <summary>Whether a rate limiter has refused a request of the latest <see cref="TryWithWorkers"/>, and waiting does not help.</summary>
+    public bool IsRateLimited { get; private set; }
+
     public bool Repeats => References.All(usual => usual.Trial.Partner is not null || usual.First.Status == References[0].First.Status);
 
     /// <summary>Makes executions references.</summary>
@@ -71,23 +74,40 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     {
         TrialResult result = Execute(trial);
         TrialResult? standstill = application.FindStandstill(result);
+        IsRateLimited = standstill is null && RefusalIn(result) is { } refusal && GetsStatusWithRestoredRows(refusal, Plan.Cooldown);
         CleanUp(result);
         IsDamaged |= standstill is { IsInjected: true } || application.Status.HasHostStopped;
         return (result, standstill);
     }
 
-    private static bool MayBeRateLimited(TrialResult result) => !result.Outcomes().Any(static one => one.IsFatal)
-        && result.Outcomes().Any(static one => one.Status == Statuses.TooManyRequests || one.OtherStatus == Statuses.TooManyRequests);
+    /// <summary>Returns the status with which a rate limiter may have refused one of the requests; null if there is none.</summary>
+    private int? RefusalIn(TrialResult result)
+    {
+        if (Plan.IsDirect || result.Outcomes().Any(static one => one.IsFatal))
+        {
+            return null;
+        }
 
-    // An application may also answer with that status because of its rows, as for a second reminder. Only a limiter still refuses the
+        if (result.Outcomes().Any(static one => one.Status == Statuses.TooManyRequests || one.OtherStatus == Statuses.TooManyRequests))
+        {
+            return Statuses.TooManyRequests;
+        }
+
+        // A limiter may use any status. The other request of an overlap gets no fault, so it has few other reasons to fail before a call.
+        return result.First.OtherStatus is { } other && !Statuses.IsSuccess(other) && result.First.CallsOf(CallOwners.Other) is []
+            ? other
+            : null;
+    }
+
+    // An application may also refuse a request because of its rows, as for a second reminder. Only a limiter still refuses the
     // request when they have been restored. Time cannot be taken back, so none passes before that is known.
     private TrialResult Execute(RequestTrial trial)
     {
         TrialResult result = application.Execute(trial, Plan);
-        while (!Plan.IsDirect && _untriedCooldowns.Count > 0 && MayBeRateLimited(result) && IsRefusedAfter(TimeSpan.Zero))
+        while (_untriedCooldowns.Count > 0 && RefusalIn(result) is { } refusal && GetsStatusWithRestoredRows(refusal, TimeSpan.Zero))
         {
             TimeSpan cooldown = _untriedCooldowns.Dequeue();
-            if (!IsRefusedAfter(cooldown) && application.RestoreRows())
+            if (!GetsStatusWithRestoredRows(refusal, cooldown) && application.RestoreRows())
             {
                 Plan = Plan with { Cooldown = cooldown };
                 result = application.Execute(trial, Plan);
@@ -97,8 +117,9 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
         return result;
     }
 
-    private bool IsRefusedAfter(TimeSpan cooldown) => application.RestoreRows()
-        && application.Execute(new(Reference.Once), Plan with { Cooldown = cooldown }).First.Status == Statuses.TooManyRequests;
+    /// <summary>Restores the rows, waits, and sends the request once. That uses up a permit of a limiter.</summary>
+    private bool GetsStatusWithRestoredRows(int status, TimeSpan cooldown) =>
+        application.RestoreRows() && application.Execute(new(Reference.Once), Plan with { Cooldown = cooldown }).First.Status == status;
 
     /// <summary>Restores the rows, unless the trial has damaged the process.</summary>
     private void CleanUp(TrialResult result)

@@ -120,7 +120,9 @@ internal sealed class Screening(ScreenJob job, IApplication application)
     private void Try(RequestTrial trial)
     {
         (TrialResult result, TrialResult? standstill) = _trials.TryWithWorkers(trial);
-        _isRefused = IsRefusedWithoutFault(result);
+
+        // The trial stays in the queue. The next screening has a new host, and if that refuses it too, it gets a run of its own.
+        _isRefused = _trials.IsRateLimited || IsRefusedWithoutFault(result);
         if (_isRefused)
         {
             return;
