@@ -11,7 +11,7 @@ internal static partial class InventedValues
     private const string User = InputValue.User, Letters = InputValue.Letters, Digits = InputValue.Digits;
     private const string OwnMail = $"{User}@example.com", OtherMail = $"{User}.{Letters}@example.com";
     private const string NewGuid = $"00000000-0000-4000-8000-00000000{Digits}";
-    private const string EndOfPeriod = @"\b(end|ends|until|to|out|expir\w*|due|return|deadline|close|closing|arrival|max)\b";
+    private const string EndOfPeriod = @"\b(end|ends|until|to|out|expir\w*|due|return|deadline|close|closing|max)\b";
     private const int LengthMax = 500;
 
     // The length of a text such as "annaabc", with which each invented one begins.
@@ -68,7 +68,7 @@ internal static partial class InventedValues
         refusal = Secrets.Hide(refusal);
         double[] numbers =
             [.. Number().Matches(refusal).Select(static one => double.Parse(one.Value, CultureInfo.InvariantCulture)).Take(4)];
-        bool isEnd = InputNames.Has(input.Name, EndOfPeriod);
+        bool isEnd = EndsPeriod(step, input);
         string time = isEnd ? "11:00:00" : "10:00:00";
         IEnumerable<InputValue> examples = ExamplesOf(step, input).Select(static json => new InputValue(json));
         return input.Kind switch
@@ -90,7 +90,16 @@ internal static partial class InventedValues
 
     private static string Day(int offset) => FormattableString.Invariant($"{{{{$datetime 'yyyy-MM-dd' {offset} d}}}}");
 
-    // A name can mislead: an arrival ends a flight, but begins a stay. So a start also gets a day after the first one of an end.
+    // An empty period conflicts with no other, and would hide a double booking. Few names say which of two dates is the later one: an
+    // arrival ends a flight, but begins a stay. So their order in the request decides if the names do not.
+    private static bool EndsPeriod(RequestStep step, RouteInput input)
+    {
+        static bool IsNamedAsEnd(RouteInput one) => InputNames.Has(one.Name, EndOfPeriod);
+        RouteInput[] ofKind = [.. step.Route!.Inputs.Where(one => one.Kind == input.Kind)];
+        return ofKind.Any(IsNamedAsEnd) ? IsNamedAsEnd(input) : Array.IndexOf(ofKind, input) % 2 == 1;
+    }
+
+    // The guess of which date is the end can be wrong. Day 10 lets the search reverse the period by changing only its start.
     private static int[] DaysFor(RouteInput input, bool isEnd) =>
         InputNames.Has(input.Name, "birth|dob") ? [-11_000] : isEnd ? [9, 7, -1, 60] : [7, -2, 10, 0];
 

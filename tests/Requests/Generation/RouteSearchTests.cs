@@ -63,17 +63,35 @@ public sealed class RouteSearchTests
     [Theory]
     [InlineData("arrival", "departure")]
     [InlineData("departure", "arrival")]
-    public void Two_dates_are_tried_in_both_orders(string first, string second)
+    [InlineData("checkin", "checkout")]
+    public void Two_dates_are_a_period_even_if_the_application_accepts_any(string start, string end)
+    {
+        static RouteInput Date(string name) => new() { Name = name, Place = InputPlace.Query, Kind = InputKind.Date };
+        List<string> paths = [];
+        var application = new ScriptedApplication(request =>
+        {
+            paths.Add(request.Path);
+            return ScriptedApplication.Answer(request, 200, string.Empty) with { Route = Route.OfHttp("GET", "/stays") };
+        });
+        RouteShape[] shapes = [new("GET", "/stays", "/stays") { Inputs = [Date(start), Date(end)] }];
+        FirstPassTests.WithoutTrials(shapes, new SequenceRunner(application, environment: null)).Run([]);
+
+        DateOnly DateOf(string name) => DateOnly.ParseExact(Regex.Match(paths[0], $"{name}=([^&]*)").Groups[1].Value, "yyyy-MM-dd");
+        Assert.Equal(DateOf(start).AddDays(2), DateOf(end));
+    }
+
+    [Fact]
+    public void A_period_whose_end_comes_first_is_reached()
     {
         static RouteInput Date(string name) => new() { Name = name, Place = InputPlace.Query, Kind = InputKind.DateTime };
         var application = new ScriptedApplication(request =>
         {
             string DateOf(string name) => Regex.Match(request.Path, $"{name}=([^&]*)").Groups[1].Value;
-            bool isInFuture = string.CompareOrdinal("2030-01-16", DateOf(first)) < 0;
-            bool isValid = isInFuture && string.CompareOrdinal(DateOf(first), DateOf(second)) < 0;
+            bool isInFuture = string.CompareOrdinal("2030-01-16", DateOf("arrival")) < 0;
+            bool isValid = isInFuture && string.CompareOrdinal(DateOf("arrival"), DateOf("departure")) < 0;
             return ScriptedApplication.Answer(request, isValid ? 200 : 400, string.Empty) with { Route = Route.OfHttp("GET", "/stays") };
         });
-        RouteShape[] shapes = [new("GET", "/stays", "/stays") { Inputs = [Date(first), Date(second)] }];
+        RouteShape[] shapes = [new("GET", "/stays", "/stays") { Inputs = [Date("departure"), Date("arrival")] }];
         RouteSearch search = FirstPassTests.WithoutTrials(shapes, new SequenceRunner(application, environment: null));
         search.Run([]);
 
