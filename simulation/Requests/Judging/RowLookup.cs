@@ -17,19 +17,25 @@ internal sealed record RowLookup(string Key, string Repair)
             where TableNames.ReadBy(call).Distinct().Count() == 1 && row.Row!.IsReadBy(call)
             let columns = row.Row!.Columns.Where(static column => !column.IsSerial).Select(static column => column.Name)
             let byUse = columns.ToLookup(column => TableNames.IsCompared(column, call))
-            where byUse[true].Any()
-            let key = $"{row.Subject} ({string.Join(", ", byUse[true])})"
-            select new RowLookup(key, RepairOf(key, ConditionOf(call), byUse[false]));
+            let condition = ConditionOf(call)
+            let inRange = byUse[false].Where(column => TestsRange(condition) && new SqlReader(condition).Mentions(column))
+            let compared = byUse[true].Any() ? byUse[true] : inRange
+            where compared.Any()
+            let key = $"{row.Subject} ({string.Join(", ", compared)})"
+            select new RowLookup(key, RepairOf(key, condition, byUse[false]));
         return lookups.FirstOrDefault();
     }
 
     private static string ConditionOf(ObservedCall call) =>
         string.Join(' ', call.Statements).ToUpperInvariant().Split("WHERE", 2)[^1].Split("ORDER BY")[0];
 
+    // For example, two bookings of a room conflict only if their times intersect.
+    private static bool TestsRange(string condition) =>
+        condition.Replace("<>", "!=", StringComparison.Ordinal).AsSpan().ContainsAny('<', '>');
+
     private static string RepairOf(string key, string condition, IEnumerable<string> otherColumns)
     {
-        // For example, two bookings of a room conflict only if their times intersect.
-        if (condition.Replace("<>", "!=", StringComparison.Ordinal).AsSpan().ContainsAny('<', '>'))
+        if (TestsRange(condition))
         {
             return $"The lookup in {key} tests a range, which no unique index can do. Look up and insert in one serializable transaction.";
         }

@@ -29,6 +29,7 @@ public sealed class BlamedColumnsTests
     [InlineData("room = ? AND day IS NULL", "t (room)", "filtered by the lookup's condition on day")]
     [InlineData("room = ? OR day = ?", "t (room, day)", "for each alternative")]
     [InlineData("room = ? AND day > ?", "t (room)", "serializable")]
+    [InlineData("day > ?", "t (day)", "serializable")]
     public void The_lookup_of_a_duplicate_row_decides_its_index(string condition, string key, string advice)
     {
         const string Row = "+t:room=7,day=3,guest=ann";
