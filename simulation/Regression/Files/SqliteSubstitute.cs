@@ -68,7 +68,7 @@ internal sealed class SqliteSubstitute(Isolation isolation)
             }
             else if (property is { IsConcurrencyToken: true, ValueGenerated: ValueGenerated.OnAddOrUpdate })
             {
-                // SQLite has no row version. Comparing all columns notices the same changes.
+                // SQLite has no row version. Comparing all columns notices each update that changes a value.
                 property.SetDefaultValueSql(type == typeof(byte[]) ? "x'00'" : "0");
                 property.DeclaringType.GetProperties().Where(static one => !one.IsKey()).ToList()
                     .ForEach(static one => one.IsConcurrencyToken = true);
