@@ -18,16 +18,18 @@ internal static class BriefFindings
         Finding[][] forms = [.. findings.Select(FormsOf)];
         Finding[] chosen = Array.ConvertAll(forms, static one => one[0]);
         int free = Rows - RowsOf(rest) - chosen.Sum(static one => 1 + RowsOf(one.Lines()));
-        for (int step = forms.Length; step < Forms * forms.Length; step++)
+        for (int form = 1; form < Forms; form++)
         {
-            (int form, int index) = Math.DivRem(step, forms.Length);
-            free -= RowsOf(forms[index][form].Lines()) - RowsOf(chosen[index].Lines());
-            if (free < 0)
+            for (int index = 0; index < forms.Length; index++)
             {
-                break;
-            }
+                free -= RowsOf(forms[index][form].Lines()) - RowsOf(chosen[index].Lines());
+                if (free < 0)
+                {
+                    return chosen;
+                }
 
-            chosen[index] = forms[index][form];
+                chosen[index] = forms[index][form];
+            }
         }
 
         return chosen;

@@ -211,8 +211,14 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             count();
         }
 
-        _leadOfTrials += run.SignedTime;
-        _leadOfTrials ??= run.Series is SoloSeries { Quiet.HasPassed: true } ? TimeSpan.Zero : null;
+        if (_leadOfTrials is { } lead)
+        {
+            _leadOfTrials = lead + run.SignedTime;
+        }
+        else if (run.Series is SoloSeries { Quiet.HasPassed: true })
+        {
+            _leadOfTrials = TimeSpan.Zero;
+        }
     }
 
     private void Withdraw(SeriesRun run)
