@@ -23,7 +23,7 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     /// <summary>Whether the process can take no further trial.</summary>
     public bool IsDamaged { get; private set; }
 
-    /// <summary>Whether a rate limiter has refused a request of the latest <see cref="TryWithWorkers"/>, and waiting does not help.</summary>
+    /// <summary>Whether a rate limiter has refused a request of the latest <see cref="TryWithWorkers"/>, and no cooldown helps.</summary>
     public bool IsRateLimited { get; private set; }
 
     public bool Repeats => References.All(usual => usual.Trial.Partner is not null || usual.First.Status == References[0].First.Status);
