@@ -82,6 +82,33 @@ public sealed class StorageRaces
         });
 
     [Fact]
+    public void TreeCore_shows_a_spilled_batch_together_with_its_sequence() => Race.Explore([typeof(TreeCore)], async () =>
+    {
+        var node = new NodeFixture();
+        LsmTree tree = await LsmTree.OpenAsync(node.Platform, node.Scope, new LsmOptions(), None);
+        Task writer = Task.Run(async () =>
+        {
+            SpillingBatch batch = tree.CreateSpillingBatch(partBytes: 1);
+            batch.Begin(1);
+            batch.Changes.Put("key"u8, "value"u8);
+            await batch.ApplyAsync(None);
+        });
+        for (bool isApplied = false; !isApplied;)
+        {
+            isApplied = writer.IsCompleted;
+            using LsmSnapshot snapshot = tree.TakeSnapshot();
+            await using LsmCursor cursor = tree.OpenCursor(LsmRange.All, snapshot);
+            await cursor.MoveToFirstAsync(None);
+            Assert.Equal(snapshot.Sequence == 1, cursor.IsValid);
+            Assert.True(!isApplied || snapshot.Sequence == 1);
+        }
+
+        await writer;
+        await tree.StopAsync();
+        await node.StopAsync();
+    });
+
+    [Fact]
     public void AppendQueue_ends_each_append() => Race.Explore([typeof(AppendQueue), typeof(LogShape)], async () =>
     {
         var queue = new AppendQueue(new WriteAheadLogOptions { QueueLengthMax = 1 }, new LogShape(default, []));
