@@ -74,6 +74,16 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
     }
 
     [Fact]
+    public void The_remedy_of_a_script_follows_only_a_job_that_has_failed()
+    {
+        var failing = new HostedStep(StepAction.Run, "job") { ExitCode = null, EndsScriptOnSuccess = true };
+        HostedStep succeeding = failing with { Program = new(BuiltPrograms.Hosted, "exit", "0") };
+        (RunResult result, _) = Run(Polled(1, new HostedScript(failing, succeeding, failing)));
+        Assert.Null(result.Violation);
+        Assert.Equal((1, 1), (result.Counters["jobs.failed"], result.Counters["jobs.succeeded"]));
+    }
+
+    [Fact]
     public void A_power_loss_during_the_stop_of_an_upgrade_delays_the_new_version()
     {
         HostedSystem system = Polled(

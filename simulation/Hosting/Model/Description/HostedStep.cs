@@ -38,4 +38,9 @@ public sealed record HostedStep(StepAction Action, params IReadOnlyList<string> 
 
     /// <summary>Whether <see cref="StepAction.Run"/> is repeated after a tolerated exit code.</summary>
     public bool Repeats { get; init; }
+
+    /// <summary>
+    /// Whether the script ends if <see cref="StepAction.Run"/> ends with exit code 0. The following steps can then repair a failure.
+    /// </summary>
+    public bool EndsScriptOnSuccess { get; init; }
 }

@@ -124,6 +124,11 @@ internal sealed class SystemFaultPlayer : IDisposable
             {
                 return;
             }
+
+            if (step.EndsScriptOnSuccess && _operator.HasSucceeded(step, _translation.MachinesOf(step.Targets)))
+            {
+                return;
+            }
         }
     }
 
