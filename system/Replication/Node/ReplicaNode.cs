@@ -17,6 +17,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Replication.Node;
@@ -187,6 +188,9 @@ public sealed class ReplicaNode
 
     /// <summary>The connections that this node has accepted, and whose tasks have not ended.</summary>
     internal InboundConnection[] ListAccepted() => _running?.ListAccepted() ?? [];
+
+    /// <summary>The memory for the large frames of client connections; null until the port is open.</summary>
+    internal MemoryBudget? ClientMemory => _running?.ClientMemory;
 
     private Task<DataFolder> OpenFolderAsync(CancellationToken cancellationToken) =>
         DataFolder.OpenAsync(

@@ -72,6 +72,8 @@ internal sealed class InboundServer
 
     public InboundConnection[] Connections => _registry.ToArray();
 
+    public MemoryBudget ClientMemory => _clientMemory;
+
     /// <summary>Opens the port. Until <see cref="Serve"/> is called, handshakes are answered with "the node is starting".</summary>
     /// <exception cref="NetworkException">The address is in use, or does not belong to this machine.</exception>
     public static async Task<InboundServer> OpenAsync(

@@ -29,7 +29,8 @@ internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
             wasSent = true;
             string headers = string.IsNullOrEmpty(request.Token)
                 ? request.Headers : $"Authorization: Bearer {request.Token}\n{request.Headers}";
-            headers = request.IsCompressed ? $"Content-Encoding: gzip\n{headers}" : headers;
+            string encodings = string.Join(", ", Enumerable.Repeat("gzip", request.Compressions));
+            headers = encodings.Length > 0 ? $"Content-Encoding: {encodings}\n{headers}" : headers;
             foreach (string part in new[] { request.Method, request.Target, headers })
             {
                 await messages.SendAsync(Encoding.UTF8.GetBytes(part), deadline.Token);

@@ -12,6 +12,7 @@ namespace SimGraph.Properties.Http;
 internal sealed class HttpFileCheck
 {
     private const string GraphMlEnd = "</graph></graphml>";
+    private const int ProgressRequests = 4;
 
     /// <summary>Values in the form that responses use (docs/database/http.md).</summary>
     private static readonly ImmutableArray<string> Values =
@@ -79,7 +80,8 @@ internal sealed class HttpFileCheck
 
     private async Task WatchAsync(CancellationToken stop)
     {
-        if (await AskAsync(new HttpRequest("GET", "/imports"), stop) is { } reply)
+        // The first request usually overtakes the upload, and each may go to another member.
+        for (int i = 0; i < ProgressRequests && await AskAsync(new HttpRequest("GET", "/imports"), stop) is { } reply; i++)
         {
             foreach (JsonElement running in reply.Json.GetProperty("imports").EnumerateArray())
             {

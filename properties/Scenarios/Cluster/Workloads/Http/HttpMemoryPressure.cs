@@ -1,4 +1,5 @@
 using SimGraph.Http;
+using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -8,18 +9,35 @@ namespace SimGraph.Properties.Http;
 
 /// <summary>
 /// Stands in for the large requests of other clients, which would be too slow to simulate. From time to time it takes nearly all memory of
-/// a service, so that requests are refused at any of their steps.
+/// a service, so that requests are refused at any of their steps, or that of a node's port, so that large requests wait unread.
 /// </summary>
 internal static class HttpMemoryPressure
 {
-    public static async Task RunAsync(IPlatform platform, HttpService service, CancellationToken stop)
+    public static Task RunAsync(IPlatform platform, HttpService service, CancellationToken stop)
     {
         Random random = platform.Random.Get("memory-pressure");
+        return RepeatAsync(
+            platform, random, () => Fill(random.Next(3) == 0 ? service.StreamMemory : service.Memory, 64L << random.Next(12)), stop);
+    }
+
+    public static Task RunAsync(IPlatform platform, ReplicaNode node, CancellationToken stop) => RepeatAsync(
+        platform, platform.Random.Get("port-memory-pressure"), () => node.ClientMemory is { } budget ? Fill(budget, 64) : [], stop);
+
+    /// <summary>Call it when no request is in progress.</summary>
+    public static void RequireReturned(Machine machine, HttpService service)
+    {
+        if (service.Memory.Used + service.StreamMemory.Used is not 0 and long used)
+        {
+            machine.World.Fail(ViolationClass.Leak, "http.memory-kept", $"{machine.Name} serves no request, and has {used} bytes reserved");
+        }
+    }
+
+    private static async Task RepeatAsync(IPlatform platform, Random random, Func<List<MemoryLease>> fill, CancellationToken stop)
+    {
         while (true)
         {
             await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(random.Next(1, 2_000)), stop);
-            MemoryBudget budget = random.Next(3) == 0 ? service.StreamMemory : service.Memory;
-            List<MemoryLease> leases = Fill(budget, leaseBytesMin: 64L << random.Next(12));
+            List<MemoryLease> leases = fill();
             try
             {
                 await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(random.Next(1, 300)), stop);
@@ -28,15 +46,6 @@ internal static class HttpMemoryPressure
             {
                 leases.ForEach(static lease => lease.Dispose());
             }
-        }
-    }
-
-    /// <summary>Call it when no request is in progress.</summary>
-    public static void RequireReturned(Machine machine, HttpService service)
-    {
-        if (service.Memory.Used + service.StreamMemory.Used is not 0 and long used)
-        {
-            machine.World.Fail(ViolationClass.Leak, "http.memory-kept", $"{machine.Name} serves no request, and has {used} bytes reserved");
         }
     }
 

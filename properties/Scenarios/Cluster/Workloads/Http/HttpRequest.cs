@@ -23,22 +23,24 @@ internal sealed record HttpRequest(string Method, string Target, string Body = "
 
     public Encoding Encoding { get; init; } = Encoding.UTF8;
 
-    /// <summary>True for a gzip-encoded body.</summary>
-    public bool IsCompressed { get; init; }
+    /// <summary>How often the body is encoded with gzip. A proxy may compress what the client has already compressed.</summary>
+    public int Compressions { get; init; }
 
     /// <summary>The last segment of the path.</summary>
     public string Route => RouteOf(Target);
 
     public static string RouteOf(string target) => target.Split('?')[0].Split('/')[^1];
 
-    public byte[] EncodeBody()
+    public byte[] EncodeBody() => Enumerable.Range(0, Compressions).Aggregate(Encoding.GetBytes(Body), static (body, _) => Compress(body));
+
+    private static byte[] Compress(byte[] body)
     {
         using var bytes = new MemoryStream();
 
         // Uses stored blocks, because the length of compressed blocks may depend on the zlib version.
-        using (Stream target = IsCompressed ? new GZipStream(bytes, CompressionLevel.NoCompression) : bytes)
+        using (var gzip = new GZipStream(bytes, CompressionLevel.NoCompression))
         {
-            target.Write(Encoding.GetBytes(Body));
+            gzip.Write(body);
         }
 
         return bytes.ToArray();

@@ -23,14 +23,21 @@ internal sealed class HttpValueCheck(World world, Func<HttpRequest, Cancellation
         ("""1,"value":2""", "", null),
     ];
 
-    public async Task TryAsync(Random random, CancellationToken stop)
+    /// <summary>With scarce memory, this exceeds the own buffer of a connection to a node's port, so it needs the shared memory.</summary>
+    private static readonly string LongText = $$"""{"text":"{{new string('x', 1_200)}}"}""";
+
+    public Task TryAsync(Random random, CancellationToken stop) => TryAsync(Cases[random.Next(Cases.Length)], random, stop);
+
+    public Task TryLongTextAsync(Random random, CancellationToken stop) => TryAsync((LongText, "", LongText), random, stop);
+
+    private async Task TryAsync((string Sent, string Headers, string? Returned) value, Random random, CancellationToken stop)
     {
-        (string sent, string headers, string? returned) = Cases[random.Next(Cases.Length)];
+        (string sent, string headers, string? returned) = value;
         string byteOrderMark = random.Next(2) == 0 ? "\uFEFF" : string.Empty;
         var request = new HttpRequest("POST", "/nodes", $$"""{{byteOrderMark}}{"properties":{"value":{{sent}} } }""")
         {
             Encoding = byteOrderMark.Length > 0 && random.Next(2) == 1 ? Encoding.Unicode : Encoding.UTF8,
-            IsCompressed = random.Next(4) == 1,
+            Compressions = random.Next(4) switch { 1 => 1, 2 => 2, _ => 0 },
         };
         HttpReply reply = await ask(request, stop);
         if (returned is not null && reply is { IsComplete: true, Status: 201 })

@@ -23,6 +23,7 @@ internal sealed class HttpVisitor(
     private HttpCaller? _caller;
     private HttpMisuse? _misuse;
     private HttpRoleCheck? _roles;
+    private HttpValueCheck? _values;
     private HttpImportCheck? _imports;
     private HttpFileCheck? _files;
     private HttpDeleteCheck? _deletes;
@@ -38,6 +39,7 @@ internal sealed class HttpVisitor(
         _caller = new HttpCaller(world, platform, plan);
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
+        _values = new HttpValueCheck(world, SendAsync);
         _imports ??= plan.Imports
             ? new HttpImportCheck(world, plan, new ImportedGraph(machine.Name, _random), committed, SendAsync) : null;
         _files ??= plan.Files ? new HttpFileCheck(world, machine.Name, plan.LargeElements && counter == all[0], _random, SendAsync) : null;
@@ -75,6 +77,7 @@ internal sealed class HttpVisitor(
             < 2 when _imports is not null => _imports.StepAsync(_random, stop),
             2 when _deletes is not null => _deletes.StepAsync(_random, stop),
             3 or 4 or 7 or 8 when _routes is not null => _routes.StepAsync(_random, stop),
+            5 when plan.ScarceMemory && _random.Next(2) == 0 => _values!.TryLongTextAsync(_random, stop),
             6 or 10 when _files is not null => _files.StepAsync(_random, stop),
             < 6 => IncrementAsync(node, stop),
             < 8 => ReadAsync(node, stop),

@@ -26,7 +26,7 @@ internal sealed class ImportedGraph
         int nodes = 2 + random.Next(random.Next(3) == 0 ? 24 : 6);
         _numbers = [.. Enumerable.Range(0, nodes).Select(_ => Numbers[random.Next(Numbers.Length)])];
         HttpRequest request = random.Next(3) switch { 0 => AsJsonLines(), 1 => AsCsv(random), _ => AsGraphMl() };
-        Request = request with { IsCompressed = random.Next(4) == 1 };
+        Request = request with { Compressions = random.Next(4) == 1 ? 1 : 0 };
     }
 
     public string Name { get; }
