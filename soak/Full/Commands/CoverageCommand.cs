@@ -15,7 +15,7 @@ internal static class CoverageCommand
 
     private const string Description =
         """
-        Runs the scenarios of the database, and reports its branches that none of them takes (docs/evidence.md).
+        Runs the scenarios of the database, and reports its branches that none of them takes.
         Exit codes are those of `run`; 7 if no run calls a method that --known does not list.
         """;
 

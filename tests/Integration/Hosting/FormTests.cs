@@ -12,9 +12,9 @@ public sealed class FormTests(PatchingFixture fixture) : IDisposable
     [Fact]
     public async Task Forms_are_reached_and_a_failure_in_a_page_or_a_message_is_no_success()
     {
-        string project = RepositoryFiles.Find("tests/Programs/HandlerTests/Stall");
+        string[] test = await fixture.Projects.TestCommandAsync("HandlerTests/Stall");
 
-        string report = await _tool.RunAsync(2, ["test", project, "--faults", "--jobs", "1"]);
+        string report = await _tool.RunAsync(2, [.. test, "--faults", "--jobs", "1"]);
 
         Assert.Contains("POST /Shop?handler=Checkout applies an update twice if two copies overlap", report, StringComparison.Ordinal);
         Assert.Matches(": 1 error.*, 0 warnings", report);

@@ -38,7 +38,7 @@ public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
         _tool.Variables["ConnectionStrings__Notes"] = $"Data Source={database}";
         _tool.Variables["Archive"] = real;
         _tool.Variables["Partner"] = $"http://{server.LocalEndpoint}";
-        string[] command = ["test", RepositoryFiles.Find("tests/Programs/HandlerTests/Notes"), "--faults", "--jobs", "1"];
+        string[] command = [.. await fixture.Projects.TestCommandAsync("HandlerTests/Notes"), "--faults", "--jobs", "1"];
 
         string report = await _tool.RunAsync(0, [.. command, "--route", "DELETE *", "--route", "*/publish"]);
 
@@ -52,7 +52,7 @@ public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
         Assert.Equal(rows, await File.ReadAllBytesAsync(database, TestContext.Current.CancellationToken));
 
         _tool.Variables.Remove("Partner");
-        string refusal = await _tool.RunAsync(1, [.. command, "--no-build"]);
+        string refusal = await _tool.RunAsync(1, command);
         Assert.Matches("(?s)Notes does not start.*environment variable such as Partner", refusal);
     }
 

@@ -10,10 +10,9 @@ public sealed class InputBindingTests(PatchingFixture fixture)
     public async Task Each_input_arrives_or_is_a_gap()
     {
         using var tool = new HostedTool(fixture);
-        string project = RepositoryFiles.Find("tests/Programs/HandlerTests/Bindings");
+        string[] test = await fixture.Projects.TestCommandAsync("HandlerTests/Bindings");
 
-        string report = await tool.RunAsync(
-            0, ["test", project, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form", "--verbose"]);
+        string report = await tool.RunAsync(0, [.. test, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form", "--verbose"]);
 
         Assert.Contains("23 of 24 routes reached", report, StringComparison.Ordinal);
         Assert.Contains("SimGraph does not run db/reset.sql", report, StringComparison.Ordinal);

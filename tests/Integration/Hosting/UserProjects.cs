@@ -31,6 +31,13 @@ internal sealed class UserProjects
         return Path.Join(project, "bin/Release/net10.0", $"{Path.GetFileName(folder)}.dll");
     }
 
+    /// <summary>Builds a project once for all tests. Returns the start of a command that tests this build.</summary>
+    public async Task<string[]> TestCommandAsync(string folder)
+    {
+        await BuildAsync(folder);
+        return ["test", RepositoryFiles.Find("tests", "Programs", folder), "--no-build"];
+    }
+
     private static async Task RunBuildAsync(string target, string[] options)
     {
         // A plain `dotnet test` skips the analyzers here too.
