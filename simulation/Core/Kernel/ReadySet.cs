@@ -1,6 +1,9 @@
 // The ready continuations, as a four-ary heap over random priorities. Drawing a priority once, when a continuation becomes ready, is the
 // basic form of partial-order sampling (BasicPOS: Yuan, Yang and Gu, CAV 2018; docs/reference/testing.md compares it with others).
 // Priorities are keyed by task and ordinal, so they survive code changes.
+//
+// Drawing an index among the ready continuations would let every change of the code shift all later choices. The strategies of explore do
+// pick an index, because they need to know what else is ready. Only a recording repeats such a run.
 
 namespace SimGraph.Simulation.Kernel;
 

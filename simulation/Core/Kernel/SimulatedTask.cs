@@ -1,5 +1,8 @@
 // One task of a simulated machine, and the SynchronizationContext of everything it awaits. Every await inside its body captures this
 // object, so the owner of each continuation is known by construction, and wake-ups between tasks always pass through the scheduler.
+//
+// The simulator must know that owner to drop a continuation after a crash, and to find work that outlives its owner. A context for each
+// machine would name only the machine, and a TaskScheduler would need a Task for each yield.
 
 using SimGraph.Runtime.Pooling;
 using SimGraph.Runtime.Probes;

@@ -1,3 +1,7 @@
+// Reports are computed from events after the run. A campaign records no events. Only the run that is repeated for the report keeps the
+// stacks and the bytes that were sent. Neither enters the hash that identifies a run. Decoding messages inside the run would need no copy
+// of the bytes, but a decoder that throws or allocates could change the run.
+
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports.Stories;

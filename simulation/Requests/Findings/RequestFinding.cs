@@ -1,3 +1,6 @@
+// Its routes and stacks stay data until soak/Core/TestSuites formats them: as a Finding for the terminal, result files, baselines and
+// soak, and as a PageFinding for the page.
+
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Routes;

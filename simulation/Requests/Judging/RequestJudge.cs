@@ -1,3 +1,5 @@
+// Of several breaches in one trial, the first error counts, or else the first warning.
+
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;

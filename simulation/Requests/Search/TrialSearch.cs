@@ -1,3 +1,6 @@
+// If a trial has ended a background worker, the remaining trials of its screening get a new run. Screening may also find a further state
+// of the data, such as the last item in stock, which gets a new run too.
+
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Targets;

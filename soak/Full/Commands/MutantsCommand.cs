@@ -1,3 +1,6 @@
+// The planted defects were chosen together with the checks, so they do not show what share of other mistakes is found. `mutants --generic`
+// therefore makes one generated mistake at a time. It edits the compiled assemblies, so a mutant needs no build.
+
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;

@@ -1,5 +1,11 @@
 // In the folders of SIMGRAPH_IMAGES, the image mongo is also used for mirror.example/hub/mongo. An image without a name is named after its
 // file.
+//
+// Container images are the general way to run a server. A preset imitates one image with an installed server, which does not extend to all
+// the servers and versions that teams use. An installed preset is still preferred to a download, so that PostgreSQL, Redis and NATS need
+// no network. SimGraph reads archives of images, and has no container engine, registry client or Dockerfile builder. Docker, podman and
+// skopeo already have the user's credentials and mirrors. An image's files lie below the simulated disk, and the simulator already answers
+// each call with a path, so it needs no namespace or chroot.
 
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Images;

@@ -3,6 +3,11 @@
 // processes and compared. A single difference disables reuse.
 //
 // A GC.Collect can also cause such a difference, while only a local variable refers to an object.
+//
+// Campaigns reuse processes because loading and compiling is nearly all of a short run. For that, assemblies are rewritten to run their
+// type and module initializers again, and threads are ended without unwinding. Ids, hash codes and array pools belong to the simulated
+// process, so they do not reveal earlier runs. New processes run the original code, which keeps the precompiled framework. Services and
+// tests always reset their statics, so that a restart needs no compilation.
 
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Channel;
