@@ -1,3 +1,7 @@
+// The search follows the model's calls into all assemblies except the framework and strong-named packages. It does not see their static
+// fields and threads, or what is reached by reflection. Every pass says so, and names the packages that the model calls. An object of such
+// a package in a field is watched if the model reads data from it, as from a cache; a pass names the others, such as a logger.
+
 using System.CodeDom.Compiler;
 using System.Collections;
 using System.Reflection;

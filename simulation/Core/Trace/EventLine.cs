@@ -1,4 +1,6 @@
 // Each event is one line with fixed columns. docs/reference/reports.md is the legend: add every new kind there too.
+//
+// Long machine names are cut with ~, and a line break in a detail appears as |.
 
 using System.Globalization;
 using System.Text;

@@ -1,3 +1,5 @@
+// A captured set or dictionary of the user's types is refused.
+
 using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;

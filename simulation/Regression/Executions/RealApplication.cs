@@ -1,3 +1,7 @@
+// A route is inconclusive if any of its copies makes calls in parallel, or responds without awaiting a write. Only the simulator can order
+// those. A call that begins after its copy has ended, as after a timer, fails and is reported as not checked. With a short timer, the
+// machine's speed decides which of the two happens.
+
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;

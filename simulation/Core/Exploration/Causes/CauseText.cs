@@ -1,3 +1,6 @@
+// The search tries the faults first, so one that ends at its time limit still names those that it has shown to be needed. If other faults
+// of the run can take the place of one, the sentence says that the failure has several causes.
+
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;

@@ -6,6 +6,9 @@
 // Shrinking edits plans and whole sites of choices. A failing run of a cluster has some hundred thousand choices. Hypothesis deletes single
 // choices from a list, but keyed choices have no list, and a readable plan matters more. The lowest value of a draw means "no fault", so
 // lower values remove faults. Hosted programs and tests have their own passes, because their workload is not part of the plan.
+//
+// If its time limit is above ten seconds, shrinking first removes faults from the given run, and only then tries other seeds. A briefer
+// search begins with other seeds.
 using System.Diagnostics;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;

@@ -1,5 +1,9 @@
 // A suspended state machine keeps what it awaits. So the calls of a waiting task can be read from its outermost method inwards, without
 // tracking any task. A chain passes through a timeout, and ends at a timer, a signal, or Task.WhenAll, which does not keep its tasks.
+//
+// The machines that the message names come first. Among their tasks, those that ignore a stop come first, and then those that have missed
+// the most steps, judged by their usual rate. A chain also continues through Task.WhenAny of two tasks, of which it shows only the first
+// waiting method. A leak shows only the named machines.
 
 using System.Collections.Concurrent;
 using System.Reflection;

@@ -1,4 +1,8 @@
 // One event of a history may have 1 MiB, and all events 128 MiB.
+//
+// A history is judged if its run has otherwise passed. If it is not decided within 5 million steps and 256 MiB, the run passes with the
+// counter history.unknown, and a single run prints a warning. A campaign is inconclusive if none of its histories was decided, or if none
+// has a successful read (history.observations).
 
 using System.Globalization;
 using System.Text.Json;

@@ -1,3 +1,5 @@
+// The simulated engine cannot build an image, use the host's network, or mount a volume in two containers. Each refusal says so.
+
 using System.Net;
 
 namespace SimGraph.Hosting.Testing.Guest.Containers;

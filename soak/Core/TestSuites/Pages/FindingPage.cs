@@ -1,3 +1,6 @@
+// A finding shows up to 30 rows that differ from those without the fault, a sequence diagram of up to 40 calls, and their source lines.
+// The first 20 errors and warnings also show their run in the viewer, except for trials and data races.
+
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Requests.Stops.Evidence;
 using SimGraph.Hosting.Testing.Driver.Campaigns;

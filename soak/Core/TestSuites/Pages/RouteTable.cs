@@ -1,3 +1,6 @@
+// A cell links to the finding that explains its failed trials, which may show another fault or route with the same cause. A cell has "?"
+// if a trial could not be judged, its failure was not confirmed, or another shard reports it. The last column says what was not compared.
+
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Search;
 using SimGraph.Hosting.Requests.Trials;

@@ -2,6 +2,8 @@
 //
 // A new process explains each failure, and only it writes files. The worker that has found the failure has the static state of thousands of
 // runs, which its user will not have. A recording from each turn would bury the folder in runs of one known failure.
+//
+// For a step that never ends, the report has a stack. That is one sample, so the loop is in one of its methods.
 
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
