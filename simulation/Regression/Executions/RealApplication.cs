@@ -1,7 +1,3 @@
-// A route is inconclusive if any of its copies makes calls in parallel, or responds without awaiting a write. Only the simulator can order
-// those. A call that begins after its copy has ended, as after a timer, fails and is reported as not checked. With a short timer, the
-// machine's speed decides which of the two happens.
-
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;
@@ -17,6 +13,10 @@ namespace SimGraph.Regression.Executions;
 
 // The simulator gives each job a new process. Here all jobs share the test's host, and only its rows can be restored. So a confirmation
 // begins with a control: without a fault, the request must still do what its references did.
+//
+// A route is inconclusive if any of its copies makes calls in parallel, or responds without awaiting a write. Only the simulator can order
+// those. A call that begins after its copy has ended, as after a timer, fails and is reported as not checked. With a short timer, the
+// machine's speed decides which of the two happens.
 
 /// <summary>An application on the real runtime, for one job of the search.</summary>
 internal sealed class RealApplication(TestRequest request, RequestJob job, ActorGroup group, RowGaps gaps, SideEffects effects)

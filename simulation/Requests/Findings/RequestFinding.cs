@@ -1,6 +1,3 @@
-// Its routes and stacks stay data until soak/Core/TestSuites formats them: as a Finding for the terminal, result files, baselines and
-// soak, and as a PageFinding for the page.
-
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Routes;
@@ -12,6 +9,9 @@ namespace SimGraph.Hosting.Requests.Findings;
 // This record is made when the run of a single trial breaks a rule, and every report reads it: the terminal, the page, result files, the
 // baseline and soak sessions. It changes once on that way. One defect usually breaks many trials, so the gravest of their findings is
 // joined with the others, and then also has their routes, causes, doubts and rules.
+//
+// Its routes and stacks stay data until soak/Core/TestSuites formats them: as a Finding for the terminal, result files, baselines and
+// soak, and as a PageFinding for the page.
 /// <summary>A defect of a request, as the run of one trial has confirmed it.</summary>
 /// <param name="Plan">The plan of that run, with the executions without faults.</param>
 /// <param name="Result">What the trial has shown.</param>

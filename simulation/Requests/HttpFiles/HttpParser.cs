@@ -1,5 +1,3 @@
-// A file may have 1,000 requests and 8 MiB.
-
 using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph;

@@ -1,5 +1,3 @@
-// Of several breaches in one trial, the first error counts, or else the first warning.
-
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
@@ -20,6 +18,8 @@ namespace SimGraph.Hosting.Requests.Judging;
 //
 // A trial is usually judged twice: after screening, which selects the suspects, and after the run of its own that confirms it. The first
 // verdict says what that run must add, namely the wait or the retry by which a doubt can be tried.
+//
+// Of several breaches in one trial, the first error counts, or else the first warning.
 /// <summary>Judges the trials of one request.</summary>
 /// <param name="plan">A plan with <see cref="RequestPlan.References"/>.</param>
 /// <param name="filledInTrial">The <see cref="Expectation.BookkeepingTables"/> that only the trial has shown.</param>

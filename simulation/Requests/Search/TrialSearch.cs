@@ -1,6 +1,3 @@
-// If a trial has ended a background worker, the remaining trials of its screening get a new run. Screening may also find a further state
-// of the data, such as the last item in stock, which gets a new run too.
-
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Targets;
@@ -14,6 +11,9 @@ namespace SimGraph.Hosting.Requests.Search;
 //
 // In a large application, no time limit suffices for all trials. So the search goes over all requests in passes, and the first pass has
 // the trials that find most defects. PlannedTrial assigns the passes, and RunOrder decides what runs next.
+//
+// If a trial has ended a background worker, the remaining trials of its screening get a new run. Screening may also find a further state
+// of the data, such as the last item in stock, which gets a new run too.
 
 /// <summary>Finds the defects of the requests that tests send. Not thread-safe.</summary>
 internal sealed class TrialSearch(TrialSearchOptions options)

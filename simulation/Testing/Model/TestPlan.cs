@@ -14,6 +14,8 @@ internal sealed record TestPlan : HostedPlan
     /// <summary>The port of the simulated container engine.</summary>
     public const int EnginePort = 2375;
 
+    // A test that computes for this long without waiting is listed as not simulated, and so is one whose run takes twice as much CPU time.
+    // ApplicationTimeout is for tests with containers, Aspire or --compose, and for the first runs and the trials of --faults.
     private static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan ApplicationTimeout = TimeSpan.FromMinutes(3);
     private static readonly TimeSpan SearchTimeout = TimeSpan.FromMinutes(10);

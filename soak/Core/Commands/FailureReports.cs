@@ -1,4 +1,5 @@
-// With --keep-going, the first 3 kinds of violations are shrunk, the first 10 get the list and a page, and the first 20 are printed.
+// With --keep-going, the first 3 kinds of violations are shrunk, the first 10 get "What happened" and a page, and the first
+// 20 are printed.
 
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;

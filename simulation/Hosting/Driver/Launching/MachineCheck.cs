@@ -1,3 +1,6 @@
+// Without ICU or time zones, SimGraph prints a note and uses the invariant culture or UTC, and repro never says "Fixed" for a recording
+// from a machine that had them.
+
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native.Tracing;

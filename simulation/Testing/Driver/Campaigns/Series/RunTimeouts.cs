@@ -1,6 +1,3 @@
-// A test is listed as not simulated if its run takes more than 40 seconds of CPU time, or computes for 20 seconds without waiting. These
-// limits are six and three minutes for tests with containers, Aspire or --compose, and for the first runs and the trials of --faults.
-
 namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 
 /// <summary>Decides how long a run may take before it is set aside.</summary>
