@@ -5,7 +5,7 @@
 // SIMGRAPH_COYOTE_SEED sets the first seed and SIMGRAPH_COYOTE_FACTOR multiplies the number of schedules. `simgraph soak` supplies its own
 // seeds.
 //
-// If a trace passes at first, its replay runs the test's schedules to fill static caches, and then tries the trace again.
+// With WarmsUpReplays, if a trace passes at first, its replay runs the test's schedules to fill static caches, and then tries it again.
 
 using System.Globalization;
 using System.Reflection;
