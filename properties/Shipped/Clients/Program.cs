@@ -7,6 +7,8 @@ return args[0] switch
         args[1], args[2].Split(','), args[3].Split(','), args[4], usesAllRoutes: args[0] == "graph-routes"),
     "graph-ready" => await GraphReadiness.ExpectAsync(isReady: true, args[1], args[2]),
     "graph-unready" => await GraphReadiness.ExpectAsync(isReady: false, args[1], args[2]),
+    "graph-uncertain" => await CutLogs.ExpectUncertainAsync(args[1], args[2].Split(',')),
+    "graph-accept-cut" => await CutLogs.WriteSettingsAsync(args[1], args[2]),
     "graph-http" => new GraphHttpChecks(args[1]).CheckAnswers(),
     "graph-flood" => new GraphHttpChecks(args[1]).FillLogQueue(),
     "graph-stall" => GraphHttpChecks.ExpectDisconnect(args[1], Number(2), args[3]),

@@ -91,7 +91,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
                 LastIsReady(), Wait(SettleSeconds), Inject(CutOff, lagging), Wait(SettleSeconds),
                 Inject(CutOff, current), Inject(Wipe, _last), Start(_last),
                 Heal(lagging), Wait(2 * SettleSeconds), Heal(current)),
-            Jobs(ReplaceLast()),
+            ReplaceLast(),
         ];
     }
 
@@ -99,7 +99,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
     [
         Setup(new(StepAction.Start, _names), LastIsReady(), Wait(SettleSeconds), Stop(_last), Inject(Wipe, _names[..^1])),
         Incident(Wait(SettleSeconds), Unready($"https://{_last}"), Inject(Wipe, _last), Start(_last, programs.Node(nodes, founders: 0))),
-        Jobs(ReplaceLast()),
+        ReplaceLast(),
     ];
 
     private HostedScript[] NewAddresses()
@@ -212,7 +212,24 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     private HostedStep Add(int id) => Job($"member add --id {id} --address {NameOf(id)}:{NodePort} --promote");
 
-    private HostedStep ReplaceLast() => Job($"member replace --id {nodes} --address {_last}:{NodePort}");
+    /// <summary>
+    /// While the last node lacks its folder, a fault that tears the log of another voter can prevent every election. If the replacement
+    /// keeps failing, a voter's health must name that cause, and the operator accepts the cuts as docs/database/operations.md advises.
+    /// </summary>
+    private HostedScript ReplaceLast()
+    {
+        const string Settings = "/accepted-cut.json";
+        string[] voters = _names[..^1];
+        HostedStep replace = Job($"member replace --id {nodes} --address {_last}:{NodePort} --time-limit 30s") with { Delay = BetweenJobs };
+        return new(
+        [
+            replace with { ExitCode = null, EndsScriptOnSuccess = true },
+            Check("graph-uncertain", programs.Folder, string.Join(',', voters)),
+            new(StepAction.Run, voters) { Program = programs.Client("graph-accept-cut", programs.Folder, Settings) },
+            .. Ids.SkipLast(1).Select(id => Start(NameOf(id), programs.Node(id, nodes, options: $"--config {Settings}"))),
+            replace,
+        ]);
+    }
 
     private HostedScript Backup() => Jobs(Job("backup --folder /backup"), VerifyBackup());
 }

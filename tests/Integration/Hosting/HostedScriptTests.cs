@@ -78,8 +78,9 @@ public sealed class HostedScriptTests(PatchingFixture fixture)
     {
         var failing = new HostedStep(StepAction.Run, "job") { ExitCode = null, EndsScriptOnSuccess = true };
         HostedStep succeeding = failing with { Program = new(BuiltPrograms.Hosted, "exit", "0") };
-        (RunResult result, _) = Run(Polled(1, new HostedScript(failing, succeeding, failing)));
+        (RunResult result, List<string> lines) = Run(Polled(1, new HostedScript(failing, succeeding, Fault(Crash, "db"), failing)));
         Assert.Null(result.Violation);
+        Assert.DoesNotContain(lines, static line => line.StartsWith("not executed", StringComparison.Ordinal));
         Assert.Equal((1, 1), (result.Counters["jobs.failed"], result.Counters["jobs.succeeded"]));
     }
 

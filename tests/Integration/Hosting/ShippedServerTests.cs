@@ -76,6 +76,16 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         Assert.Equal(3 * Enum.GetValues<IncidentKind>().Length, picked.Distinct().Count());
     }
 
+    [Theory]
+    [InlineData(IncidentKind.WipedDisk)]
+    [InlineData(IncidentKind.StaleFolder)]
+    public void The_operator_accepts_cut_logs_only_after_the_replacement_of_a_voter_has_failed(IncidentKind incident)
+    {
+        IReadOnlyList<HostedStep> steps = _cluster.Describe(ShippedCluster.NodesMin, incident).Scripts[^1].Steps;
+        Assert.True(steps[0].EndsScriptOnSuccess);
+        Assert.Contains(steps, static step => step.Program!.Arguments.Contains("graph-accept-cut"));
+    }
+
     [GeneratedRegex("""(?<="type":"ok","f":"read".*"value":)[0-9]+""")]
     private static partial Regex AnswerOfRead();
 }

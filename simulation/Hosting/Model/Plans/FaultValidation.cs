@@ -97,6 +97,7 @@ internal static class FaultValidation
             "only partition, split, one-way-cut, clog and slow have another side",
         { Program: not null, Action: not (StepAction.Start or StepAction.Run or StepAction.Upgrade) } =>
             "only a start, a run and an upgrade take a program",
+        { EndsScriptOnSuccess: true, Action: not StepAction.Run } => "only a run can end its script on success",
         { Action: StepAction.Fault, Fault: { } kind } => ErrorOf(kind) ?? ErrorOfFault(step, kind)
             ?? (FaultKinds.EndsProcess(kind) ? ErrorOfEnding(system, step) : null),
         { Action: StepAction.Wait or StepAction.Heal } => null,

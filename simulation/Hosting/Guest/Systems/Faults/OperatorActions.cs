@@ -29,9 +29,8 @@ internal sealed class OperatorActions(World world, TimeProvider clock, SystemMac
         _ => UpgradeAsync(step, targets, static () => Task.CompletedTask),
     };
 
-    /// <summary>Whether the step, which has just ended, has run programs that all ended with exit code 0.</summary>
-    public bool HasSucceeded(HostedStep step, IReadOnlyList<Machine> targets) =>
-        step.Action == StepAction.Run && targets.All(machine => machines.ReplicaOf(machine).Exit?.Code == 0);
+    /// <summary>Whether the jobs that a step has just run have all ended with exit code 0.</summary>
+    public bool HaveSucceeded(IReadOnlyList<Machine> targets) => targets.All(machine => machines.ReplicaOf(machine).Exit?.Code == 0);
 
     /// <summary>Upgrades one replica after the other. An upgrade that has begun is completed, even after the faults have ended.</summary>
     /// <param name="source">A <see cref="HostedStep"/> or a <see cref="HostedFault"/>.</param>

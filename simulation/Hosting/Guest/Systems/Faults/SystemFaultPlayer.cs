@@ -112,8 +112,11 @@ internal sealed class SystemFaultPlayer : IDisposable
     private async Task PlayScriptAsync(HostedScript script, int index, CancellationToken abandon)
     {
         Action[] executed = [.. script.Steps.Select((step, place) =>
-            step.After is not null || (step.Action == StepAction.Fault && script.Phase == ScriptPhase.Faults)
-                ? Expect($"{StepText.Place(_system, index, place)}: {StepText.Of(step)}") : static () => { })];
+        {
+            bool mayBeMissed = step.After is not null || (step.Action == StepAction.Fault && script.Phase == ScriptPhase.Faults);
+            bool isOptional = script.Steps.Take(place).Any(static earlier => earlier.EndsScriptOnSuccess);
+            return mayBeMissed && !isOptional ? Expect($"{StepText.Place(_system, index, place)}: {StepText.Of(step)}") : static () => { };
+        })];
         foreach ((int place, HostedStep step) in script.Steps.Index())
         {
             // The healing ends a script, unless an operator's step remains. No program runs between two steps without a delay.
@@ -125,7 +128,7 @@ internal sealed class SystemFaultPlayer : IDisposable
                 return;
             }
 
-            if (step.EndsScriptOnSuccess && _operator.HasSucceeded(step, _translation.MachinesOf(step.Targets)))
+            if (step.EndsScriptOnSuccess && _operator.HaveSucceeded(_translation.MachinesOf(step.Targets)))
             {
                 return;
             }
