@@ -108,6 +108,11 @@ internal sealed class HttpMember(ClusterNode node, HttpPlan plan, HttpOptions ht
             await (_tokens?.StopAsync() ?? Task.CompletedTask);
             await _monitoring.StopAsync();
             await _changes.DisposeAsync();
+            if (_node is { Completion.IsCompletedSuccessfully: true })
+            {
+                HttpMemoryPressure.RequireReturned(member.Machine, _node);
+            }
+
             member._processesWithoutStop -= _log?.Failure is null && _node is not { Completion.IsFaulted: true } ? 1 : 0;
         }
     }

@@ -32,6 +32,15 @@ internal static class HttpMemoryPressure
         }
     }
 
+    /// <summary>Call it when the node has stopped.</summary>
+    public static void RequireReturned(Machine machine, ReplicaNode node)
+    {
+        if (node.ClientMemory is { Used: not 0 and long used })
+        {
+            machine.World.Fail(ViolationClass.Leak, "http.memory-kept", $"{machine.Name} has stopped, and its port holds {used} bytes");
+        }
+    }
+
     private static async Task RepeatAsync(IPlatform platform, Random random, Func<List<MemoryLease>> fill, CancellationToken stop)
     {
         while (true)

@@ -77,6 +77,8 @@ internal sealed class HttpVisitor(
             < 2 when _imports is not null => _imports.StepAsync(_random, stop),
             2 when _deletes is not null => _deletes.StepAsync(_random, stop),
             3 or 4 or 7 or 8 when _routes is not null => _routes.StepAsync(_random, stop),
+
+            // A long text replaces some increments, which are too small to need the shared memory of a node's port.
             5 when plan.ScarceMemory && _random.Next(2) == 0 => _values!.TryLongTextAsync(_random, stop),
             6 or 10 when _files is not null => _files.StepAsync(_random, stop),
             < 6 => IncrementAsync(node, stop),
