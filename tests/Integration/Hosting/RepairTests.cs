@@ -27,10 +27,10 @@ public sealed class RepairTests(PatchingFixture fixture, BankProject bank) : ICl
         await using var server = new PostgresServer();
         await server.StartAsync();
         using var tool = new HostedTool(fixture);
-        string tests = Path.Join(await bank.SearchOnceAsync(), "Bank.dll");
+        string build = Directory.CreateSymbolicLink(Path.Join(tool.Folder, "bin"), await bank.SearchOnceAsync()).FullName;
         string[] command =
         [
-            "soak", "--tests", tests, "--faults", "--postgres", server.ConnectionString,
+            "soak", "--tests", Path.Join(build, "Bank.dll"), "--faults", "--postgres", server.ConnectionString,
             "--campaign", "night", "--seeds", "1", "--time", "50m", "--jobs", "1",
         ];
 
@@ -43,6 +43,6 @@ public sealed class RepairTests(PatchingFixture fixture, BankProject bank) : ICl
 
         // Like a machine that has not found it.
         Directory.Delete(Path.Join(tool.Folder, "artifacts"), recursive: true);
-        Assert.Matches(@"Reproduce: .* test \S+/faulty/Bank.dll --filter \S+ --faults", await tool.RunAsync(2, command));
+        Assert.Matches(@"Reproduce: .* test bin/Bank.dll --filter \S+ --faults", await tool.RunAsync(2, command));
     }
 }
