@@ -67,9 +67,18 @@ internal sealed partial class FollowLoop(
             {
                 while (inbox.TryReceive(out FollowInput input))
                 {
-                    // An idle replica applies nothing, so nothing else reports that its tree has failed.
-                    Machine.ThrowIfFailed();
-                    await TakeAsync(input, cancellationToken);
+                    try
+                    {
+                        // An idle replica applies nothing, so nothing else reports that its tree has failed.
+                        Machine.ThrowIfFailed();
+                        await TakeAsync(input, cancellationToken);
+                    }
+                    finally
+                    {
+                        // If the loop ends here, the replica refuses only the queries that are still in the inbox.
+                        input.Query?.RefuseIfUnanswered();
+                    }
+
                     published.Show(Machine, _known);
                 }
             }
@@ -122,16 +131,8 @@ internal sealed partial class FollowLoop(
 
     private async Task AnswerAsync(ReplicaQuery query, CancellationToken cancellationToken)
     {
-        try
-        {
-            ReadOnlyMemory<byte> answer = await Machine.AskAsync(query.Query, cancellationToken);
-            query.Answer.TrySetResult(new ReplicaAnswer(GraphAnswer.Decode(answer.Span), Machine.Applied));
-        }
-        finally
-        {
-            // If a read ends the loop, the replica refuses only the queries that are still in the inbox.
-            query.RefuseIfUnanswered();
-        }
+        ReadOnlyMemory<byte> answer = await Machine.AskAsync(query.Query, cancellationToken);
+        query.Answer.TrySetResult(new ReplicaAnswer(GraphAnswer.Decode(answer.Span), Machine.Applied));
     }
 
     private async Task TakeEntryAsync(FollowInput input, CancellationToken cancellationToken)

@@ -182,8 +182,10 @@ public sealed class PublisherFaultTests
         });
     }
 
-    [Fact]
-    public void An_idle_read_replica_ends_at_damage_that_an_export_finds()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void An_idle_read_replica_ends_at_damage_that_an_export_finds(bool isAskedNext)
     {
         var cluster = new FixedCluster(1, flushEntries: 8) { State = new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } };
         Run(cluster, async (world, _, platform) =>
@@ -196,8 +198,10 @@ public sealed class PublisherFaultTests
 
             LsmCorruptException found = await Assert.ThrowsAsync<LsmCorruptException>(
                 () => replica.Graph!.ExportAsync(Stream.Null, at: null, None));
+            Task? query = isAskedNext ? replica.AskAsync(new CountNodes(), None) : null;
             await platform.Clock.DelayAsync(Settle, None);
 
+            Assert.Equal(isAskedNext, query?.Exception?.InnerException is ObjectDisposedException);
             Assert.Equal(found.File, Assert.IsType<LsmCorruptException>(replica.Completion.Exception?.InnerException).File);
             await replica.StopAsync();
         });
