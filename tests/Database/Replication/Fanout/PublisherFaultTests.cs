@@ -182,10 +182,13 @@ public sealed class PublisherFaultTests
         });
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void An_idle_read_replica_ends_at_damage_that_an_export_finds(bool isAskedNext)
+    [Fact]
+    public void An_idle_read_replica_ends_at_damage_that_an_export_finds() => FindDamageByExport(isAskedNext: false);
+
+    [Fact]
+    public void The_query_at_which_a_read_replica_notices_damage_is_refused() => FindDamageByExport(isAskedNext: true);
+
+    private static void FindDamageByExport(bool isAskedNext)
     {
         var cluster = new FixedCluster(1, flushEntries: 8) { State = new() { Tree = new() { Folder = "state", BlockCacheBytes = 0 } } };
         Run(cluster, async (world, _, platform) =>
