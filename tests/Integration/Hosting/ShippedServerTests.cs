@@ -79,7 +79,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
     [Theory]
     [InlineData(IncidentKind.WipedDisk)]
     [InlineData(IncidentKind.StaleFolder)]
-    public void The_operator_accepts_cut_logs_only_after_the_replacement_of_a_voter_has_failed(IncidentKind incident)
+    public void The_script_that_replaces_a_voter_has_steps_for_a_cut_log(IncidentKind incident)
     {
         IReadOnlyList<HostedStep> steps = _cluster.Describe(ShippedCluster.NodesMin, incident).Scripts[^1].Steps;
         Assert.True(steps[0].EndsScriptOnSuccess);

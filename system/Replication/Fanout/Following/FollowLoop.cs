@@ -75,7 +75,7 @@ internal sealed partial class FollowLoop(
                     }
                     finally
                     {
-                        // If the loop ends here, the replica refuses only the queries that are still in the inbox.
+                        // This query has left the inbox, so nothing else would refuse it if the loop ends.
                         input.Query?.RefuseIfUnanswered();
                     }
 

@@ -9,7 +9,7 @@ namespace SimGraph.Properties.Http;
 
 /// <summary>
 /// Stands in for the large requests of other clients, which would be too slow to simulate. From time to time it takes nearly all memory of
-/// a service, so that requests are refused at any of their steps, or that of a node's port, so that large requests wait unread.
+/// a service, so that requests are refused at any of their steps. It does the same to a node's port, where large requests then wait.
 /// </summary>
 internal static class HttpMemoryPressure
 {

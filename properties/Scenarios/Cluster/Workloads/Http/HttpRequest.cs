@@ -23,7 +23,7 @@ internal sealed record HttpRequest(string Method, string Target, string Body = "
 
     public Encoding Encoding { get; init; } = Encoding.UTF8;
 
-    /// <summary>How often the body is encoded with gzip. A proxy may compress what the client has already compressed.</summary>
+    /// <summary>How many times the body is encoded with gzip. A proxy may compress what the client has already compressed.</summary>
     public int Compressions { get; init; }
 
     /// <summary>The last segment of the path.</summary>

@@ -23,7 +23,7 @@ internal sealed class HttpValueCheck(World world, Func<HttpRequest, Cancellation
         ("""1,"value":2""", "", null),
     ];
 
-    /// <summary>With scarce memory, this exceeds the own buffer of a connection to a node's port, so it needs the shared memory.</summary>
+    /// <summary>Larger than a connection's buffer when memory is scarce, so it needs the shared memory of the node's port.</summary>
     private static readonly string LongText = $$"""{"text":"{{new string('x', 1_200)}}"}""";
 
     public Task TryAsync(Random random, CancellationToken stop) => TryAsync(Cases[random.Next(Cases.Length)], random, stop);

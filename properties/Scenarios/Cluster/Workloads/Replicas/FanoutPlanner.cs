@@ -39,8 +39,8 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         FanoutPlan shape = DrawShape(cluster.SafetyTime) with { Members = 1 };
         FanoutPlan plan = AddSlowTransfers(AddFaults(shape));
 
-        // The address of a removed node may never answer again. A member that looks for the leader then waits there for longer than a
-        // short limit of the forwarding client, which would give up before each reply.
+        // The address of a removed node may never answer again. A member that looks for the leader can then spend seconds on it,
+        // and a forwarding client with a short timeout would give up before each reply.
         FanoutLimits limits = cluster.Changes.Count == 0 ? plan.Limits
             : plan.Limits with { OperationLimit = new FanoutLimits().OperationLimit };
         return cluster with
