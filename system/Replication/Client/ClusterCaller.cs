@@ -26,6 +26,7 @@ internal sealed class ClusterCaller
     private readonly FrameWriter _writer = new();
     private readonly SharedConnections? _shared;
     private IClientConnection? _connection;
+    private bool _connectionHasAnswered;
     private NetworkAddress? _hint;
     private NetworkAddress? _reconnectTo;
     private ulong _requests;
@@ -106,6 +107,7 @@ internal sealed class ClusterCaller
         if (_connection is { } connection)
         {
             _connection = null;
+            _connectionHasAnswered = false;
             await connection.CloseAsync();
         }
     }
@@ -145,7 +147,7 @@ internal sealed class ClusterCaller
                 return HandleFailure(response.Failure, attempts, cancellationToken);
             }
 
-            answered = true;
+            answered = _connectionHasAnswered = true;
             connection.Touch(_platform.Clock.Elapsed());
             attempts.Refusals = 0;
             ClientResponse? answer = await HandleResponseAsync(kind, response.Value, connection.Address, attempts);
@@ -172,6 +174,13 @@ internal sealed class ClusterCaller
 
     private Fallible<ClientResponse?> HandleFailure(Exception failure, Attempts attempts, CancellationToken cancellationToken)
     {
+        // A healthy leader also closes connections, for example idle ones, and each other address can cost a whole connect timeout.
+        // The new connection has not answered yet, so a second failure moves on to the next member.
+        if (failure is NetworkException && _connectionHasAnswered)
+        {
+            _reconnectTo = _connection?.Address;
+        }
+
         if (failure is not OperationCanceledException)
         {
             attempts.Note(failure);

@@ -70,6 +70,29 @@ public sealed class ConnectionRenewalTests
     }
 
     [Fact]
+    public void A_client_returns_to_the_node_that_closed_its_connection_before_it_tries_other_addresses()
+    {
+        TimeSpan connectLimit = TimeSpan.FromSeconds(2);
+        SimulatedCluster.Run(
+            2,
+            async cluster => await cluster.UseAsync(
+                async (client, platform) =>
+                {
+                    await client.WriteAsync(Command, CancellationToken.None);
+                    await platform.Clock.DelayAsync(Age * 2, CancellationToken.None);
+                    TimeSpan begin = platform.Clock.Elapsed();
+                    await client.WriteAsync(Command, CancellationToken.None);
+
+                    // The second machine is off, so an attempt to connect to it lasts until the limit.
+                    Assert.InRange(platform.Clock.Elapsed() - begin, TimeSpan.Zero, connectLimit / 2);
+                    Assert.Equal(2, await CountAsync(client));
+                },
+                options => options with { ConnectLimit = connectLimit }),
+            options => options with { IdleLimit = Age, ConnectionRenewalLimit = Renewal },
+            founders: 1);
+    }
+
+    [Fact]
     public void A_client_reconnects_before_sending_after_a_long_idle_period()
     {
         RunResult result = SimulatedCluster.Run(1, async cluster => await cluster.UseAsync(async (client, platform) =>

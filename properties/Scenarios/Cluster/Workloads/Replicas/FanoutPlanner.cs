@@ -38,11 +38,6 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
     {
         FanoutPlan shape = DrawShape(cluster.SafetyTime) with { Members = 1 };
         FanoutPlan plan = AddSlowTransfers(AddFaults(shape));
-
-        // The address of a removed node may never answer again. A member that looks for the leader can then spend seconds on it,
-        // and a forwarding client with a short timeout would give up before each reply.
-        FanoutLimits limits = cluster.Changes.Count == 0 ? plan.Limits
-            : plan.Limits with { OperationLimit = new FanoutLimits().OperationLimit };
         return cluster with
         {
             StopLimit = plan.StopLimit,
@@ -51,7 +46,6 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
                 Network = new NetworkOptions(),
                 ThinkTimeMax = plan.ThinkTimeMax + SharedThinkTimeMin,
                 EvictsSessions = false,
-                Limits = limits,
                 Faults = cluster.IsQuiet ? [] : plan.Faults,
                 Triggers = cluster.IsQuiet ? [] : plan.Triggers,
             },
