@@ -113,6 +113,7 @@ public sealed class SystemFaultPlanTests
             (crash with { Targets = [], After = new("send", "customers") }, "a script cannot end or start 'customers'"),
             (new(StepAction.Upgrade, "cache"), "no build is given to which 'cache'"),
             (new(StepAction.Stop), "it names no service"),
+            (crash with { EndsScriptOnSuccess = true }, "only a run can end its script on success"),
         ];
         Assert.All(cases, invalid => Assert.StartsWith(
             $"step 2 of the script: {invalid.Problem}",
