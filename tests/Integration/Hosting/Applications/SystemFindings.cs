@@ -53,7 +53,7 @@ internal static class SystemFindings
         SampleAsync(tool, "RabbitMq", "rabbitmq", @"order-\d+ was billed [2-9] times", "shop → broker publish orders");
 
     public static Task MariaDbAsync(ToolSession tool) =>
-        SampleAsync(tool, "MariaDb", "mariadb", @"10 tickets have \d seats", "office → db .*(INSERT IGNORE|UPDATE seats)");
+        SampleAsync(tool, "MariaDb", "mariadb", @"10 tickets have \d seats", "FAULT .*db .*(INSERT IGNORE|UPDATE seats)");
 
     public static Task MongoAsync(ToolSession tool) =>
         SampleAsync(tool, "MongoDb", "mongo", @"user-\d+ was acknowledged, but is lost", "signups → db insert");
