@@ -26,9 +26,9 @@ internal sealed class ClusterCaller
     private readonly FrameWriter _writer = new();
     private readonly SharedConnections? _shared;
     private IClientConnection? _connection;
-    private bool _connectionHasAnswered;
     private NetworkAddress? _hint;
     private NetworkAddress? _reconnectTo;
+    private bool _addressIsFromList;
     private ulong _requests;
 
     public ClusterCaller(IPlatform platform, ClientOptions options, SharedConnections? shared = null)
@@ -107,7 +107,6 @@ internal sealed class ClusterCaller
         if (_connection is { } connection)
         {
             _connection = null;
-            _connectionHasAnswered = false;
             await connection.CloseAsync();
         }
     }
@@ -147,8 +146,9 @@ internal sealed class ClusterCaller
                 return HandleFailure(response.Failure, attempts, cancellationToken);
             }
 
-            answered = _connectionHasAnswered = true;
+            answered = true;
             connection.Touch(_platform.Clock.Elapsed());
+            _members.Answered(connection.Address);
             attempts.Refusals = 0;
             ClientResponse? answer = await HandleResponseAsync(kind, response.Value, connection.Address, attempts);
             isReusable = true;
@@ -174,13 +174,6 @@ internal sealed class ClusterCaller
 
     private Fallible<ClientResponse?> HandleFailure(Exception failure, Attempts attempts, CancellationToken cancellationToken)
     {
-        // A healthy leader also closes connections, for example idle ones, and each other address can cost a whole connect timeout.
-        // The new connection has not answered yet, so a second failure moves on to the next member.
-        if (failure is NetworkException && _connectionHasAnswered)
-        {
-            _reconnectTo = _connection?.Address;
-        }
-
         if (failure is not OperationCanceledException)
         {
             attempts.Note(failure);
@@ -212,7 +205,9 @@ internal sealed class ClusterCaller
 
     private void ThrowIfAllRefuse(Exception exception, Attempts attempts)
     {
-        attempts.Refusals = exception is HandshakeRefusedException { IsFinal: true } ? attempts.Refusals + 1 : 0;
+        // The address of an earlier leader may belong to another cluster by now, which says nothing about the listed members.
+        bool memberRefuses = _addressIsFromList && exception is HandshakeRefusedException { IsFinal: true };
+        attempts.Refusals = memberRefuses ? attempts.Refusals + 1 : 0;
         if (attempts.Refusals > 0 && attempts.Refusals >= _members.Count)
         {
             throw new RequestRefusedException($"no member accepts a client of cluster '{_options.ClusterId}': {exception.Message}");
@@ -266,6 +261,7 @@ internal sealed class ClusterCaller
         // The last back-off may have used up the remaining time.
         TimeSpan left = TimeLeft(attempts);
         using var deadline = Deadline.After(_platform.Clock, left > TimeSpan.Zero ? left : TimeSpan.FromTicks(1), cancellationToken);
+        _addressIsFromList = _reconnectTo is null && _hint is null;
         NetworkAddress address = await NextAddressAsync(deadline.Token);
         if (_shared is not null)
         {

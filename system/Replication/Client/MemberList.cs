@@ -1,6 +1,9 @@
 // The members that a client contacts: the configured ones, and those that discovery found last. Discovery is queried again after a full
 // round of failed attempts. Each query starts with the next seed, because the first one may be cut off from the cluster and know only
 // itself.
+//
+// The address of a lost node can cost a whole connect timeout. So when a client has been served and must look for the leader again, the
+// addresses that did not answer their last attempt come last. Every round still contains every address.
 
 using System.Collections.Immutable;
 using SimGraph.Cluster.Discovery;
@@ -14,7 +17,9 @@ namespace SimGraph.Replication.Client;
 /// <summary>Chooses the next member to contact. Not thread-safe.</summary>
 internal sealed class MemberList(IPlatform platform, ClientOptions options, Random jitter)
 {
+    private readonly HashSet<NetworkAddress> _unanswered = [];
     private ImmutableArray<NetworkAddress> _addresses = options.Addresses;
+    private bool _wasServed;
     private int _next = -1;
     private int _failedAttempts;
     private int _lookups;
@@ -23,7 +28,14 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
 
     /// <summary>Records the end of an attempt.</summary>
     /// <param name="isServed">Whether the attempt got a response.</param>
-    public void Tried(bool isServed) => _failedAttempts = isServed ? 0 : _failedAttempts + 1;
+    public void Tried(bool isServed)
+    {
+        _failedAttempts = isServed ? 0 : _failedAttempts + 1;
+        _wasServed |= isServed;
+    }
+
+    /// <summary>Records a response of any kind, also "not the leader".</summary>
+    public void Answered(NetworkAddress address) => _unanswered.Remove(address);
 
     /// <summary>Queries discovery for the members, if a refresh is due.</summary>
     /// <exception cref="NetworkException">No member is known, and no seed answers.</exception>
@@ -41,6 +53,7 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
             IReadOnlyList<MemberRecord> found = await DiscoveryQuery.FindAsync(
                 platform, options.ClusterId, seeds, _lookups++ & int.MaxValue, deadline.Token);
             _addresses = [.. found.Select(static member => member.Address).Concat(options.Addresses).Distinct()];
+            _unanswered.IntersectWith(_addresses);
             _next = -1;
             platform.Probes.Reachable("client.found-members");
         }
@@ -55,6 +68,14 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
     public NetworkAddress Next()
     {
         _next = _next < 0 ? jitter.Next(Count) : (_next + 1) % Count;
+        if (_wasServed)
+        {
+            _addresses = [.. _addresses.Skip(_next).Concat(_addresses.Take(_next)).OrderBy(_unanswered.Contains)];
+            _next = 0;
+            _wasServed = false;
+        }
+
+        _unanswered.Add(_addresses[_next]);
         return _addresses[_next];
     }
 }

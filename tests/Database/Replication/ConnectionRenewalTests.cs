@@ -2,6 +2,7 @@
 
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
+using SimGraph.Replication.Node;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
@@ -70,26 +71,63 @@ public sealed class ConnectionRenewalTests
     }
 
     [Fact]
-    public void A_client_returns_to_the_node_that_closed_its_connection_before_it_tries_other_addresses()
+    public void A_client_that_is_disconnected_often_waits_at_most_once_at_an_address_that_does_not_answer()
     {
         TimeSpan connectLimit = TimeSpan.FromSeconds(2);
+        var durations = new List<TimeSpan>();
         SimulatedCluster.Run(
             2,
             async cluster => await cluster.UseAsync(
                 async (client, platform) =>
                 {
                     await client.WriteAsync(Command, CancellationToken.None);
-                    await platform.Clock.DelayAsync(Age * 2, CancellationToken.None);
-                    TimeSpan begin = platform.Clock.Elapsed();
-                    await client.WriteAsync(Command, CancellationToken.None);
+                    for (int i = 0; i < 5; i++)
+                    {
+                        await platform.Clock.DelayAsync(Age * 2, CancellationToken.None);
+                        TimeSpan begin = platform.Clock.Elapsed();
+                        await client.WriteAsync(Command, CancellationToken.None);
+                        durations.Add(platform.Clock.Elapsed() - begin);
+                    }
 
-                    // The second machine is off, so an attempt to connect to it lasts until the limit.
-                    Assert.InRange(platform.Clock.Elapsed() - begin, TimeSpan.Zero, connectLimit / 2);
-                    Assert.Equal(2, await CountAsync(client));
+                    Assert.Equal(6, await CountAsync(client));
                 },
                 options => options with { ConnectLimit = connectLimit }),
             options => options with { IdleLimit = Age, ConnectionRenewalLimit = Renewal },
             founders: 1);
+
+        // The second machine is off, so an attempt to connect to it lasts until the limit.
+        Assert.InRange(durations.Count(duration => duration >= connectLimit), 0, 1);
+    }
+
+    [Fact]
+    public void A_client_finds_the_new_leader_although_another_cluster_has_taken_the_address_of_the_old_one()
+    {
+        int foreign = 0;
+        ReplicaOptions Configure(ReplicaOptions options) => options.Self.Value != foreign ? options : options with
+        {
+            ClusterId = "other",
+            LogDirectory = "other/log",
+            State = options.State with { Tree = options.State.Tree with { Folder = "other/state" } },
+        };
+
+        SimulatedCluster.Run(3, async cluster =>
+        {
+            int leader = await cluster.LeaderAsync();
+            await cluster.UseAsync(
+                async (client, platform) =>
+                {
+                    await client.WriteAsync(Command, CancellationToken.None);
+                    await cluster.Machines[leader].StopAsync(Age);
+                    foreign = leader;
+                    cluster.Boot(leader);
+
+                    // After an idle time, the client reconnects to the same address before it asks the one member that it was given.
+                    await platform.Clock.DelayAsync(Age * 2, CancellationToken.None);
+                    await client.WriteAsync(Command, CancellationToken.None);
+                    Assert.Equal(2, await CountAsync(client));
+                },
+                options => options with { Addresses = [SimulatedCluster.AddressOf((leader % 3) + 1)], ConnectionIdleLimit = Age });
+        }, Configure);
     }
 
     [Fact]
