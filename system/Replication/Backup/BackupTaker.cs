@@ -210,9 +210,11 @@ public sealed class BackupTaker
         var manifest = new BackupManifest(id, _options.ClusterId, frozen.Position, frozen.Digest, default, frozen.Digest, []);
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         await CopyStateAsync(source, state, archive, cancellationToken);
+        await PullAsync(source, archive, int.MaxValue, cancellationToken);
+
+        // This is the last request, because a member may close a connection that is over its age limit once it holds no state.
         ClusterUid cluster = await source.ReleaseAsync(cancellationToken);
         archive.Confirm(cluster.Value);
-        await PullAsync(source, archive, int.MaxValue, cancellationToken);
         await state.FlushAsync(cancellationToken);
         manifest = await archive.FlushAsync(cancellationToken) with { BaseFile = new BackupFileRecord(state.Length, state.Hash) };
         await _folder.PublishAsync(manifest, cancellationToken);

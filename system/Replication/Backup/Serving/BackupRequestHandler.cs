@@ -2,6 +2,8 @@
 // own task, and reads committed entries from the log. The frozen state belongs to the connection and is released with it. A connection that
 // holds a state and stays silent for as long as the timeout of a stalled snapshot is reset, so a vanished client does not pin the tree for
 // longer than that.
+//
+// If the node has no memory for a chunk or for entries, it answers "busy", and the client asks again. A reset would restart the whole copy.
 
 using SimGraph.Replication.Backup.Wire;
 using SimGraph.Replication.Folder;
@@ -48,10 +50,8 @@ internal sealed class BackupRequestHandler(
             case BackupAction.Freeze:
                 await FreezeAsync(id, link, cancellationToken);
                 break;
-            case BackupAction.Chunk when _frozen is { } frozen && frozen.Next == request.Number
-                && await frozen.ReadAsync(
-                    Math.Min(options.SnapshotChunkBytes, options.FramePayloadMax / 2), cancellationToken) is { } chunk:
-                link.Reply(id, ResponseStatus.Done, chunk.Encode());
+            case BackupAction.Chunk when await ReadChunkAsync(request.Number, cancellationToken) is { } chunk:
+                link.Reply(id, ResponseStatus.Done, chunk.Encode(), isRead: true);
                 break;
             case BackupAction.Chunk:
                 link.Reply(
@@ -65,6 +65,17 @@ internal sealed class BackupRequestHandler(
                 link.Reply(id, ResponseStatus.Done, new ReleaseAnswer(folders.Claim.Cluster).Encode());
                 break;
         }
+    }
+
+    /// <summary>The next chunk, or the previous one again. Null for any other number, and without a frozen state.</summary>
+    private async Task<ChunkAnswer?> ReadChunkAsync(uint number, CancellationToken cancellationToken)
+    {
+        if (_frozen?.Next == number)
+        {
+            await _frozen.ReadAsync(Math.Min(options.SnapshotChunkBytes, options.FramePayloadMax / 2), cancellationToken);
+        }
+
+        return _frozen?.Latest is { } chunk && chunk.Number == number ? chunk : null;
     }
 
     private async Task FreezeAsync(ulong id, ClientLink link, CancellationToken cancellationToken)
@@ -115,7 +126,7 @@ internal sealed class BackupRequestHandler(
         }
         else
         {
-            link.Reply(id, ResponseStatus.Done, result.Encode());
+            link.Reply(id, ResponseStatus.Done, result.Encode(), isRead: true);
         }
     }
 

@@ -17,6 +17,9 @@ internal sealed class FrozenReader(FrozenState state) : IAsyncDisposable
     /// <summary>Number of the next chunk.</summary>
     public uint Next { get; private set; }
 
+    /// <summary>The chunk that was read last. Its data is valid until the next read.</summary>
+    public ChunkAnswer? Latest { get; private set; }
+
     /// <summary>The next chunk; null after the last.</summary>
     public async Task<ChunkAnswer?> ReadAsync(int bytesMax, CancellationToken cancellationToken)
     {
@@ -40,7 +43,7 @@ internal sealed class FrozenReader(FrozenState state) : IAsyncDisposable
         }
 
         _ended = !_cursor.IsValid;
-        return new ChunkAnswer(Next++, _ended, _ended ? _length : 0, _ended ? _hash : 0, _pairs.WrittenMemory);
+        return Latest = new ChunkAnswer(Next++, _ended, _ended ? _length : 0, _ended ? _hash : 0, _pairs.WrittenMemory);
     }
 
     public async ValueTask DisposeAsync()

@@ -96,14 +96,24 @@ internal sealed class BackupSource : IAsyncDisposable
                     + "cluster that the backup is from");
     }
 
+    private Task<ClientResponse> AskAsync(BackupRequest request, CancellationToken cancellationToken) =>
+        _connection.AskAsync(new ClientRequest(++_requests, RequestKind.Backup, request.Encode()), cancellationToken);
+
     private async Task<TAnswer> RequestAsync<TAnswer>(
         BackupRequest request, Func<ReadOnlyMemory<byte>, TAnswer> decode, CancellationToken cancellationToken)
     {
         using var deadline = Deadline.After(_platform.Clock, _options.RequestLimit, cancellationToken);
         try
         {
-            ClientResponse response = await _connection.AskAsync(
-                new ClientRequest(++_requests, RequestKind.Backup, request.Encode()), deadline.Token);
+            ClientResponse response = await AskAsync(request, deadline.Token);
+
+            // Another member may have room for a new copy, but a copy that has begun can only continue here.
+            while (response.Status == ResponseStatus.Busy && request.Action != BackupAction.Freeze)
+            {
+                await _platform.Clock.DelayAsync(_options.RetryDelayMin, deadline.Token);
+                response = await AskAsync(request, deadline.Token);
+            }
+
             return response.Status == ResponseStatus.Done
                 ? decode(response.Body)
                 : throw new SourceFailedException($"{Address}: {Encoding.UTF8.GetString(response.Body.Span)}");
