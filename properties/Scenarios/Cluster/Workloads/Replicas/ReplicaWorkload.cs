@@ -65,7 +65,8 @@ internal sealed class ReplicaWorkload : Workload
         "replicas", static plan => plan.Replicas is not null, static run => new ReplicaWorkload(run))
     {
         AddTo = static (plan, choices, profile) => new FanoutPlanner(choices, profile).AddTo(plan),
-        Clients = static plan => plan.Replicas!.Writers + plan.Replicas.Forwarders + (plan.Nodes * plan.Replicas.Limits.ForwardersMax),
+        Clients = static plan =>
+            plan.Replicas!.Writers + plan.Replicas.Forwarders + ((plan.Nodes + plan.Spares) * plan.Replicas.Limits.ForwardersMax),
         CommandBytes = 4 * 1024,
 
         // A forwarded write cannot name a level, and a write for all members cannot succeed while one is faulty.
