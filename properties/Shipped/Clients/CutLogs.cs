@@ -10,7 +10,10 @@ internal static class CutLogs
 {
     private const string Advice = "--accept-cut-log";
 
-    /// <summary>The health of a voter must give the advice. Otherwise a restart would hide that the cluster does not recover.</summary>
+    /// <summary>
+    /// Fails unless so many voters recommend --accept-cut-log in their health that the others are no majority. Otherwise a restart would
+    /// hide that the cluster does not recover. The list of voters lacks the one that is gone.
+    /// </summary>
     public static async Task<int> ExpectUncertainAsync(string certificates, string[] voters)
     {
         using var handler = new SocketsHttpHandler { SslOptions = GraphClients.TlsOptions(certificates) };
@@ -22,8 +25,10 @@ internal static class CutLogs
             healths.Add($"{voter}: {await response.Content.ReadAsStringAsync()}");
         }
 
-        return healths.Exists(static health => health.Contains(Advice, StringComparison.Ordinal)) ? 0
-            : throw new InvalidOperationException($"the replacement fails, although no log is uncertain: {string.Join(' ', healths)}");
+        int certain = healths.Count(static health => !health.Contains(Advice, StringComparison.Ordinal));
+        int majority = ((voters.Length + 1) / 2) + 1;
+        return certain < majority ? 0 : throw new InvalidOperationException(
+            $"the replacement fails, although the logs of a majority are certain: {string.Join(' ', healths)}");
     }
 
     /// <summary>Runs on the machine of a stopped node, and writes a configuration file that accepts the cut of its log, if any.</summary>

@@ -40,7 +40,8 @@ public sealed record HostedStep(StepAction Action, params IReadOnlyList<string> 
     public bool Repeats { get; init; }
 
     /// <summary>
-    /// Whether the script ends if <see cref="StepAction.Run"/> ends with exit code 0. The following steps can then repair a failure.
+    /// Whether exit code 0 of <see cref="StepAction.Run"/> ends the script, so that the later steps run only after a failure.
+    /// <see cref="ExitCode"/> must be null.
     /// </summary>
     public bool EndsScriptOnSuccess { get; init; }
 }

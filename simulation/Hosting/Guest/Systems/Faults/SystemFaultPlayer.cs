@@ -114,8 +114,10 @@ internal sealed class SystemFaultPlayer : IDisposable
         Action[] executed = [.. script.Steps.Select((step, place) =>
         {
             bool mayBeMissed = step.After is not null || (step.Action == StepAction.Fault && script.Phase == ScriptPhase.Faults);
-            bool isOptional = script.Steps.Take(place).Any(static earlier => earlier.EndsScriptOnSuccess);
-            return mayBeMissed && !isOptional ? Expect($"{StepText.Place(_system, index, place)}: {StepText.Of(step)}") : static () => { };
+            bool runsOnlyAfterFailure = script.Steps.Take(place).Any(static earlier => earlier.EndsScriptOnSuccess);
+            return mayBeMissed && !runsOnlyAfterFailure
+                ? Expect($"{StepText.Place(_system, index, place)}: {StepText.Of(step)}")
+                : static () => { };
         })];
         foreach ((int place, HostedStep step) in script.Steps.Index())
         {
