@@ -54,6 +54,8 @@ namespace SimGraph.Tests.Simulation
                 await Task.Yield();
                 while (world.Watchdog!.Overdue is null)
                 {
+                    // Wine 8 cannot interrupt a loop without calls for a garbage collection, which would stop the watchdog forever.
+                    Thread.SpinWait(1);
                     await Task.CompletedTask;
                 }
             });
