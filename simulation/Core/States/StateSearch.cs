@@ -3,7 +3,7 @@
 // It remembers a visited state only by its 64-bit fingerprint, and keeps the state itself until all its steps are tried. Breadth first,
 // the path to a violation is a shortest one. Depth first, only the states of one path are in memory, which suits large states.
 //
-// A search is inconclusive if it reaches --limit, --time or the end of memory, and that of a Protocol also at a depth of 500.
+// A search is inconclusive if it reaches --limit, --time or the end of memory, or if a Protocol reaches a depth of 500.
 
 namespace SimGraph.Simulation.States;
 

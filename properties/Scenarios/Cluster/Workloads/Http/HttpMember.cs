@@ -84,8 +84,8 @@ internal sealed class HttpMember(ClusterNode node, HttpPlan plan, HttpOptions ht
 
             if (plan.ScarceMemory)
             {
-                _pressure.Run("fill", token => HttpMemoryPressure.RunAsync(platform, _service, token));
-                _pressure.Run("fill-port", token => HttpMemoryPressure.RunAsync(platform, node, token));
+                _pressure.Run("fill", token => HttpMemoryPressure.FillServiceAsync(platform, _service, token));
+                _pressure.Run("fill-port", token => HttpMemoryPressure.FillPortAsync(platform, node, token));
             }
 
             await _front.OpenAsync(stop);

@@ -13,14 +13,14 @@ namespace SimGraph.Properties.Http;
 /// </summary>
 internal static class HttpMemoryPressure
 {
-    public static Task RunAsync(IPlatform platform, HttpService service, CancellationToken stop)
+    public static Task FillServiceAsync(IPlatform platform, HttpService service, CancellationToken stop)
     {
         Random random = platform.Random.Get("memory-pressure");
         return RepeatAsync(
             platform, random, () => Fill(random.Next(3) == 0 ? service.StreamMemory : service.Memory, 64L << random.Next(12)), stop);
     }
 
-    public static Task RunAsync(IPlatform platform, ReplicaNode node, CancellationToken stop) => RepeatAsync(
+    public static Task FillPortAsync(IPlatform platform, ReplicaNode node, CancellationToken stop) => RepeatAsync(
         platform, platform.Random.Get("port-memory-pressure"), () => node.ClientMemory is { } budget ? Fill(budget, 64) : [], stop);
 
     /// <summary>Call it when no request is in progress.</summary>
