@@ -17,14 +17,13 @@ namespace SimGraph.Replication.Client;
 /// <summary>Chooses the next member to contact. Not thread-safe.</summary>
 internal sealed class MemberList(IPlatform platform, ClientOptions options, Random jitter)
 {
-    private readonly HashSet<NetworkAddress> _unanswered = [];
-    private ImmutableArray<NetworkAddress> _addresses = options.Addresses;
+    private ImmutableArray<Member> _members = [.. options.Addresses.Select(static address => new Member(address))];
     private bool _wasServed;
     private int _next = -1;
     private int _failedAttempts;
     private int _lookups;
 
-    public int Count => _addresses.Length;
+    public int Count => _members.Length;
 
     /// <summary>Records the end of an attempt.</summary>
     /// <param name="isServed">Whether the attempt got a response.</param>
@@ -35,7 +34,13 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
     }
 
     /// <summary>Records a response of any kind, also "not the leader".</summary>
-    public void Answered(NetworkAddress address) => _unanswered.Remove(address);
+    public void Answered(NetworkAddress address)
+    {
+        foreach (Member member in _members)
+        {
+            member.IsSilent = member.IsSilent && member.Address != address;
+        }
+    }
 
     /// <summary>Queries discovery for the members, if a refresh is due.</summary>
     /// <exception cref="NetworkException">No member is known, and no seed answers.</exception>
@@ -52,8 +57,8 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
         {
             IReadOnlyList<MemberRecord> found = await DiscoveryQuery.FindAsync(
                 platform, options.ClusterId, seeds, _lookups++ & int.MaxValue, deadline.Token);
-            _addresses = [.. found.Select(static member => member.Address).Concat(options.Addresses).Distinct()];
-            _unanswered.IntersectWith(_addresses);
+            IEnumerable<NetworkAddress> addresses = found.Select(static member => member.Address).Concat(options.Addresses).Distinct();
+            _members = [.. addresses.Select(address => _members.FirstOrDefault(known => known.Address == address) ?? new Member(address))];
             _next = -1;
             platform.Probes.Reachable("client.found-members");
         }
@@ -70,12 +75,20 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
         _next = _next < 0 ? jitter.Next(Count) : (_next + 1) % Count;
         if (_wasServed)
         {
-            _addresses = [.. _addresses.Skip(_next).Concat(_addresses.Take(_next)).OrderBy(_unanswered.Contains)];
+            _members = [.. _members.Skip(_next).Concat(_members.Take(_next)).OrderBy(static member => member.IsSilent)];
             _next = 0;
             _wasServed = false;
         }
 
-        _unanswered.Add(_addresses[_next]);
-        return _addresses[_next];
+        _members[_next].IsSilent = true;
+        return _members[_next].Address;
+    }
+
+    private sealed class Member(NetworkAddress address)
+    {
+        public NetworkAddress Address => address;
+
+        /// <summary>True from an attempt to contact it until its next response.</summary>
+        public bool IsSilent { get; set; }
     }
 }
