@@ -28,7 +28,8 @@ internal sealed class ClusterCaller
     private IClientConnection? _connection;
     private NetworkAddress? _hint;
     private NetworkAddress? _reconnectTo;
-    private bool _addressIsFromList;
+    private NetworkAddress? _contacted;
+    private bool _isRoundRobinAttempt;
     private ulong _requests;
 
     public ClusterCaller(IPlatform platform, ClientOptions options, SharedConnections? shared = null)
@@ -148,7 +149,7 @@ internal sealed class ClusterCaller
 
             answered = true;
             connection.Touch(_platform.Clock.Elapsed());
-            _members.Answered(connection.Address);
+            _members.Mark(connection.Address, isSilent: false);
             attempts.Refusals = 0;
             ClientResponse? answer = await HandleResponseAsync(kind, response.Value, connection.Address, attempts);
             isReusable = true;
@@ -174,6 +175,8 @@ internal sealed class ClusterCaller
 
     private Fallible<ClientResponse?> HandleFailure(Exception failure, Attempts attempts, CancellationToken cancellationToken)
     {
+        bool isSilent = failure is OperationCanceledException or TimeoutException or NetworkException { Error: NetworkError.Unreachable };
+        _members.Mark(_contacted, isSilent);
         if (failure is not OperationCanceledException)
         {
             attempts.Note(failure);
@@ -205,8 +208,8 @@ internal sealed class ClusterCaller
 
     private void ThrowIfAllRefuse(Exception exception, Attempts attempts)
     {
-        // The address of an earlier leader may belong to another cluster by now, which says nothing about the listed members.
-        bool memberRefuses = _addressIsFromList && exception is HandshakeRefusedException { IsFinal: true };
+        // Only refusals in a round through the list count: a hinted or previous address may belong to another cluster by now.
+        bool memberRefuses = _isRoundRobinAttempt && exception is HandshakeRefusedException { IsFinal: true };
         attempts.Refusals = memberRefuses ? attempts.Refusals + 1 : 0;
         if (attempts.Refusals > 0 && attempts.Refusals >= _members.Count)
         {
@@ -261,8 +264,10 @@ internal sealed class ClusterCaller
         // The last back-off may have used up the remaining time.
         TimeSpan left = TimeLeft(attempts);
         using var deadline = Deadline.After(_platform.Clock, left > TimeSpan.Zero ? left : TimeSpan.FromTicks(1), cancellationToken);
-        _addressIsFromList = _reconnectTo is null && _hint is null;
+        _isRoundRobinAttempt = _reconnectTo is null && _hint is null;
+        _contacted = null;
         NetworkAddress address = await NextAddressAsync(deadline.Token);
+        _contacted = address;
         if (_shared is not null)
         {
             return await _shared.ConnectAsync(address, deadline.Token);

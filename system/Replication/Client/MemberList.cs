@@ -2,8 +2,8 @@
 // round of failed attempts. Each query starts with the next seed, because the first one may be cut off from the cluster and know only
 // itself.
 //
-// The address of a lost node can cost a whole connect timeout. So when a client has been served and must look for the leader again, the
-// addresses that did not answer their last attempt come last. Every round still contains every address.
+// The address of a lost node can cost a whole connect timeout. So when a client looks for the leader again, it tries such silent addresses
+// after the others. Every round still contains every address.
 
 using System.Collections.Immutable;
 using SimGraph.Cluster.Discovery;
@@ -18,7 +18,7 @@ namespace SimGraph.Replication.Client;
 internal sealed class MemberList(IPlatform platform, ClientOptions options, Random jitter)
 {
     private ImmutableArray<Member> _members = [.. options.Addresses.Select(static address => new Member(address))];
-    private bool _wasServed;
+    private bool _startsNewSearch;
     private int _next = -1;
     private int _failedAttempts;
     private int _lookups;
@@ -26,19 +26,19 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
     public int Count => _members.Length;
 
     /// <summary>Records the end of an attempt.</summary>
-    /// <param name="isServed">Whether the attempt got a response.</param>
+    /// <param name="isServed">Whether the request was completed.</param>
     public void Tried(bool isServed)
     {
         _failedAttempts = isServed ? 0 : _failedAttempts + 1;
-        _wasServed |= isServed;
+        _startsNewSearch |= isServed;
     }
 
-    /// <summary>Records a response of any kind, also "not the leader".</summary>
-    public void Answered(NetworkAddress address)
+    /// <summary>Records whether an attempt has waited in vain for an address. One that is not in the list is ignored.</summary>
+    public void Mark(NetworkAddress? address, bool isSilent)
     {
         foreach (Member member in _members)
         {
-            member.IsSilent = member.IsSilent && member.Address != address;
+            member.IsSilent = member.Address == address ? isSilent : member.IsSilent;
         }
     }
 
@@ -69,18 +69,20 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
         }
     }
 
-    /// <summary>Clients start at a random member, then continue round-robin.</summary>
+    /// <summary>
+    /// Clients start at a random member, then continue round-robin. The first call after a completed request moves silent members to the
+    /// end of the round.
+    /// </summary>
     public NetworkAddress Next()
     {
         _next = _next < 0 ? jitter.Next(Count) : (_next + 1) % Count;
-        if (_wasServed)
+        if (_startsNewSearch)
         {
             _members = [.. _members.Skip(_next).Concat(_members.Take(_next)).OrderBy(static member => member.IsSilent)];
             _next = 0;
-            _wasServed = false;
+            _startsNewSearch = false;
         }
 
-        _members[_next].IsSilent = true;
         return _members[_next].Address;
     }
 
@@ -88,7 +90,6 @@ internal sealed class MemberList(IPlatform platform, ClientOptions options, Rand
     {
         public NetworkAddress Address => address;
 
-        /// <summary>True from an attempt to contact it until its next response.</summary>
         public bool IsSilent { get; set; }
     }
 }

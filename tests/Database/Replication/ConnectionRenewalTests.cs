@@ -99,6 +99,24 @@ public sealed class ConnectionRenewalTests
         Assert.InRange(durations.Count(duration => duration >= connectLimit), 0, 1);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    public void A_client_whose_request_has_timed_out_does_not_wait_for_the_same_node_again(int seed) => SimulatedCluster.Run(
+        3,
+        async cluster => await cluster.UseAsync(async (client, platform) =>
+        {
+            await client.WriteAsync(Command, CancellationToken.None);
+            cluster.Machines[await cluster.LeaderAsync()].PowerLoss();
+            TimeSpan begin = platform.Clock.Elapsed();
+            await client.WriteAsync(Command, CancellationToken.None);
+            var limits = new ClientOptions { Addresses = [] };
+            Assert.InRange(platform.Clock.Elapsed() - begin, limits.RequestLimit, limits.RequestLimit + (limits.ConnectLimit / 2));
+        }),
+        seed: (ulong)seed);
+
     [Fact]
     public void A_client_finds_the_new_leader_although_another_cluster_has_taken_the_address_of_the_old_one()
     {
