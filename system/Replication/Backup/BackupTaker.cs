@@ -212,7 +212,7 @@ public sealed class BackupTaker
         await CopyStateAsync(source, state, archive, cancellationToken);
         await PullAsync(source, archive, int.MaxValue, cancellationToken);
 
-        // This is the last request, because a member may close a connection that is over its age limit once it holds no state.
+        // The release comes last, because only the frozen state keeps a connection open beyond its age limit.
         ClusterUid cluster = await source.ReleaseAsync(cancellationToken);
         archive.Confirm(cluster.Value);
         await state.FlushAsync(cancellationToken);

@@ -50,12 +50,13 @@ internal sealed class BackupRequestHandler(
             case BackupAction.Freeze:
                 await FreezeAsync(id, link, cancellationToken);
                 break;
-            case BackupAction.Chunk when await ReadChunkAsync(request.Number, cancellationToken) is { } chunk:
+            case BackupAction.Chunk when _frozen is { } frozen && await frozen.ReadAsync(
+                request.Number, Math.Min(options.SnapshotChunkBytes, options.FramePayloadMax / 2), cancellationToken) is { } chunk:
                 link.Reply(id, ResponseStatus.Done, chunk.Encode(), isRead: true);
                 break;
             case BackupAction.Chunk:
                 link.Reply(
-                    id, ResponseStatus.Refused, "no state is frozen for this connection, or that is not its next chunk"u8.ToArray());
+                    id, ResponseStatus.Refused, "this connection has no frozen state, or that is not its next or previous chunk"u8.ToArray());
                 break;
             case BackupAction.Entries:
                 await ReadEntriesAsync(request, id, link, cancellationToken);
@@ -65,17 +66,6 @@ internal sealed class BackupRequestHandler(
                 link.Reply(id, ResponseStatus.Done, new ReleaseAnswer(folders.Claim.Cluster).Encode());
                 break;
         }
-    }
-
-    /// <summary>The next chunk, or the previous one again. Null for any other number, and without a frozen state.</summary>
-    private async Task<ChunkAnswer?> ReadChunkAsync(uint number, CancellationToken cancellationToken)
-    {
-        if (_frozen?.Next == number)
-        {
-            await _frozen.ReadAsync(Math.Min(options.SnapshotChunkBytes, options.FramePayloadMax / 2), cancellationToken);
-        }
-
-        return _frozen?.Latest is { } chunk && chunk.Number == number ? chunk : null;
     }
 
     private async Task FreezeAsync(ulong id, ClientLink link, CancellationToken cancellationToken)

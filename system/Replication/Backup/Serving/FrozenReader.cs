@@ -13,17 +13,18 @@ internal sealed class FrozenReader(FrozenState state) : IAsyncDisposable
     private ulong _length;
     private ulong _hash;
     private bool _ended;
+    private uint _next;
+    private ChunkAnswer? _previous;
 
-    /// <summary>Number of the next chunk.</summary>
-    public uint Next { get; private set; }
-
-    /// <summary>The chunk that was read last. Its data is valid until the next read.</summary>
-    public ChunkAnswer? Latest { get; private set; }
-
-    /// <summary>The next chunk; null after the last.</summary>
-    public async Task<ChunkAnswer?> ReadAsync(int bytesMax, CancellationToken cancellationToken)
+    /// <summary>The next chunk, or the previous one again; null for any other number. Its data is valid until the next call.</summary>
+    public async Task<ChunkAnswer?> ReadAsync(uint number, int bytesMax, CancellationToken cancellationToken)
     {
-        if (_ended)
+        if (number == _previous?.Number)
+        {
+            return _previous;
+        }
+
+        if (_ended || number != _next)
         {
             return null;
         }
@@ -43,7 +44,7 @@ internal sealed class FrozenReader(FrozenState state) : IAsyncDisposable
         }
 
         _ended = !_cursor.IsValid;
-        return Latest = new ChunkAnswer(Next++, _ended, _ended ? _length : 0, _ended ? _hash : 0, _pairs.WrittenMemory);
+        return _previous = new ChunkAnswer(_next++, _ended, _ended ? _length : 0, _ended ? _hash : 0, _pairs.WrittenMemory);
     }
 
     public async ValueTask DisposeAsync()

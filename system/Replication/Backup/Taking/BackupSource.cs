@@ -17,6 +17,7 @@ internal sealed class BackupSource : IAsyncDisposable
     private readonly BackupOptions _options;
     private readonly ClientConnection _connection;
     private ulong _requests;
+    private bool _hasFrozenState;
 
     private BackupSource(IPlatform platform, BackupOptions options, ClientConnection connection)
     {
@@ -50,8 +51,13 @@ internal sealed class BackupSource : IAsyncDisposable
 
     /// <summary>Makes the member freeze its state for this connection.</summary>
     /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
-    public Task<FrozenAnswer> FreezeAsync(CancellationToken cancellationToken) =>
-        RequestAsync(new BackupRequest(BackupAction.Freeze), static body => FrozenAnswer.Decode(body.Span), cancellationToken);
+    public async Task<FrozenAnswer> FreezeAsync(CancellationToken cancellationToken)
+    {
+        FrozenAnswer frozen = await RequestAsync(
+            new BackupRequest(BackupAction.Freeze), static body => FrozenAnswer.Decode(body.Span), cancellationToken);
+        _hasFrozenState = true;
+        return frozen;
+    }
 
     /// <summary>Reads the next chunk of the frozen state.</summary>
     /// <exception cref="SourceFailedException">The member did not send the chunk.</exception>
@@ -103,14 +109,17 @@ internal sealed class BackupSource : IAsyncDisposable
         BackupRequest request, Func<ReadOnlyMemory<byte>, TAnswer> decode, CancellationToken cancellationToken)
     {
         using var deadline = Deadline.After(_platform.Clock, _options.RequestLimit, cancellationToken);
+        string? busy = null;
         try
         {
             ClientResponse response = await AskAsync(request, deadline.Token);
 
-            // Another member may have room for a new copy, but a copy that has begun can only continue here.
-            while (response.Status == ResponseStatus.Busy && request.Action != BackupAction.Freeze)
+            // Any member can serve entries or a new copy, but a copy that has begun can only continue here.
+            for (TimeSpan delay = _options.RetryDelayMin; response.Status == ResponseStatus.Busy && _hasFrozenState;)
             {
-                await _platform.Clock.DelayAsync(_options.RetryDelayMin, deadline.Token);
+                busy = Encoding.UTF8.GetString(response.Body.Span);
+                await _platform.Clock.DelayAsync(delay, deadline.Token);
+                delay = delay * 2 < _options.RetryDelayMax ? delay * 2 : _options.RetryDelayMax;
                 response = await AskAsync(request, deadline.Token);
             }
 
@@ -120,7 +129,9 @@ internal sealed class BackupSource : IAsyncDisposable
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            throw new SourceFailedException($"{Address} did not answer within {_options.RequestLimit.TotalSeconds:0.###} s");
+            string limit = $"{_options.RequestLimit.TotalSeconds:0.###} s";
+            throw new SourceFailedException(
+                busy is null ? $"{Address} did not answer within {limit}" : $"{Address} was busy for {limit}: {busy}");
         }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
         {

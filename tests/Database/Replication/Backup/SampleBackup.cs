@@ -49,7 +49,7 @@ internal sealed class SampleBackup : IDisposable
             sample.Files, sample.Files.BasePath(state.Position.Index), header, default);
         await using var archive = new EntryArchive(sample.Files, manifest, fileBytesMax);
         var reader = new FrozenReader(state);
-        while (await reader.ReadAsync(chunkBytes, default) is { } chunk)
+        for (uint number = 0; await reader.ReadAsync(number, chunkBytes, default) is { } chunk; number++)
         {
             if (!chunk.Data.IsEmpty)
             {
