@@ -11,8 +11,8 @@ internal static class CutLogs
     private const string Advice = "--accept-cut-log";
 
     /// <summary>
-    /// Fails unless so many voters recommend --accept-cut-log in their health that the others are no majority. Otherwise a restart would
-    /// hide that the cluster does not recover. The list of voters lacks the one that is gone.
+    /// Fails if the voters whose health does not recommend --accept-cut-log are a majority: they should have elected a leader, and a
+    /// restart would hide that. The list excludes the lost voter, which still counts toward the size of the cluster.
     /// </summary>
     public static async Task<int> ExpectUncertainAsync(string certificates, string[] voters)
     {

@@ -214,7 +214,7 @@ internal sealed class IncidentScripts(ShippedPrograms programs, int nodes)
 
     /// <summary>
     /// While the last node lacks its folder, a fault that tears the log of another voter can prevent every election. If the replacement
-    /// keeps failing, a voter's health must name that cause, and the operator accepts the cuts as docs/database/operations.md advises.
+    /// keeps failing, the health of the voters must show that cause, and the operator accepts the cuts as the manual advises.
     /// </summary>
     private HostedScript ReplaceLast()
     {

@@ -114,7 +114,7 @@ public sealed class SystemFaultPlanTests
             (new(StepAction.Upgrade, "cache"), "no build is given to which 'cache'"),
             (new(StepAction.Stop), "it names no service"),
             (crash with { EndsScriptOnSuccess = true }, "only a run can end its script on success"),
-            (new(StepAction.Run, "cache") { EndsScriptOnSuccess = true }, "a run that ends its script on success cannot expect"),
+            (new(StepAction.Run, "cache") { EndsScriptOnSuccess = true }, "a run that ends its script on success needs ExitCode"),
         ];
         Assert.All(cases, invalid => Assert.StartsWith(
             $"step 2 of the script: {invalid.Problem}",

@@ -98,7 +98,7 @@ internal static class FaultValidation
         { Program: not null, Action: not (StepAction.Start or StepAction.Run or StepAction.Upgrade) } =>
             "only a start, a run and an upgrade take a program",
         { EndsScriptOnSuccess: true, Action: not StepAction.Run } => "only a run can end its script on success",
-        { EndsScriptOnSuccess: true, ExitCode: not null } => "a run that ends its script on success cannot expect one exit code",
+        { EndsScriptOnSuccess: true, ExitCode: not null } => "a run that ends its script on success needs ExitCode = null",
         { Action: StepAction.Fault, Fault: { } kind } => ErrorOf(kind) ?? ErrorOfFault(step, kind)
             ?? (FaultKinds.EndsProcess(kind) ? ErrorOfEnding(system, step) : null),
         { Action: StepAction.Wait or StepAction.Heal } => null,
