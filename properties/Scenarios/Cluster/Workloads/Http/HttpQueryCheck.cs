@@ -43,8 +43,10 @@ internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<Http
                 static path => path.GetProperty("path").GetArrayLength(), [(2 * hops) + 1]),
             2 => ($"{{'nodes':{all},'by':'note','sum':'at'}}",
                 static group => group.GetProperty("sum").GetProperty("at").GetProperty("int64").GetInt32(), [last * (last + 1) / 2]),
-            3 => ($"{{'nodes':{all},'algorithm':{{'name':'page-rank','damping':0.9}},'sort':'rank'}}", PositionOf,
-                Enumerable.Range(0, last + 1)),
+
+            // Each iteration separates the rank of one more node of the chain. Equal ranks would come in the order of their creation.
+            3 => ($"{{'nodes':{all},'algorithm':{{'name':'page-rank','damping':0.9,'iterations':{last}}},'sort':'rank'}}",
+                PositionOf, Enumerable.Range(0, last + 1)),
             _ => ($"{{'nodes':{all},'algorithm':{{'name':'bfs','from':{At(from)},'direction':'both'}},'sort':'at'}}",
                 static node => node.GetProperty("depth").GetInt32(), Enumerable.Range(-from, last + 1).Select(Math.Abs)),
         };
