@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.States;
 
@@ -11,6 +12,22 @@ internal static class UserThread
 
     /// <summary>Returns null if the call is still running a second or two after the cancellation.</summary>
     public static T? Run<T>(Func<T> call, CancellationToken cancellation)
+        where T : class
+    {
+        // While a simulation tracks tasks, every await of the process gets a wrapper, which becomes part of a state that holds the task.
+        // Tracking stays on here, so that a simulation that begins or ends in a parallel test cannot change the result of a step.
+        TaskTracker? outer = ActiveTaskHook.Instance?.Enter(tracker: null);
+        try
+        {
+            return RunAndWait(call, cancellation);
+        }
+        finally
+        {
+            ActiveTaskHook.Instance?.Leave(outer);
+        }
+    }
+
+    private static T? RunAndWait<T>(Func<T> call, CancellationToken cancellation)
         where T : class
     {
         T? result = null;

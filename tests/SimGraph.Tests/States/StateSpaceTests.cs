@@ -2,6 +2,7 @@ using System.Diagnostics;
 using SimGraph.Runtime;
 using SimGraph.Simulation;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.States;
 using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace.Messages;
@@ -111,6 +112,28 @@ public sealed class StateSpaceTests
     {
         new AsyncLocal<int>().Value = 1;
         Assert.Null(Search(new Awaiting()).Class);
+    }
+
+    [Fact]
+    public void A_waiting_async_method_is_the_same_state_while_a_simulation_runs()
+    {
+        static async Task WaitAsync(TaskCompletionSource arrived) => await arrived.Task;
+        static ValueDigest HashWaiter()
+        {
+            var arrived = new TaskCompletionSource();
+            return ValueHasher.OfMutable((arrived, WaitAsync(arrived)));
+        }
+
+        static ValueDigest[] HashBeforeAndDuringTracking()
+        {
+            ValueDigest before = HashWaiter();
+            TaskTracker? outer = ActiveTaskHook.Instance!.Enter(tracker: null);
+            ValueDigest during = HashWaiter();
+            ActiveTaskHook.Instance.Leave(outer);
+            return [before, during];
+        }
+
+        Assert.Single(UserThread.Run(HashBeforeAndDuringTracking, TestContext.Current.CancellationToken)!.Distinct());
     }
 
     [Fact]
