@@ -56,7 +56,7 @@ internal sealed class BackupRequestHandler(
                 break;
             case BackupAction.Chunk:
                 link.Reply(
-                    id, ResponseStatus.Refused, "this connection has no frozen state, or that is not its next or previous chunk"u8.ToArray());
+                    id, ResponseStatus.Refused, "no state is frozen here, or that is not its next or previous chunk"u8.ToArray());
                 break;
             case BackupAction.Entries:
                 await ReadEntriesAsync(request, id, link, cancellationToken);

@@ -17,7 +17,6 @@ internal sealed class BackupSource : IAsyncDisposable
     private readonly BackupOptions _options;
     private readonly ClientConnection _connection;
     private ulong _requests;
-    private bool _hasFrozenState;
 
     private BackupSource(IPlatform platform, BackupOptions options, ClientConnection connection)
     {
@@ -51,13 +50,8 @@ internal sealed class BackupSource : IAsyncDisposable
 
     /// <summary>Makes the member freeze its state for this connection.</summary>
     /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
-    public async Task<FrozenAnswer> FreezeAsync(CancellationToken cancellationToken)
-    {
-        FrozenAnswer frozen = await RequestAsync(
-            new BackupRequest(BackupAction.Freeze), static body => FrozenAnswer.Decode(body.Span), cancellationToken);
-        _hasFrozenState = true;
-        return frozen;
-    }
+    public Task<FrozenAnswer> FreezeAsync(CancellationToken cancellationToken) =>
+        RequestAsync(new BackupRequest(BackupAction.Freeze), static body => FrozenAnswer.Decode(body.Span), cancellationToken);
 
     /// <summary>Reads the next chunk of the frozen state.</summary>
     /// <exception cref="SourceFailedException">The member did not send the chunk.</exception>
@@ -114,8 +108,9 @@ internal sealed class BackupSource : IAsyncDisposable
         {
             ClientResponse response = await AskAsync(request, deadline.Token);
 
-            // Any member can serve entries or a new copy, but a copy that has begun can only continue here.
-            for (TimeSpan delay = _options.RetryDelayMin; response.Status == ResponseStatus.Busy && _hasFrozenState;)
+            // Any member can begin a new copy. But only this one can continue it, and only this one keeps its log for the backup.
+            TimeSpan delay = _options.RetryDelayMin;
+            while (response.Status == ResponseStatus.Busy && request.Action != BackupAction.Freeze)
             {
                 busy = Encoding.UTF8.GetString(response.Body.Span);
                 await _platform.Clock.DelayAsync(delay, deadline.Token);
@@ -129,9 +124,8 @@ internal sealed class BackupSource : IAsyncDisposable
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {
-            string limit = $"{_options.RequestLimit.TotalSeconds:0.###} s";
-            throw new SourceFailedException(
-                busy is null ? $"{Address} did not answer within {limit}" : $"{Address} was busy for {limit}: {busy}");
+            throw new SourceFailedException($"{Address} did not answer within {_options.RequestLimit.TotalSeconds:0.###} s"
+                + (busy is null ? string.Empty : $", except with: {busy}"));
         }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
         {
