@@ -7,6 +7,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.ExceptionServices;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.States;
 
@@ -84,6 +85,9 @@ internal sealed class LostFailures : IDisposable
     private void Collect(int generation)
     {
         (_hasThrown, _hasCollected) = (false, true);
+
+        // The table of tracked tasks holds the latest one of this thread, and so all that waits for it.
+        _ = ActiveTaskHook.Instance?.TakeLatest();
         GC.Collect(generation);
         GC.WaitForPendingFinalizers();
     }

@@ -15,7 +15,7 @@ internal static class UserThread
         where T : class
     {
         // While a simulation tracks tasks, every await of the process gets a wrapper, which becomes part of a state that holds the task.
-        // Tracking stays on here, so that a simulation that begins or ends in a parallel test cannot change the result of a step.
+        // This switches tracking on for the whole call, so that a simulation in a parallel test cannot change the result of a step.
         TaskTracker? outer = ActiveTaskHook.Instance?.Enter(tracker: null);
         try
         {

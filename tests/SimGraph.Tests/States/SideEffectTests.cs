@@ -82,6 +82,7 @@ public sealed partial class SideEffectTests
     public void A_failure_that_nobody_observes_is_a_violation()
     {
         AssertViolated(static sold => _ = SellAsync(sold));
+        AssertViolated(static sold => _ = SellAndWaitForeverAsync(sold));
         AssertViolated(static sold => _ = Task.WhenAll(SellAsync(sold), SellAsync(0)));
         AssertViolated(static sold => _ = sold > 2 ? Task.FromException(new InvariantViolationException("two at most")) : null);
         AssertViolated(static sold =>
@@ -145,6 +146,13 @@ public sealed partial class SideEffectTests
     {
         await (payment ?? Task.CompletedTask);
         Invariant.Check(sold <= 2, "two at most");
+    }
+
+    private static async Task SellAndWaitForeverAsync(int sold)
+    {
+        Task sale = SellAsync(sold);
+        await new TaskCompletionSource().Task;
+        await sale;
     }
 
     private static async Task SellLaterAsync(int sold)
