@@ -175,7 +175,7 @@ internal sealed class ClusterCaller
 
     private Fallible<ClientResponse?> HandleFailure(Exception failure, Attempts attempts, CancellationToken cancellationToken)
     {
-        // The caller's own cancellation counts too, or a caller with a short timeout would never get past a silent address.
+        // The caller's own cancellation counts too, because a caller with a short timeout gives up before the connect timeout.
         bool isSilent = failure is OperationCanceledException or TimeoutException or NetworkException { Error: NetworkError.Unreachable };
         _members.Mark(_contacted, isSilent);
         if (failure is not OperationCanceledException)

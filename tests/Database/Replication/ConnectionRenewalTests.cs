@@ -1,4 +1,5 @@
-// Connections that expire because of age or idleness must not disturb a working cluster. The cluster tests run in virtual time.
+// Connections that expire because of age or idleness must not disturb a working cluster, and a client that has lost its connection must
+// find the leader quickly. The cluster tests run in virtual time.
 
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
@@ -71,7 +72,7 @@ public sealed class ConnectionRenewalTests
     }
 
     [Fact]
-    public void A_client_that_is_disconnected_often_waits_at_most_once_at_an_address_that_does_not_answer()
+    public void A_client_waits_at_most_once_for_a_silent_address_however_often_it_reconnects()
     {
         TimeSpan connectLimit = TimeSpan.FromSeconds(2);
         var durations = new List<TimeSpan>();

@@ -54,7 +54,7 @@ namespace SimGraph.Tests.Simulation
                 await Task.Yield();
                 while (world.Watchdog!.Overdue is null)
                 {
-                    // Wine 8 cannot interrupt a loop without calls for a garbage collection, which would stop the watchdog forever.
+                    // Wine 8 cannot suspend a loop that makes no calls, so a garbage collection would block the watchdog forever.
                     Thread.SpinWait(1);
                     await Task.CompletedTask;
                 }

@@ -4,6 +4,7 @@
 // While a world tracks tasks, this class turns that on and supplies the table. Its comparer is called on the thread of each change, which
 // tells the world of that thread. It maps all IDs of a thread to one key, so the table holds only the latest task of each thread.
 // The price is a lock of the whole process for each await of a task. Events of TplEventSource cost several times as much, and have no task.
+// A state search also turns the table on, without a tracker; UserThread explains why.
 
 using System.Runtime.ExceptionServices;
 

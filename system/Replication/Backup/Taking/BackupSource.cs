@@ -125,7 +125,7 @@ internal sealed class BackupSource : IAsyncDisposable
         catch (OperationCanceledException) when (deadline.Expired)
         {
             throw new SourceFailedException($"{Address} did not answer within {_options.RequestLimit.TotalSeconds:0.###} s"
-                + (busy is null ? string.Empty : $", except with: {busy}"));
+                + (busy is null ? string.Empty : $"; earlier, it was busy: {busy}"));
         }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
         {
