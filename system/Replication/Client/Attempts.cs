@@ -10,6 +10,9 @@ internal sealed class Attempts(TimeSpan startedAt)
     /// <summary>When the operation began, on the monotonic clock.</summary>
     public TimeSpan StartedAt => startedAt;
 
+    /// <summary>Whether the answer must have an index, also if an older node gives it.</summary>
+    public bool NeedsIndex { get; init; }
+
     /// <summary>Number of consecutive failed attempts.</summary>
     public int Failed { get; set; }
 

@@ -5,6 +5,7 @@
 
 using System.Runtime.CompilerServices;
 using System.Text;
+using SimGraph.Replication.Backup.Wire;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
@@ -30,7 +31,7 @@ internal sealed class ClusterCaller
     private NetworkAddress? _reconnectTo;
     private NetworkAddress? _contacted;
     private bool _isRoundRobinAttempt;
-    private ulong _requests;
+    private ulong _requests = ClientRequest.IndexWanted;
 
     public ClusterCaller(IPlatform platform, ClientOptions options, SharedConnections? shared = null)
     {
@@ -142,6 +143,11 @@ internal sealed class ClusterCaller
                 _platform.Clock, left < _options.RequestLimit ? left : _options.RequestLimit, cancellationToken);
             sent = true;
             Fallible<ClientResponse> response = await connection.TryAskAsync(new ClientRequest(++_requests, kind, body), deadline.Token);
+            if (attempts.NeedsIndex && response.Value is { Status: ResponseStatus.Done, Index: 0 } done)
+            {
+                response = await AddIndexAsync(connection, done, deadline.Token);
+            }
+
             if (response.Failure is not null)
             {
                 return HandleFailure(response.Failure, attempts, cancellationToken);
@@ -171,6 +177,18 @@ internal sealed class ClusterCaller
                 await CloseAsync();
             }
         }
+    }
+
+    // An older node names no index. It has applied at least that entry, as the same connection shows, and it tells that to a backup.
+    private async Task<Fallible<ClientResponse>> AddIndexAsync(
+        IClientConnection connection, ClientResponse done, CancellationToken cancellationToken)
+    {
+        Fallible<ClientResponse> asked = await connection.TryAskAsync(
+            new ClientRequest(++_requests, RequestKind.Backup, BackupRequest.ForDigestAt(long.MaxValue).Encode()), cancellationToken);
+        return asked.Failure is not null ? asked
+            : asked.Value is { Status: ResponseStatus.Done, Body: var body }
+            ? done with { Index = EntriesAnswer.Decode(body, previous: default).Applied.Index }
+            : new NetworkException(NetworkError.Reset, $"{connection.Address} did not tell its applied index");
     }
 
     private Fallible<ClientResponse?> HandleFailure(Exception failure, Attempts attempts, CancellationToken cancellationToken)

@@ -99,18 +99,22 @@ public sealed class GraphClient
     public async Task<GraphAnswer> ReadAsync(GraphQuery query, ReadMode mode, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(query);
-        var attempts = new Attempts(_platform.Clock.Elapsed());
-        Fallible<GraphAnswer> read = await _turns.TryRunAsync(
-            async token =>
-            {
-                _encoded.ResetWrittenCount();
-                query.Encode(_encoded);
-                RequestKind kind = mode == ReadMode.Lease ? RequestKind.LeaseQuery : RequestKind.Query;
-                Fallible<ClientResponse> answer = await _caller.TryCallAsync(kind, _encoded.WrittenMemory, attempts, token);
-                return answer.Failure ?? new Fallible<GraphAnswer>(GraphAnswer.Decode(answer.Value.Body.Span));
-            },
-            cancellationToken);
-        return read.GetOrThrow();
+        Fallible<ClientResponse> read = await AskAsync(query, mode, new Attempts(_platform.Clock.Elapsed()), cancellationToken);
+        return GraphAnswer.Decode(read.GetOrThrow().Body.Span);
+    }
+
+    /// <summary>
+    /// Returns a committed log index that includes every write that was acknowledged before the call. A copy of the graph that has applied
+    /// this entry is current.
+    /// </summary>
+    /// <exception cref="RequestRefusedException">The query cannot be served, or too many operations of this client are waiting.</exception>
+    /// <exception cref="TimeoutException">No leader answered in time.</exception>
+    /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
+    /// <exception cref="ObjectDisposedException">The client is stopped.</exception>
+    public async Task<ulong> ReadIndexAsync(CancellationToken cancellationToken)
+    {
+        var attempts = new Attempts(_platform.Clock.Elapsed()) { NeedsIndex = true };
+        return (await AskAsync(new GetNode(default), ReadMode.Quorum, attempts, cancellationToken)).GetOrThrow().Index;
     }
 
     /// <summary>Cancels the current operation and closes the connection. Idempotent and thread-safe.</summary>
@@ -129,10 +133,22 @@ public sealed class GraphClient
         _ => throw new ArgumentOutOfRangeException(nameof(acknowledgement), acknowledgement, "not an acknowledgement"),
     };
 
+    private Task<Fallible<ClientResponse>> AskAsync(
+        GraphQuery query, ReadMode mode, Attempts attempts, CancellationToken cancellationToken) =>
+        _turns.TryRunAsync(
+            async token =>
+            {
+                _encoded.ResetWrittenCount();
+                query.Encode(_encoded);
+                RequestKind kind = mode == ReadMode.Lease ? RequestKind.LeaseQuery : RequestKind.Query;
+                return await _caller.TryCallAsync(kind, _encoded.WrittenMemory, attempts, token);
+            },
+            cancellationToken);
+
     private Task<Fallible<WriteAnswer>> WriteAsync(GraphCommand command, RequestKind kind, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(command);
-        var attempts = new Attempts(_platform.Clock.Elapsed());
+        var attempts = new Attempts(_platform.Clock.Elapsed()) { NeedsIndex = true };
         return _turns.TryRunAsync(
             token =>
             {
@@ -157,7 +173,7 @@ public sealed class GraphClient
 
         ClientResponse answer = called.Value;
         return answer.Status == ResponseStatus.Accepted
-            ? new CommandAnswer(null, AcceptedPosition.Decode(answer.Body.Span))
-            : new CommandAnswer(ClientResult.Decode(answer.Body.Span));
+            ? new CommandAnswer(null, AcceptedAt: AcceptedPosition.Decode(answer.Body.Span))
+            : new CommandAnswer(ClientResult.Decode(answer.Body.Span), answer.Index);
     }
 }

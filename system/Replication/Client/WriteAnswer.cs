@@ -19,6 +19,12 @@ public sealed record WriteAnswer
     /// </summary>
     public LogPosition? AcceptedAt { get; private init; }
 
+    /// <summary>
+    /// A log index whose state includes the write: that of its entry, or a later one if the write had to be sent again. Without an
+    /// outcome, it is the index of <see cref="AcceptedAt"/>.
+    /// </summary>
+    public ulong Index => AcceptedAt?.Index ?? Outcome!.Index;
+
     /// <summary>True if the write can no longer be lost.</summary>
     public bool IsReplicated => Outcome is not null;
 

@@ -86,7 +86,7 @@ internal sealed class WriteSession(WriteSession.Submission submit)
             switch (result.Status)
             {
                 case ClientResultStatus.Answered when result.Outcome is { } outcome:
-                    return WriteAnswer.Applied(outcome);
+                    return WriteAnswer.Applied(outcome.At(answer.Index));
                 case ClientResultStatus.SessionExpired or ClientResultStatus.StaleRequest:
                     // This attempt changed nothing, but an earlier, unanswered one may have.
                     Id = 0;

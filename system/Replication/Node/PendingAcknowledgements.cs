@@ -87,7 +87,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
     public void ReplyApplied(in PendingWrite write, ReadOnlyMemory<byte> result)
     {
         parts.Observer?.Acknowledged(write.Position, WriteAcknowledgement.Quorum);
-        write.Client.Reply(write.RequestId, ResponseStatus.Done, result);
+        write.Client.Reply(write.RequestId, ResponseStatus.Done, result, index: write.Position.Index);
     }
 
     /// <summary>Queues an applied write to be answered when every member has it. Callable from any task.</summary>
@@ -121,7 +121,7 @@ internal sealed class PendingAcknowledgements(ReplicaParts parts)
             {
                 Probes.Reachable("repl.acknowledged-by-all");
                 parts.Observer?.Acknowledged(write.Position, WriteAcknowledgement.All);
-                write.Client.Reply(write.RequestId, ResponseStatus.Done, write.Result);
+                write.Client.Reply(write.RequestId, ResponseStatus.Done, write.Result, index: write.Position.Index);
             }
             else
             {

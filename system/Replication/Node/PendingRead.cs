@@ -7,4 +7,8 @@ namespace SimGraph.Replication.Node;
 /// <param name="RequestId">The client's request number.</param>
 /// <param name="Query">The encoded query for the state machine.</param>
 /// <param name="Prepared">The answer, if it does not come from the state machine.</param>
-internal readonly record struct PendingRead(ClientLink Client, ulong RequestId, ReadOnlyMemory<byte> Query, PreparedAnswer? Prepared);
+internal readonly record struct PendingRead(ClientLink Client, ulong RequestId, ReadOnlyMemory<byte> Query, PreparedAnswer? Prepared)
+{
+    /// <summary>The read index, once it is confirmed.</summary>
+    public ulong Index { get; init; }
+}

@@ -1,4 +1,5 @@
 using SimGraph.Cluster.Consensus;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Node;
@@ -10,6 +11,8 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
 {
     private readonly object _gate = new();
     private readonly FollowerLags _lags = new();
+    private readonly AsyncSignal _reached = new();
+    private ulong _awaitedIndex = ulong.MaxValue;
     private ConsensusRole _role;
     private ulong _term;
     private NodeId? _leader;
@@ -39,6 +42,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
 
     public void Publish(ConsensusCore core, ulong appliedIndex, LogPosition durable, int waitingRequests, TimeSpan now)
     {
+        bool isReached;
         lock (_gate)
         {
             _turnBegan = null;
@@ -57,6 +61,22 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
             _logBytes = core.LogBytes;
             _waitingRequests = waitingRequests;
             _lags.Observe(core, now);
+            isReached = appliedIndex >= _awaitedIndex;
+            _awaitedIndex = isReached ? ulong.MaxValue : _awaitedIndex;
+        }
+
+        if (isReached)
+        {
+            _reached.Set();
+        }
+    }
+
+    /// <summary>Waits until the status has this applied index. One caller at a time.</summary>
+    public async Task WaitUntilAppliedAsync(ulong index, CancellationToken cancellationToken)
+    {
+        while (!HasApplied(index))
+        {
+            await _reached.WaitAsync(cancellationToken);
         }
     }
 
@@ -89,6 +109,15 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
                 Refusal = refusal,
                 Followers = _lags.Read(now),
             };
+        }
+    }
+
+    private bool HasApplied(ulong index)
+    {
+        lock (_gate)
+        {
+            _awaitedIndex = _appliedIndex >= index ? ulong.MaxValue : index;
+            return _appliedIndex >= index;
         }
     }
 }

@@ -158,7 +158,7 @@ internal sealed class QueryRunner(ReplicatedStateMachine machine, ReplicaInbox i
             try
             {
                 ReadOnlyMemory<byte> answer = await machine.AskAsync(read.Query, cancellationToken);
-                read.Client.Reply(read.RequestId, ResponseStatus.Done, answer, isRead: true);
+                read.Client.Reply(read.RequestId, ResponseStatus.Done, answer, isRead: true, read.Index);
             }
 #pragma warning disable CA1031 // Rethrown on the event loop.
             catch (Exception exception)

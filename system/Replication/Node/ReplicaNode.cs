@@ -186,6 +186,10 @@ public sealed class ReplicaNode
         return running is not null && await running.InspectAsync(inspection, cancellationToken);
     }
 
+    /// <summary>Waits until <see cref="Graph"/> has this entry. One caller at a time, and only after the node has started.</summary>
+    internal Task WaitUntilAppliedAsync(ulong index, CancellationToken cancellationToken) =>
+        _running!.WaitUntilAppliedAsync(index, cancellationToken);
+
     /// <summary>The connections that this node has accepted, and whose tasks have not ended.</summary>
     internal InboundConnection[] ListAccepted() => _running?.ListAccepted() ?? [];
 

@@ -25,7 +25,7 @@ internal sealed class ClientLink : ILentConnection
     private readonly TimeProvider _clock;
     private readonly Outbox _outbox;
     private readonly AsyncSignal _slotFree = new();
-    private readonly int _responseBytesMax;
+    private readonly int _framePayloadMax;
     private readonly int _slots;
     private CancellationToken _ended;
     private int _freeSlots;
@@ -44,7 +44,7 @@ internal sealed class ClientLink : ILentConnection
         _clock = clock;
         _slots = pipelinedMax;
         _freeSlots = pipelinedMax;
-        _responseBytesMax = framePayloadMax - ClientResponse.HeaderLength;
+        _framePayloadMax = framePayloadMax;
         _outbox = new Outbox(2 * framePayloadMax, memory);
     }
 
@@ -95,16 +95,16 @@ internal sealed class ClientLink : ILentConnection
     /// <summary>
     /// Answers one request. Never fails: if the response cannot be queued, a read is answered with "busy", or the connection is aborted.
     /// </summary>
-    public void Reply(ulong requestId, ResponseStatus status, ReadOnlyMemory<byte> body, bool isRead = false)
+    public void Reply(ulong requestId, ResponseStatus status, ReadOnlyMemory<byte> body, bool isRead = false, ulong index = 0)
     {
-        if (body.Length > _responseBytesMax)
+        var response = new ClientResponse(requestId, status, body) { Index = requestId >= ClientRequest.IndexWanted ? index : 0 };
+        if (response.Length > _framePayloadMax)
         {
-            status = ResponseStatus.Invalid;
-            body = "the answer is larger than a frame: request less data"u8.ToArray();
+            response = new(requestId, ResponseStatus.Invalid, "the answer is larger than a frame: request less data"u8.ToArray());
         }
 
         bool expectsMore = body.Length <= BatchedBytesMax && _slots - Volatile.Read(ref _freeSlots) > 1;
-        bool isQueued = _outbox.TryAdd(new ClientResponse(requestId, status, body), expectsMore)
+        bool isQueued = _outbox.TryAdd(response, expectsMore)
             || (isRead && _outbox.TryAdd(new ClientResponse(requestId, ResponseStatus.Busy, NoRoomText)));
         if (!isQueued && !_outbox.IsClosed)
         {

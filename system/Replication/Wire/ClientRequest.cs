@@ -8,6 +8,9 @@ internal readonly record struct ClientRequest(ulong Id, RequestKind Request, Rea
 {
     public const int HeaderLength = sizeof(ulong) + 1;
 
+    /// <summary>The bit of an id that asks for <see cref="ClientResponse.Index"/>. Older nodes only echo it.</summary>
+    public const ulong IndexWanted = 1ul << 63;
+
     public FrameKind Kind => FrameKind.ClientRequest;
 
     public int Length => HeaderLength + Body.Length;

@@ -250,7 +250,8 @@ public sealed class GraphClientTests
         return behaviour switch
         {
             Behaviour.RefusesWrites => new ClientResponse(request.Id, ResponseStatus.Invalid, "no"u8.ToArray()),
-            Behaviour.ForgetsSessions => new ClientResponse(request.Id, ResponseStatus.Done, Encoded(ClientResult.SessionExpired)),
+            Behaviour.ForgetsSessions =>
+                new ClientResponse(request.Id, ResponseStatus.Done, Encoded(ClientResult.SessionExpired)) { Index = 6 },
             _ => null,
         };
     }

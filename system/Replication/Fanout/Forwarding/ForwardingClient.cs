@@ -50,8 +50,7 @@ public sealed class ForwardingClient
         _options = options;
         _identity = $"w/{options.Name}";
         _turns = new OperationTurns(platform.Clock, options.OperationLimit, options.OperationsMax, nameof(ForwardingClient));
-        _session = new WriteSession(
-            async (_, command, attempts, token) => new CommandAnswer(await ForwardAsync(command, attempts, token)));
+        _session = new WriteSession(async (_, command, attempts, token) => await ForwardAsync(command, attempts, token));
 
         // A random start keeps replies to an earlier run with the same name from being mistaken for this run's.
         _tickets = (uint)platform.Random.Get("forwarding.ticket").NextInt64(uint.MaxValue);
@@ -82,7 +81,7 @@ public sealed class ForwardingClient
     /// <summary>Cancels the current operation and closes the sockets. Idempotent and thread-safe.</summary>
     public Task StopAsync() => _turns.StopAsync(CloseAsync);
 
-    private async Task<ClientResult> ForwardAsync(ReadOnlyMemory<byte> command, Attempts attempts, CancellationToken token)
+    private async Task<CommandAnswer> ForwardAsync(ReadOnlyMemory<byte> command, Attempts attempts, CancellationToken token)
     {
         _sessionTag = _session.Id == 0 ? ClusterTag.Unknown : _sessionTag;
         ulong ticket = ForwardRequest.TicketOf(_sessionTag, unchecked(++_tickets));
@@ -102,13 +101,13 @@ public sealed class ForwardingClient
                 await _push!.SendAsync(message, deadline.Token);
                 bool wasSent = attempts.MayBeApplied;
                 attempts.MayBeApplied = true;
-                ForwardReply reply = await ReceiveAsync(ticket, deadline.Token);
+                (ForwardReply reply, ulong index) = await ReceiveAsync(ticket, deadline.Token);
                 _missed = 0;
                 if (reply.Status == ForwardStatus.Done)
                 {
                     // A result is final: it holds for every attempt with these bytes.
                     attempts.MayBeApplied = wasSent && attempts.MayBeApplied;
-                    return ClientResult.Decode(reply.Body.Span);
+                    return new CommandAnswer(ClientResult.Decode(reply.Body.Span), index);
                 }
 
                 HandleFailure(reply, attempts, wasSent);
@@ -136,7 +135,7 @@ public sealed class ForwardingClient
         }
     }
 
-    private async Task<ForwardReply> ReceiveAsync(ulong ticket, CancellationToken cancellationToken)
+    private async Task<(ForwardReply Reply, ulong Index)> ReceiveAsync(ulong ticket, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -148,12 +147,13 @@ public sealed class ForwardingClient
                     && ForwardReply.Decode(payload) is var reply
                     && reply.Ticket == ticket)
                 {
+                    HistoryPosition history = message.Count > 1 ? HistoryFrame.Decode(message[0].Span) : default;
                     if (_session.Id == 0 && reply.Status == ForwardStatus.Done && message.Count > 1)
                     {
-                        _sessionTag = ClusterTag.Of(HistoryFrame.Decode(message[0].Span).Cluster ?? default);
+                        _sessionTag = ClusterTag.Of(history.Cluster ?? default);
                     }
 
-                    return reply;
+                    return (reply, history.Index);
                 }
             }
             catch (ProtocolException)

@@ -13,6 +13,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Fanout.Publishing;
 
@@ -50,13 +51,13 @@ internal sealed class ForwardRequestHandler(
             while (true)
             {
                 ForwardRequest request = await TakeAsync(cancellationToken);
-                ForwardReply reply = await SubmitAsync(caller, request, cancellationToken);
+                (ForwardReply reply, ulong index) = await SubmitAsync(caller, request, cancellationToken);
                 lock (_gate)
                 {
                     _inProgress.Remove((request.ReplyTo, request.Ticket));
                 }
 
-                var history = new HistoryPosition(cluster(), Position: default);
+                var history = new HistoryPosition(cluster(), new LogPosition(index, Term: 0));
                 await replies.PostAsync(
                     HistoryFrame.Answer(Encoding.UTF8.GetBytes(request.ReplyTo), request.Ticket, history, reply.Encode()),
                     cancellationToken);
@@ -117,33 +118,34 @@ internal sealed class ForwardRequestHandler(
     private static bool IsSessionGone(ReadOnlySpan<byte> result) =>
         result is [(byte)ClientResultStatus.SessionExpired or (byte)ClientResultStatus.StaleRequest, ..];
 
-    private async Task<ForwardReply> SubmitAsync(ClusterCaller caller, ForwardRequest request, CancellationToken cancellationToken)
+    private async Task<(ForwardReply Reply, ulong Index)> SubmitAsync(
+        ClusterCaller caller, ForwardRequest request, CancellationToken cancellationToken)
     {
         // A session is named by a log index, so here the same name may belong to another client.
         if (request.SessionTag is { } tag && tag != ClusterTag.Of(cluster()))
         {
             var expired = new ArrayBufferWriter<byte>();
             ClientResult.SessionExpired.Encode(expired);
-            return new ForwardReply(request.Ticket, ForwardStatus.Done, expired.WrittenMemory);
+            return (new ForwardReply(request.Ticket, ForwardStatus.Done, expired.WrittenMemory), 0);
         }
 
         // The sender does not see the attempts made here. After an unanswered one, the reply must not claim that nothing was applied.
-        var attempts = new Attempts(platform.Clock.Elapsed());
+        var attempts = new Attempts(platform.Clock.Elapsed()) { NeedsIndex = true };
         try
         {
             ClientResponse response = await caller.CallAsync(RequestKind.Command, request.Command, attempts, cancellationToken);
             return attempts.MayBeApplied && IsSessionGone(response.Body.Span)
-                ? new ForwardReply(request.Ticket, ForwardStatus.Unknown, "the write was sent, then its session ended"u8.ToArray())
-                : new ForwardReply(request.Ticket, ForwardStatus.Done, response.Body);
+                ? (new ForwardReply(request.Ticket, ForwardStatus.Unknown, "the write was sent, then its session ended"u8.ToArray()), 0)
+                : (new ForwardReply(request.Ticket, ForwardStatus.Done, response.Body), response.Index);
         }
         catch (RequestRefusedException exception)
         {
             ForwardStatus status = attempts.MayBeApplied ? ForwardStatus.Unknown : ForwardStatus.Refused;
-            return new ForwardReply(request.Ticket, status, Encoding.UTF8.GetBytes(exception.Message));
+            return (new ForwardReply(request.Ticket, status, Encoding.UTF8.GetBytes(exception.Message)), 0);
         }
         catch (TimeoutException exception)
         {
-            return new ForwardReply(request.Ticket, ForwardStatus.Unknown, Encoding.UTF8.GetBytes(exception.Message));
+            return (new ForwardReply(request.Ticket, ForwardStatus.Unknown, Encoding.UTF8.GetBytes(exception.Message)), 0);
         }
     }
 }

@@ -27,6 +27,11 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
     /// <summary>Ordinal of the operation that was refused; 0 when none was.</summary>
     public int FailedOperation { get; }
 
+    /// <summary>
+    /// In an outcome that a client returns, a log index whose state includes the command; otherwise 0. It is not encoded or compared.
+    /// </summary>
+    internal ulong Index { get; private init; }
+
     /// <summary>The results in operation order; empty if the command was refused.</summary>
     public ImmutableArray<OperationResult> Results => ImmutableCollectionsMarshal.AsImmutableArray(_results);
 
@@ -103,6 +108,8 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
 
     public override string ToString() =>
         IsApplied ? $"applied [{string.Join(", ", _results)}]" : $"{Error} at operation {FailedOperation}";
+
+    internal GraphOutcome At(ulong index) => new(_results, Error, FailedOperation) { Index = index };
 
     /// <summary>Creates the outcome of an applied command. Takes ownership of the array.</summary>
     internal static GraphOutcome Applied(OperationResult[] results) => new(results, GraphError.None, 0);
