@@ -7,6 +7,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using SimGraph.Http.Access;
+using SimGraph.Http.Audit;
 using SimGraph.Http.Json;
 using SimGraph.Http.Routing;
 using SimGraph.Runtime.Concurrency;
@@ -44,6 +45,12 @@ internal sealed class HttpCall(
     private MemoryLease ResponseMemory => route.IsUrgent || route.Role == AccessRole.Write ? MemoryLease.Unlimited : Memory;
 
     public CancellationToken Cancellation { get; } = cancellation;
+
+    /// <summary>Null for a read-only request, or if there is no audit log.</summary>
+    public AuditedExchange? Audited { private get; init; }
+
+    /// <inheritdoc cref="AuditedExchange.BeginChangeAsync"/>
+    public Task BeginChangeAsync() => Audited?.BeginChangeAsync() ?? Task.CompletedTask;
 
     /// <summary>Returns a variable segment of the path.</summary>
     public string Segment(string name)

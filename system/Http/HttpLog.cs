@@ -13,6 +13,6 @@ internal static partial class HttpLog
 
     [LoggerMessage(
         EventId = 8003, Level = LogLevel.Critical,
-        Message = "The audit log has failed: HTTP writes are refused until its disk works again")]
+        Message = "The audit log has failed: changes are refused until its disk works again")]
     public static partial void AuditFailed(ILogger logger, Exception exception);
 }

@@ -9,6 +9,6 @@ namespace SimGraph.Http;
 /// <param name="Changes">Fed by that node through a <see cref="Http.Changes.ChangeTap"/>.</param>
 public sealed record HttpParts(ReplicaNode Node, ChangeFeed Changes) : ProcessParts
 {
-    /// <summary>Receives a line for each write request before the response is sent; null disables auditing.</summary>
+    /// <summary>Records each write request before its change is made; null disables auditing.</summary>
     public AuditLog? Audit { get; init; }
 }

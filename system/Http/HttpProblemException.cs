@@ -6,7 +6,6 @@ using System.Text.Json;
 using SimGraph.Query;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime.Disk;
-using SimGraph.Storage.Audit;
 using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
@@ -99,10 +98,6 @@ internal sealed class HttpProblemException(int status, string code, string detai
             new HttpProblemException(503, "busy", "other requests are using this node's memory: try again, or ask another node"),
         MemoryRefusedException => new HttpProblemException(
             422, "memory-limit", $"the request is too large for this node, because {exception.Message}: split it, or enlarge the heap"),
-        AuditException or AuditClosedException =>
-            new HttpProblemException(
-                504, "outcome-unknown",
-                "the change may have been applied, and the audit log could not take it; read before you write it again"),
         ObjectDisposedException or PoolClosedException or LsmClosedException => Stopping(),
         LsmSnapshotGoneException =>
             new HttpProblemException(503, "state-replaced", "this lagging node installed a snapshot during the request: try again"),

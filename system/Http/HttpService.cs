@@ -87,12 +87,17 @@ public sealed class HttpService
         StreamMemory = new MemoryBudget(options.MemoryBytesMax / 4);
         _reads = new Mailbox<bool>(options.ReadsMax);
         _pages = new ForeignPages(options.HostNames);
-        _access = new AccessControl(parts.Tokens);
+        OpenRequests? open = parts.Tokens is { } tokens ? new OpenRequests(tokens) : null;
+        _access = new AccessControl(open);
         _cluster = parts is FollowerParts { Replica: var replica }
             ? new ClusterHeader(() => replica.Status.Cluster, () => replica.Status.Conflict)
             : new ClusterHeader(() => ((HttpParts)parts).Node.Cluster, static () => null);
         _clients = options.Cluster is { } cluster ? new ClientPool(platform, cluster, options.ClientsMax) : null;
         _routes = findRoutes(this);
+        if (open is not null)
+        {
+            _scope.Run("tokens", stopping => open.PollAsync(platform.Clock, stopping));
+        }
     }
 
     /// <summary>The memory that all requests share.</summary>
@@ -222,6 +227,7 @@ public sealed class HttpService
     private async Task AnswerAsync(ServedRequest request, CancellationToken stopping)
     {
         AnsweredExchange exchange = request.Exchange;
+        CancellationToken revoked = default;
         try
         {
             RequestTarget target = RequestTarget.Parse(exchange.Target);
@@ -232,12 +238,18 @@ public sealed class HttpService
             exchange.Cluster = _cluster;
             request.Audited?.ThrowIfFailed();
             CheckParameters(route, target);
+            using OpenRequests.Permit? permit = _access.Watch(exchange, route);
+            revoked = permit?.Revoked ?? default;
             using var either = new LinkedCancellation(exchange.Aborted, route.IsEndless ? _closing.Token : stopping);
-            using Deadline? deadline = route.IsStream ? null : Deadline.After(_platform.Clock, _options.RequestLimit, either.Token);
+            using LinkedCancellation? permitted = permit is null ? null : new LinkedCancellation(either.Token, revoked);
+            CancellationToken ended = (permitted ?? either).Token;
+            using Deadline? deadline = route.IsStream ? null : Deadline.After(_platform.Clock, _options.RequestLimit, ended);
             using MemoryLease? streamMemory = route.IsEndless ? StreamMemory.Open() : null;
             var reader = new BudgetedReader(streamMemory ?? request.Memory, _reads);
-            request.Call = new HttpCall(
-                exchange, route, target, _options.BodyBytesMax, reader, deadline?.Token ?? either.Token, _closing.Token);
+            request.Call = new HttpCall(exchange, route, target, _options.BodyBytesMax, reader, deadline?.Token ?? ended, _closing.Token)
+            {
+                Audited = request.Audited,
+            };
             await EnterAsync(request.Call, route);
         }
         catch (OperationCanceledException) when (exchange.IsHeadAnswered)
@@ -247,6 +259,11 @@ public sealed class HttpService
         catch (Exception) when (exchange.IsAborted || exchange.Aborted.IsCancellationRequested)
         {
             _platform.Probes.Reachable("http.client-gone");
+        }
+        catch (Exception exception) when (revoked.IsCancellationRequested
+            && exception is OperationCanceledException or HttpProblemException { Status: 408 })
+        {
+            request.Problem = AccessControl.Revoked();
         }
         catch (OperationCanceledException)
         {

@@ -58,13 +58,13 @@ internal static class Exemptions
     public static Exemption AuditLogLost { get; } = new(
         "audit-log-lost", "An audit log is local to its member, so the lines of earlier requests may be gone with a disk.");
 
-    public static Exemption UnansweredChangeNotAudited { get; } = new(
-        "unanswered-change-not-audited", "A member that crashes, or stops on a failing disk, may lack the line of an unanswered change.");
+    public static Exemption OutcomeNotAudited { get; } = new(
+        "outcome-not-audited", "A member that crashes, or stops on a failing disk, has the line of a change, but may lack its outcome.");
 
     public static ImmutableArray<Exemption> All { get; } =
     [
         DiskErrorEndsServer, DamageEndsNode, FolderTaken, SlowStop, UncertainVote, CutLogAccepted, NoProgressPromised, CutFromLeader,
         SnapshotLimit, ElectionAfterOtherFault, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions, DigestNotSeen,
-        AuditLogLost, UnansweredChangeNotAudited,
+        AuditLogLost, OutcomeNotAudited,
     ];
 }

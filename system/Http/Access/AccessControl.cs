@@ -4,15 +4,15 @@ using SimGraph.Http.Routing;
 namespace SimGraph.Http.Access;
 
 /// <summary>Checks the role that a route requires against the bearer token of the request (RFC 6750). Thread-safe.</summary>
-/// <param name="tokens">Returns the currently valid tokens; null if requests need no token.</param>
-internal sealed class AccessControl(Func<AccessTokens>? tokens)
+/// <param name="tokens">Has the currently valid tokens; null if requests need no token.</param>
+internal sealed class AccessControl(OpenRequests? tokens)
 {
     private const string Scheme = "Bearer ";
     private const string Challenge = "Bearer realm=\"simgraph\"";
 
     /// <summary>Returns the token of the request, or null if it is missing or invalid.</summary>
     public AccessToken? Identify(IHttpExchange exchange) =>
-        tokens is not null && TryReadToken(exchange, out string? token) ? tokens().Find(token) : null;
+        tokens is not null && TryReadToken(exchange, out string? token) ? tokens.Review().Find(token) : null;
 
     /// <summary>Refuses a request that its token does not permit.</summary>
     /// <exception cref="HttpProblemException">The token is missing, unknown or has an insufficient role.</exception>
@@ -45,6 +45,18 @@ internal sealed class AccessControl(Func<AccessTokens>? tokens)
             };
         }
     }
+
+    /// <summary>Keeps checking a request that has passed <see cref="Check"/>. Returns null if it needs no token.</summary>
+    public OpenRequests.Permit? Watch(IHttpExchange exchange, Route route) =>
+        tokens is not null && route.Role != AccessRole.None && TryReadToken(exchange, out string? token)
+            ? tokens.Add(token, route.Role) : null;
+
+    /// <summary>The error that ends a request whose permit is revoked.</summary>
+    public static HttpProblemException Revoked() =>
+        new(401, "token-revoked", "the token was removed, or has lost its role, while the request ran")
+        {
+            Challenge = $"{Challenge}, error=\"invalid_token\"",
+        };
 
     private static bool TryReadToken(IHttpExchange exchange, [NotNullWhen(true)] out string? token)
     {

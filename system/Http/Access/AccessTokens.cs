@@ -21,7 +21,7 @@ public sealed class AccessTokens
 
     private AccessTokens(ImmutableArray<AccessToken> tokens) => _tokens = tokens;
 
-    /// <summary>The number of tokens; at least one.</summary>
+    /// <summary>The number of tokens.</summary>
     public int Count => _tokens.Length;
 
     /// <summary>Parses the content of a token file.</summary>
@@ -32,7 +32,15 @@ public sealed class AccessTokens
     {
         ArgumentNullException.ThrowIfNull(text);
         ArgumentNullException.ThrowIfNull(file);
-        ImmutableArray<AccessToken>.Builder tokens = ImmutableArray.CreateBuilder<AccessToken>();
+        AccessTokens tokens = ParseValidLines(text, file, out string? error);
+        return error is null ? tokens : throw new FormatException(error);
+    }
+
+    /// <summary>Leaves out each malformed line and each token that is listed twice, and reports the first of these errors.</summary>
+    internal static AccessTokens ParseValidLines(string text, string file, out string? error)
+    {
+        error = null;
+        var tokens = new List<AccessToken>();
         var lineOfHash = new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase);
         string[] lines = text.Split('\n');
         for (int number = 1; number <= lines.Length; number++)
@@ -45,22 +53,31 @@ public sealed class AccessTokens
 
             try
             {
-                tokens.Add(ParseLine(fields));
+                AccessToken token = ParseLine(fields);
+                tokens.Add(token);
+                if (!lineOfHash.TryAdd(fields[2], number))
+                {
+                    error ??= $"{file}:{number}: this token is on line {lineOfHash[fields[2]]} too";
+                    tokens.RemoveAll(other => other.Hash.AsSpan().SequenceEqual(token.Hash.AsSpan()));
+                }
             }
             catch (FormatException exception)
             {
-                throw new FormatException($"{file}:{number}: {exception.Message}", exception);
-            }
-
-            if (!lineOfHash.TryAdd(fields[2], number))
-            {
-                throw new FormatException($"{file}:{number}: this token is on line {lineOfHash[fields[2]]} too");
+                error ??= $"{file}:{number}: {exception.Message}";
             }
         }
 
-        return tokens.Count > 0
-            ? new AccessTokens(tokens.ToImmutable())
-            : throw new FormatException($"{file}: there is no token, so no client has access; a line is 'OWNER ROLE HASH'");
+        error ??= tokens.Count > 0 ? null : $"{file}: there is no token, so no client has access; a line is 'OWNER ROLE HASH'";
+        return new AccessTokens([.. tokens]);
+    }
+
+    /// <summary>The tokens that one of two other sets has too, with at least their role.</summary>
+    internal AccessTokens ConfirmedBy(AccessTokens first, AccessTokens second)
+    {
+        ILookup<string, AccessRole> roles = first._tokens.Concat(second._tokens).ToLookup(KeyOf, static token => token.Role);
+        return new AccessTokens([.. _tokens.Where(token => roles[KeyOf(token)].Any(role => role >= token.Role))]);
+
+        static string KeyOf(AccessToken token) => Convert.ToHexString(token.Hash.AsSpan());
     }
 
     /// <summary>Looks up a token; returns null if it is invalid. The time taken does not depend on which tokens are valid.</summary>

@@ -1,6 +1,7 @@
 // The file is polled once a second and its full content is compared: it is small, and its modification time does not reveal every change.
-// New content is accepted only when two consecutive reads agree, so a partly written file is never loaded. Invalid content or a failed read
-// leaves the tokens unchanged and is logged once.
+// New content is accepted only when two consecutive reads agree, so a partly written file is never loaded. A token that is missing from two
+// consecutive reads is revoked, even if the file keeps changing. No error keeps a token alive: a malformed line grants nothing, and a file
+// that cannot be read counts as empty.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
@@ -21,9 +22,9 @@ public sealed class TokenFile
     private readonly ILogger _logger;
     private readonly TaskScope _scope;
     private volatile AccessTokens _current;
-    private string _lastParsed;
-    private string _last;
-    private string? _failure;
+    private AccessTokens _lastRead;
+    private string? _lastText;
+    private bool _isLoaded = true;
 
     private TokenFile(IPlatform platform, string name, Func<CancellationToken, Task<string>> read, string text)
     {
@@ -31,8 +32,8 @@ public sealed class TokenFile
         _read = read;
         _clock = platform.Clock;
         _logger = platform.Logging.CreateLogger("SimGraph.Http");
-        _current = AccessTokens.Parse(text, name);
-        _lastParsed = _last = text;
+        _current = _lastRead = AccessTokens.Parse(text, name);
+        _lastText = text;
         _scope = new TaskScope(platform.Tasks, "http-tokens");
         _scope.Run("follow", FollowAsync);
     }
@@ -71,39 +72,33 @@ public sealed class TokenFile
             await _clock.DelayAsync(ReadInterval, stopping);
             try
             {
-                string text = await _read(stopping);
-                _failure = null;
-                ReloadIfChanged(text);
+                Reload(await _read(stopping), failure: null);
             }
             catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
             {
-                if (_failure != exception.Message)
-                {
-                    _failure = exception.Message;
-                    TokenLog.NotReloaded(_logger, exception.Message);
-                }
+                Reload(text: null, exception.Message);
             }
         }
     }
 
-    private void ReloadIfChanged(string text)
+    private void Reload(string? text, string? failure)
     {
-        bool isStable = text == _last;
-        _last = text;
-        if (!isStable || text == _lastParsed)
+        bool isStable = text == _lastText;
+        if (isStable && _isLoaded)
         {
             return;
         }
 
-        _lastParsed = text;
-        try
+        AccessTokens read = AccessTokens.ParseValidLines(text ?? string.Empty, _name, out string? error);
+        _current = isStable ? read : _current.ConfirmedBy(_lastRead, read);
+        (_lastText, _lastRead, _isLoaded) = (text, read, isStable);
+        if (isStable && error is null)
         {
-            _current = AccessTokens.Parse(text, _name);
-            TokenLog.Reloaded(_logger, _name, _current.Count);
+            TokenLog.Reloaded(_logger, _name, read.Count);
         }
-        catch (FormatException exception)
+        else if (isStable)
         {
-            TokenLog.NotReloaded(_logger, exception.Message);
+            TokenLog.Invalid(_logger, read.Count, failure ?? error!);
         }
     }
 }

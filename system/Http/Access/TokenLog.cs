@@ -10,6 +10,6 @@ internal static partial class TokenLog
 
     [LoggerMessage(
         EventId = 8051, Level = LogLevel.Warning,
-        Message = "The HTTP tokens are not reloaded, and the previous ones stay in force: {Reason}")]
-    public static partial void NotReloaded(ILogger logger, string reason);
+        Message = "The token file is invalid, so only the {Count} tokens of its valid lines are in force: {Reason}")]
+    public static partial void Invalid(ILogger logger, int count, string reason);
 }

@@ -1,28 +1,21 @@
-// The audit line is written between the change and its response. Before the change, its outcome is unknown. After the response, a power
-// loss could take the line of a change that the client knows of.
-
 using System.Globalization;
 using System.Text;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Http.Audit;
 
-/// <summary>Wraps a write request: captures its body and appends an audit entry before the response begins.</summary>
+/// <summary>Wraps a write request: captures its body, and records the change and its outcome.</summary>
 /// <param name="exchange">The underlying exchange.</param>
-/// <param name="audit">Receives the audit entry.</param>
+/// <param name="audit">Receives the lines.</param>
 /// <param name="owner">The owner of the request's token; null if there is no token.</param>
 internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit, string? owner) : IHttpExchange
 {
-    // The recorded sizes of the body, the target and each name. Together they fit into a line, even if JSON takes six bytes for each byte.
-    private const int BodyBytesMax = 4096;
-    private const int TargetBytesMax = 4096;
-    private const int NameBytesMax = 768;
+    private const int BodyBytesMax = ChangeAudit.RequestBytesMax;
 
-    private bool _isAdmitted;
     private long _bodyBytes;
-
     private ReadOnlyMemory<byte> _body;
-    private bool _isWritten;
+    private (AuditEvent Line, ulong Sequence)? _begun;
+    private bool _isEnded;
 
     public string Method => exchange.Method;
 
@@ -32,11 +25,22 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
 
     public CancellationToken Aborted => exchange.Aborted;
 
-    /// <inheritdoc cref="ChangeAudit.ThrowIfFailed"/>
+    /// <summary>Refuses a change that could not be recorded, before its body is read.</summary>
+    /// <exception cref="HttpProblemException">The log has failed.</exception>
     public void ThrowIfFailed()
     {
-        audit.ThrowIfFailed();
-        _isAdmitted = true;
+        if (audit.HasFailed)
+        {
+            throw NewFailure();
+        }
+    }
+
+    /// <summary>Makes the request's line durable. Call it after the body is read, and before anything is changed.</summary>
+    /// <exception cref="HttpProblemException">The log has failed.</exception>
+    public async Task BeginChangeAsync()
+    {
+        AuditEvent line = Describe(AuditOutcome.Begun, status: null);
+        _begun = (line, await audit.TryAppendAsync(line) ?? throw NewFailure());
     }
 
     public string? Header(string name) => exchange.Header(name);
@@ -63,15 +67,7 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
 
     public async ValueTask BeginAsync(HttpHead head, CancellationToken cancellationToken)
     {
-        try
-        {
-            await RecordAsync(head.Status);
-        }
-        catch (Exception exception) when (head.Status >= 400 && IsFailure(exception))
-        {
-            // The error response is accurate even without an audit entry.
-        }
-
+        await RecordAsync(head.Status);
         await exchange.BeginAsync(head, cancellationToken);
     }
 
@@ -84,44 +80,42 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
     /// Called when the request has ended. If no response was sent, records the request without a status, which means that its outcome is
     /// unknown.
     /// </summary>
-    public async Task EndAsync()
-    {
-        try
-        {
-            await RecordAsync(null);
-        }
-        catch (Exception exception) when (IsFailure(exception))
-        {
-            // There is no client left to notify; ChangeAudit reports its own failure.
-        }
-    }
+    public ValueTask EndAsync() => RecordAsync(null);
 
-    private static bool IsFailure(Exception exception) => exception is AuditException or AuditClosedException;
+    private static HttpProblemException NewFailure() => new(503, "audit-failed", $"{ChangeAudit.FailedText}: ask another one");
 
     private async ValueTask RecordAsync(int? status)
     {
-        if (_isWritten)
+        if (_isEnded)
         {
             return;
         }
 
-        // Set even if the append fails, so that the resulting error response is not audited.
-        _isWritten = true;
-        if (!_isAdmitted && audit.HasFailed)
+        _isEnded = true;
+        AuditOutcome outcome = status is 401 or 403 ? AuditOutcome.Denied : status < 400 ? AuditOutcome.Success : AuditOutcome.Failure;
+        string? answered = status?.ToString(CultureInfo.InvariantCulture);
+        if (_begun is var (line, sequence))
         {
-            // This request has changed nothing. A failed log has limited memory, which it needs for those that may have.
-            return;
+            audit.End(line, sequence, outcome, answered);
         }
+        else
+        {
+            // The request has changed nothing, so its response is accurate even if the log cannot take this line.
+            await audit.TryAppendAsync(Describe(outcome, answered));
+        }
+    }
 
+    private AuditEvent Describe(AuditOutcome outcome, string? status)
+    {
         var details = new Dictionary<string, string>();
-        if (status is { } answered)
+        if (status is not null)
         {
-            details.Add("status", answered.ToString(CultureInfo.InvariantCulture));
+            details.Add("status", status);
         }
 
         if (owner is not null)
         {
-            details.Add("client", Shorten(exchange.Client, NameBytesMax));
+            details.Add("client", ChangeAudit.Shorten(exchange.Client, ChangeAudit.NameBytesMax));
         }
 
         if (!_body.IsEmpty)
@@ -133,24 +127,18 @@ internal sealed class AuditedExchange(IHttpExchange exchange, ChangeAudit audit,
             }
         }
 
-        if (Encoding.UTF8.GetByteCount(exchange.Target) is > TargetBytesMax and int targetBytes)
+        if (Encoding.UTF8.GetByteCount(exchange.Target) is > ChangeAudit.TargetBytesMax and int targetBytes)
         {
             details.Add("resource-bytes", targetBytes.ToString(CultureInfo.InvariantCulture));
         }
 
-        await audit.AppendAsync(new AuditEvent
+        return new AuditEvent
         {
-            Actor = Shorten(owner ?? exchange.Client, NameBytesMax),
-            Action = $"http.{Shorten(exchange.Method, NameBytesMax).ToLowerInvariant()}",
-            Resource = Shorten(exchange.Target, TargetBytesMax),
-            Outcome = status switch { 401 or 403 => AuditOutcome.Denied, < 400 => AuditOutcome.Success, _ => AuditOutcome.Failure },
+            Actor = ChangeAudit.Shorten(owner ?? exchange.Client, ChangeAudit.NameBytesMax),
+            Action = $"http.{ChangeAudit.Shorten(exchange.Method, ChangeAudit.NameBytesMax).ToLowerInvariant()}",
+            Resource = ChangeAudit.Shorten(exchange.Target, ChangeAudit.TargetBytesMax),
+            Outcome = outcome,
             Details = details,
-        });
-    }
-
-    private static string Shorten(string text, int bytesMax)
-    {
-        byte[] bytes = Encoding.UTF8.GetBytes(text);
-        return Encoding.UTF8.GetString(bytes, 0, Math.Min(bytes.Length, bytesMax));
+        };
     }
 }

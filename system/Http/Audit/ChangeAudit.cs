@@ -1,55 +1,75 @@
-// Each write request gets one audit line with its actor and outcome, made durable before the response begins. Every outcome reported to a
-// client is therefore in the log. Requests that got no response are logged with an unknown outcome, unless the node crashed first.
+// The audit log is written ahead: a change is submitted only after its line with the outcome "begun" is durable. So no crash and no failure
+// of a disk can leave an applied change without a line. A second line has the outcome. Nothing waits for that one, because a further flush
+// would slow every write.
 //
-// Fault model: a change that hits a disk failure may have been applied, and its client gets an unknown outcome. The log keeps its line, and
-// writes it when the disk works again. Until then all further changes are refused. The process does not end, because it would lose the
-// lines that it keeps.
+// Fault model: while the log's disk fails, all changes are refused. The log keeps the lines that it has accepted, and writes them when the
+// disk works again.
 
+using System.Globalization;
+using System.Text;
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Http.Audit;
 
-/// <summary>The HTTP service's wrapper around the audit log. Thread-safe.</summary>
+/// <summary>Records changes in the audit log. Thread-safe.</summary>
 internal sealed class ChangeAudit(AuditLog log, ILogger logger)
 {
+    // The recorded sizes of a request, its target and each name. Together they fit into a line, even if JSON takes six bytes for each byte.
+    public const int RequestBytesMax = 4096;
+    public const int TargetBytesMax = 4096;
+    public const int NameBytesMax = 768;
+
+    public const string FailedText = "this node's audit log has failed, so it refuses changes until its disk works again";
+
     private int _isFailureLogged;
 
     /// <summary>True from a failure of the log's disk until the log has recovered; changes are refused meanwhile.</summary>
     public bool HasFailed => log.Failure is not null;
 
-    /// <summary>Refuses a change if it could not be audited.</summary>
-    /// <exception cref="HttpProblemException">The log has failed.</exception>
-    public void ThrowIfFailed()
+    public static string Shorten(string text, int bytesMax) =>
+        Encoding.UTF8.GetByteCount(text) <= bytesMax ? text : Encoding.UTF8.GetString(Encoding.UTF8.GetBytes(text), 0, bytesMax);
+
+    /// <summary>Makes a line durable, and returns its sequence number. Returns null if the log has failed or is stopped.</summary>
+    public async Task<ulong?> TryAppendAsync(AuditEvent change)
     {
+        // A failed log keeps what it is given in limited memory.
         if (HasFailed)
         {
-            throw new HttpProblemException(
-                503, "audit-failed",
-                "this node's audit log has failed, so it refuses changes until its disk works again: ask another one");
+            return null;
         }
-    }
 
-    /// <summary>Appends a line, which is durable when the task completes.</summary>
-    /// <exception cref="AuditException">The disk failed.</exception>
-    /// <exception cref="AuditClosedException">The log is stopped.</exception>
-    public async Task AppendAsync(AuditEvent change)
-    {
         try
         {
-            // Not cancellable, because the change has already been made.
-            await log.AppendAsync(change, Uninterrupted.Token);
+            AuditPosition position = await log.AppendAsync(change, Uninterrupted.Token);
             Volatile.Write(ref _isFailureLogged, 0);
+            return position.Sequence;
         }
-        catch (AuditException exception)
+        catch (Exception exception) when (exception is AuditException or AuditClosedException)
         {
-            if (Interlocked.Exchange(ref _isFailureLogged, 1) == 0)
+            if (exception is AuditException && Interlocked.Exchange(ref _isFailureLogged, 1) == 0)
             {
                 HttpLog.AuditFailed(logger, exception);
             }
 
-            throw;
+            return null;
         }
+    }
+
+    /// <summary>Adds the outcome of a change, without waiting for the disk.</summary>
+    /// <param name="change">The line that has begun the change.</param>
+    /// <param name="begun">The sequence number of that line.</param>
+    /// <param name="outcome">How the change has ended.</param>
+    /// <param name="status">The response; null if there was none.</param>
+    public void End(AuditEvent change, ulong begun, AuditOutcome outcome, string? status)
+    {
+        var details = new Dictionary<string, string>(change.Details) { ["begun"] = begun.ToString(CultureInfo.InvariantCulture) };
+        if (status is not null)
+        {
+            details.Add("status", status);
+        }
+
+        log.AppendDeferred(change with { Outcome = outcome, Details = details });
     }
 }

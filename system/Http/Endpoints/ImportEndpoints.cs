@@ -34,6 +34,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
             await using (Upload upload = await Upload.CreateAsync(platform, options, slot, call.Memory, call.Cancellation))
             {
                 ImportFile[] files = await upload.ReceiveAsync(call, format, running);
+                await call.BeginChangeAsync();
                 var importer = new GraphImporter([connection], running, options.ImportBatchSize) { IdBytesMax = options.ImportIdBytesMax };
                 summary = await importer.ImportAsync(files, call.Text("name"), call.Cancellation);
             }

@@ -103,6 +103,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
             ("all", WriteAcknowledgement.All));
         GraphCommand command = await read(call);
         call.Memory.Reserve(EncodedCopies * command.Operations.Sum(static operation => (long)operation.BodyBytes));
+        await call.BeginChangeAsync();
         var change = new SteppedChange(clients, forcedStepSize, acknowledgement, probes, call.Cancellation);
         WriteAnswer answer = await change.ApplyAsync(command);
         try

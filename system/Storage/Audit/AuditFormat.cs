@@ -91,6 +91,7 @@ internal static class AuditFormat
         AuditOutcome.Success => "success",
         AuditOutcome.Failure => "failure",
         AuditOutcome.Denied => "denied",
+        AuditOutcome.Begun => "begun",
         _ => throw new ArgumentOutOfRangeException(nameof(outcome), outcome, "unknown outcome"),
     };
 }

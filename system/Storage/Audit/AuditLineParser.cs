@@ -127,6 +127,7 @@ internal static class AuditLineParser
             "success" => AuditOutcome.Success,
             "failure" => AuditOutcome.Failure,
             "denied" => AuditOutcome.Denied,
+            "begun" => AuditOutcome.Begun,
             _ => (AuditOutcome)(-1),
         };
         return outcome >= AuditOutcome.Success;

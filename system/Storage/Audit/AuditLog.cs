@@ -75,6 +75,7 @@ public sealed class AuditLog
             TaskScope scope = owner.CreateChild("audit");
             scope.Run("maintain", maintenance.RunAsync);
             scope.Run("write", writer.RunAsync);
+            scope.Run("deferred", stopping => queue.LimitDeferralAsync(platform.Clock, stopping));
             return new AuditLog(options, platform.Clock, queue, scope, recovered);
         }
         catch
@@ -142,6 +143,17 @@ public sealed class AuditLog
         return await _queue.PostAsync(new PendingAudit(body, time), cancellationToken);
     }
 
+    /// <summary>
+    /// Appends an event without waiting: it becomes durable with the next batch, before the next read, or soon on an idle log. A crash may
+    /// lose it. Call this at most once for each awaited append, which bounds the number of such events.
+    /// </summary>
+    /// <exception cref="ArgumentException">The event is incomplete or too large.</exception>
+    internal void AppendDeferred(AuditEvent audited)
+    {
+        DateTimeOffset time = _clock.GetUtcNow();
+        _queue.Defer(new PendingAudit(AuditLineEncoder.EncodeBody(audited, time, _options.EventBytesMax), time) { IsDeferred = true });
+    }
+
     /// <summary>Makes the next event start a new file. Throws the same exceptions as <see cref="AppendAsync"/>.</summary>
     public async Task RotateAsync(CancellationToken cancellationToken) =>
         await _queue.PostAsync(new PendingAudit(body: null, _clock.GetUtcNow()), cancellationToken);
@@ -196,6 +208,7 @@ public sealed class AuditLog
     /// <exception cref="AuditException">The disk failed.</exception>
     public async Task<AuditVerification> VerifyAsync(CancellationToken cancellationToken)
     {
+        await _queue.FlushDeferredAsync();
         try
         {
             return await new AuditScanner(_folder, visit: null).ScanAsync(after: 0, cancellationToken);
@@ -238,6 +251,7 @@ public sealed class AuditLog
     {
         ArgumentNullException.ThrowIfNull(filter);
         filter.Validate();
+        await _queue.FlushDeferredAsync();
         ulong last = 0;
         long count = 0;
         var scanner = new AuditScanner(_folder, async (record, line) =>

@@ -11,4 +11,7 @@ public enum AuditOutcome
 
     /// <summary>Written as <c>denied</c>: the actor lacked permission.</summary>
     Denied = 2,
+
+    /// <summary>Written as <c>begun</c>: the action is about to be made. Unless a later event has its outcome, that is unknown.</summary>
+    Begun = 3,
 }

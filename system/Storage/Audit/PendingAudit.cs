@@ -20,5 +20,8 @@ internal sealed class PendingAudit(byte[]? body, DateTimeOffset time)
 
     public void Succeed() => _done.TrySetResult(Position);
 
-    public void Fail(Exception exception) => _done.TrySetException(exception);
+    /// <summary>True if its caller does not wait for it. Its completion then only means that the writer has dealt with it.</summary>
+    public bool IsDeferred { get; init; }
+
+    public void Fail(Exception exception) => _ = IsDeferred ? _done.TrySetResult(default) : _done.TrySetException(exception);
 }

@@ -43,7 +43,7 @@ internal sealed class HttpLab
     public IPlatform[] Platforms { get; }
 
     /// <summary>The valid tokens, or null if requests need no token.</summary>
-    public AccessTokens? Tokens { get; private init; }
+    public AccessTokens? Tokens { get; set; }
 
     private Func<ReplicaOptions, ReplicaOptions> ConfigureNode { get; init; } = static options => options;
 
@@ -132,7 +132,7 @@ internal sealed class HttpLab
             var node = new ReplicaNode(platform, ConfigureNode(ClusterAround.Options(index + 1, Machines.Length)), new ChangeTap(changes));
             var scope = new TaskScope(platform.Tasks, "audit");
             AuditLog audit = await AuditLog.OpenAsync(platform, scope, new AuditOptions(), stop);
-            var parts = new HttpParts(node, changes) { Audit = audit, Tokens = Tokens is { } tokens ? () => tokens : null };
+            var parts = new HttpParts(node, changes) { Audit = audit, Tokens = Tokens is null ? null : () => Tokens };
             var service = new HttpService(platform, parts, options);
             (Nodes[index], Services[index], Platforms[index]) = (node, service, platform);
             await node.StartAsync(stop);

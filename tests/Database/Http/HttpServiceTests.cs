@@ -175,21 +175,23 @@ public sealed class HttpServiceTests
         gone.HangUp();
         await lab.Services[0].ServeAsync(gone);
 
-        string[] lines = (await lab.AskAsync(1, "GET", "/audit")).Lines;
+        string[] all = (await lab.AskAsync(1, "GET", "/audit")).Lines;
+        Assert.Contains("\"/commands\",\"outcome\":\"begun\",\"details\":{\"request\":", all[0], StringComparison.Ordinal);
+        string[] lines = [.. all.Where(static line => !line.Contains("\"outcome\":\"begun\"", StringComparison.Ordinal))];
         Assert.Equal(4, lines.Length);
         Assert.Contains(
             "\"actor\":\"tester\",\"action\":\"http.post\",\"resource\":\"/commands\",\"outcome\":\"success\"", lines[0],
             StringComparison.Ordinal);
         Assert.Contains("create-node", lines[0], StringComparison.Ordinal);
-        Assert.Contains("\"/edges/7\",\"outcome\":\"failure\",\"details\":{\"status\":\"404\"}", lines[1], StringComparison.Ordinal);
+        Assert.Contains("/7\",\"outcome\":\"failure\",\"details\":{\"begun\":\"3\",\"status\":\"404\"}", lines[1], StringComparison.Ordinal);
         Assert.Contains("\"outcome\":\"denied\"", lines[2], StringComparison.Ordinal);
-        Assert.Contains("\"outcome\":\"failure\",\"details\":{}", lines[3], StringComparison.Ordinal);
+        Assert.Contains("\"outcome\":\"failure\",\"details\":{\"begun\":\"6\"}", lines[3], StringComparison.Ordinal);
 
         MemoryExchange table = await lab.AskAsync(1, "GET", "/audit?format=csv&action=http.delete");
-        Assert.Equal((2, "text/csv; charset=utf-8"), (table.Lines.Length, table.Head!.ContentType));
+        Assert.Equal((3, "text/csv; charset=utf-8"), (table.Lines.Length, table.Head!.ContentType));
         Assert.Equal(string.Empty, (await lab.AskAsync(1, "GET", "/audit?from=2100-01-01")).Text);
         Assert.Contains(
-            "{\"sound\":true,\"first\":1,\"last\":4,", (await lab.AskAsync(1, "GET", "/audit/verification")).Text,
+            "{\"sound\":true,\"first\":1,\"last\":7,", (await lab.AskAsync(1, "GET", "/audit/verification")).Text,
             StringComparison.Ordinal);
         Assert.Equal(400, (await lab.AskAsync(1, "GET", "/audit?from=yesterday")).Status);
     });
@@ -207,17 +209,27 @@ public sealed class HttpServiceTests
     [Fact]
     public void A_node_refuses_changes_after_its_audit_log_fails() => HttpLab.Run(1, async lab =>
     {
-        // Each of the two clients gets a session, so that the next write flushes the node's own log, and then the audit log.
         await lab.CreateAsync(1, 1, "first");
-        await lab.CreateAsync(1, 1, "second");
-        SimulatedDisk disk = lab.Machines[0].Disk;
-        disk.FailAt(DiskFaultKind.FailedFlush, disk.OpportunitiesOf(DiskFaultKind.FailedFlush) + 2);
+        await lab.DelayAsync(TimeSpan.FromSeconds(1));
+        lab.Machines[0].Disk.FailNext(DiskFaultKind.FailedFlush);
         MemoryExchange faulted = await lab.AskAsync(1, "POST", "/nodes", "{}");
-        Assert.Equal((504, "outcome-unknown"), (faulted.Status, faulted.Code));
-        MemoryExchange next = await lab.AskAsync(1, "POST", "/nodes", "{}");
+        Assert.Equal((503, "audit-failed"), (faulted.Status, faulted.Code));
+
+        // The body of a further request is not even parsed.
+        MemoryExchange next = await lab.AskAsync(1, "POST", "/nodes", "[]");
         Assert.Equal((503, "audit-failed"), (next.Status, next.Code));
-        Assert.Equal("{\"nodes\":3}\n", (await lab.AskAsync(1, "GET", "/count")).Text);
+        Assert.Equal("{\"nodes\":1}\n", (await lab.AskAsync(1, "GET", "/count")).Text);
         Assert.Contains("audit", (await lab.AskAsync(1, "GET", "/health/ready")).Text, StringComparison.Ordinal);
+    });
+
+    [Fact]
+    public void An_idle_audit_log_writes_the_last_outcome_by_itself() => HttpLab.Run(1, async lab =>
+    {
+        await lab.CreateAsync(1, 1, "first");
+        await lab.DelayAsync(TimeSpan.FromSeconds(1));
+        lab.Machines[0].PowerLoss();
+        await lab.RestartAsync(1);
+        Assert.Contains("\"outcome\":\"success\"", (await lab.AskAsync(1, "GET", "/audit")).Lines[^1], StringComparison.Ordinal);
     });
 
     [Fact]

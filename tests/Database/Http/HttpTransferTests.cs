@@ -23,7 +23,7 @@ public sealed class HttpTransferTests
         MemoryExchange export = await lab.AskAsync(1, "GET", "/export?format=csv&of=nodes");
         Assert.Equal(Enumerable.Range(0, 40).Select(static n => $"{n}"), export.Lines[1..].Select(static row => row.Trim().Split(',')[2]));
         MemoryExchange audit = await lab.AskAsync(1, "GET", "/audit");
-        Assert.Equal(2, audit.Lines.Count(line => line.Contains($"\"request-bytes\":\"{body.Length}\"", StringComparison.Ordinal)));
+        Assert.Equal(4, audit.Lines.Count(line => line.Contains($"\"request-bytes\":\"{body.Length}\"", StringComparison.Ordinal)));
         using var listing = new CancellationTokenSource();
         Assert.Empty(await lab.Platforms[0].Disk.ListAsync("uploads", listing.Token));
     });

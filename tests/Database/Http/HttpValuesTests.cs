@@ -50,7 +50,7 @@ public sealed class HttpValuesTests
             (await lab.AskAsync(1, "GET", $"/nodes/{id}")).Text);
 
         // The audit log records the decoded body.
-        Assert.Contains("Zo", Assert.Single((await lab.AskAsync(1, "GET", "/audit")).Lines), StringComparison.Ordinal);
+        Assert.Contains("Zo", (await lab.AskAsync(1, "GET", "/audit")).Lines[0], StringComparison.Ordinal);
     });
 
     [Fact]

@@ -20,15 +20,16 @@ public sealed class NodeHealthTests
         await lab.CreateAsync(1, 1, "first");
         lab.Machines[0].Disk.FillFor(Outage);
         string large = $$$"""{"properties":{"text":"{{{new string('x', 5000)}}}"}}""";
-        Assert.Equal("outcome-unknown", (await lab.AskAsync(1, "POST", "/nodes", large)).Code);
+        Assert.Equal("audit-failed", (await lab.AskAsync(1, "POST", "/nodes", large)).Code);
         await lab.DelayAsync(Noticed);
         Assert.Equal("audit-failed", (await lab.AskAsync(1, "POST", "/nodes", "{}")).Code);
         await RequireUnreadyAsync(lab, "no space is left");
 
         await RequireRecoveryAsync(lab);
         await lab.CreateAsync(1, 1, "third");
-        Assert.Equal("{\"nodes\":3}\n", (await lab.AskAsync(1, "GET", "/count")).Text);
-        Assert.Equal(3, (await lab.AskAsync(1, "GET", "/audit")).Lines.Length);
+        Assert.Equal("{\"nodes\":2}\n", (await lab.AskAsync(1, "GET", "/count")).Text);
+        string[] lines = (await lab.AskAsync(1, "GET", "/audit")).Lines;
+        Assert.Equal(2, lines.Count(static line => line.Contains("\"outcome\":\"success\"", StringComparison.Ordinal)));
         Assert.True((await lab.AskAsync(1, "GET", "/audit/verification")).Json.GetProperty("sound").GetBoolean());
     });
 

@@ -5,7 +5,6 @@ using SimGraph.Http.Routing;
 using SimGraph.Query;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime.Disk;
-using SimGraph.Storage.Audit;
 using SimGraph.Storage.Lsm;
 using Xunit;
 
@@ -25,8 +24,6 @@ public sealed class ProblemTests
             (new NodeNotFoundException(default, 1), 404, "no-such-node"),
             (new InvalidWeightException("x"), 422, "invalid-weight"),
             (new QueryLimitException("x"), 422, "query-limit"),
-            (new AuditException("x"), 504, "outcome-unknown"),
-            (new AuditClosedException("x"), 504, "outcome-unknown"),
             (new ObjectDisposedException("x"), 503, "stopping"),
             (new PoolClosedException("x"), 503, "stopping"),
             (new LsmClosedException("x"), 503, "stopping"),

@@ -66,7 +66,7 @@ public sealed class HttpServerTests : IDisposable
         Assert.Equal(0, await server.TerminateAsync(Cancellation));
 
         string data = Path.Combine(_directory, "data");
-        await ServerCommandLine.AssertRunsAsync(0, "whole, from event 1 to event 1,", "verify-audit", "--data", data);
+        await ServerCommandLine.AssertRunsAsync(0, "whole, from event 1 to event 2,", "verify-audit", "--data", data);
         string file = Directory.GetFiles(Path.Combine(data, "audit"), "*.jsonl")[0];
         await File.WriteAllTextAsync(
             file, (await File.ReadAllTextAsync(file, Cancellation)).Replace("http.post", "http.most", StringComparison.Ordinal),
@@ -84,14 +84,14 @@ public sealed class HttpServerTests : IDisposable
         using var client = new HttpClient { BaseAddress = new Uri($"http://{_http}") };
         Directory.CreateDirectory(Path.Combine(_directory, "data", "audit", $"audit-{1:D20}.jsonl"));
 
-        foreach (HttpStatusCode expected in new[] { HttpStatusCode.GatewayTimeout, HttpStatusCode.ServiceUnavailable })
+        for (int attempt = 0; attempt < 2; attempt++)
         {
             using HttpResponseMessage answer = await client.PostAsync(
                 "/nodes", new StringContent("{}", Encoding.UTF8, "application/json"), Cancellation);
-            Assert.Equal(expected, answer.StatusCode);
+            Assert.Equal(HttpStatusCode.ServiceUnavailable, answer.StatusCode);
         }
 
-        Assert.Equal("{\"nodes\":1}\n", await client.GetStringAsync("/count", Cancellation));
+        Assert.Equal("{\"nodes\":0}\n", await client.GetStringAsync("/count", Cancellation));
         Assert.Contains(
             "simgraph_node_unready{cause=\"audit-failed\"} 1", await client.GetStringAsync("/metrics", Cancellation),
             StringComparison.Ordinal);

@@ -47,8 +47,8 @@ public sealed class HttpTokensServerTests : IDisposable
         Assert.Equal(HttpStatusCode.Forbidden, await GetAsync("/status", "first"));
 
         await File.WriteAllTextAsync(_file, $"{TokenLine.Of("ada", "operate", "second")}\nada", Cancellation);
-        await server.LogsAsync(line => line.Contains($"stay in force: {_file}:2: a line is", StringComparison.Ordinal));
-        Assert.Equal(HttpStatusCode.OK, await GetAsync("/count", "first"));
+        await server.LogsAsync(line => line.Contains($"are in force: {_file}:2: a line is", StringComparison.Ordinal));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetAsync("/count", "first"));
 
         await File.WriteAllTextAsync(_file, TokenLine.Of("ada", "operate", "second"), Cancellation);
         await server.LogsAsync(static line => line.Contains("1 HTTP tokens are in force", StringComparison.Ordinal));

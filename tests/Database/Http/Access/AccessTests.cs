@@ -91,7 +91,7 @@ public sealed class AccessTests
             await SendAsync(lab, "POST", "/nodes", null);
             MemoryExchange log = await SendAsync(lab, "GET", "/audit", "Bearer operate-token");
             Assert.Equal(
-                [("owner-of-write", "success"), ("owner-of-read", "denied"), ("tester", "denied")],
+                [("owner-of-write", "begun"), ("owner-of-write", "success"), ("owner-of-read", "denied"), ("tester", "denied")],
                 log.Lines.Select(static line => System.Text.Json.JsonDocument.Parse(line).RootElement)
                     .Select(static line => (line.GetProperty("actor").GetString()!, line.GetProperty("outcome").GetString()!)));
             Assert.Contains("\"client\":\"tester\"", log.Lines[0], StringComparison.Ordinal);
@@ -110,6 +110,7 @@ public sealed class AccessTests
             Assert.Equal((201, 404), (created.Status, refused.Status));
             Assert.Collection(
                 log.Lines,
+                static line => Assert.Contains("\"outcome\":\"begun\"", line, StringComparison.Ordinal),
                 static line => Assert.Contains("\"resource-bytes\":\"65543\",\"status\":\"201\"", line, StringComparison.Ordinal),
                 static line => Assert.Contains("\"resource-bytes\":\"65537\",\"status\":\"404\"", line, StringComparison.Ordinal));
         },

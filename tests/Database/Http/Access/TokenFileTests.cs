@@ -26,14 +26,14 @@ public sealed class TokenFileTests
     });
 
     [Fact]
-    public void Invalid_tokens_change_nothing_and_are_logged_once()
+    public void Only_the_valid_lines_of_an_invalid_file_are_in_force_and_it_is_logged_once()
     {
         List<string> log = Run(Old, async (file, tokens, wait) =>
         {
             file.Text = $"{New}\nada owner x";
             await wait(10 * ReloadTime);
-            Assert.NotNull(tokens.Current.Find("old"));
-            Assert.Null(tokens.Current.Find("new"));
+            Assert.Null(tokens.Current.Find("old"));
+            Assert.NotNull(tokens.Current.Find("new"));
             file.Text = New;
             await wait(ReloadTime);
             Assert.NotNull(tokens.Current.Find("new"));
@@ -43,19 +43,32 @@ public sealed class TokenFileTests
     }
 
     [Fact]
-    public void A_file_that_cannot_be_read_changes_nothing_and_is_logged_once()
+    public void A_file_that_cannot_be_read_revokes_every_token_and_is_logged_once()
     {
         List<string> log = Run(Old, async (file, tokens, wait) =>
         {
             file.Text = null;
             await wait(10 * ReloadTime);
-            Assert.NotNull(tokens.Current.Find("old"));
+            Assert.Equal(0, tokens.Current.Count);
             file.Text = New;
             await wait(ReloadTime);
             Assert.NotNull(tokens.Current.Find("new"));
         });
-        Assert.Single(log, static line => line.Contains("stay in force: the file is gone", StringComparison.Ordinal));
+        Assert.Single(log, static line => line.Contains("are in force: the file is gone", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("# OLD", false)]
+    [InlineData("OLD x", false)]
+    [InlineData("OLD\nOLD", false)]
+    [InlineData("", true)]
+    public void No_content_keeps_a_token_that_it_does_not_grant(string text, bool keepsChanging) => Run(Old, async (file, tokens, wait) =>
+    {
+        (file.Text, file.Grows) = (text.Replace("OLD", Old, StringComparison.Ordinal), keepsChanging);
+        await wait(ReloadTime);
+        Assert.Null(tokens.Current.Find("old"));
+    });
 
     [Fact]
     public void A_partially_written_file_is_not_loaded() => Run(Old, async (file, tokens, wait) =>

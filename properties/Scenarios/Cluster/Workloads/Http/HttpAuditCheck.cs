@@ -7,11 +7,10 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Checks that every increment acknowledged to a client is in a member's audit log.</summary>
+/// <summary>Checks that every applied increment is in a member's audit log, whatever has failed and whether or not it was answered.</summary>
 internal sealed class HttpAuditCheck(World world, AuditOptions options, bool needsTokens)
 {
-    private readonly HashSet<(string Actor, string Node, long Request)> _written = [];
-    private readonly HashSet<(string Node, long Request)> _attempted = [];
+    private readonly HashSet<(string Actor, string Node, long Request, AuditOutcome Outcome)> _lines = [];
     private readonly Dictionary<HttpCounter, long> _lastBeforeLoss = [];
 
     /// <summary>Called when a member's disk is destroyed.</summary>
@@ -29,8 +28,7 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
             {
                 if (RequestOf(record) is { } request)
                 {
-                    _attempted.Add(request);
-                    _written.UnionWith(record.Outcome == AuditOutcome.Success ? [(record.Actor, request.Node, request.Request)] : []);
+                    _lines.Add((record.Actor, request.Node, request.Request, record.Outcome));
                 }
 
                 return ValueTask.FromResult(true);
@@ -40,37 +38,32 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
     }
 
     /// <summary>Checks a counter, after all logs have been read.</summary>
-    public void Check(HttpCounter counter)
+    public void CheckApplied(HttpCounter counter)
     {
-        if (counter.Node is not { } node)
-        {
-            return;
-        }
+        world.Count("http.changes-audited", counter.AppliedRequests.Count);
+        Require(counter, counter.AppliedRequests, "were applied, but are in no audit log", AuditOutcome.Begun);
+    }
 
-        world.Count("http.changes-audited", counter.Acknowledged);
+    /// <summary>If no member has crashed or failed, every increment also has its outcome, even if its client did not wait.</summary>
+    public void CheckOutcomes(HttpCounter counter)
+    {
+        Require(counter, counter.AcknowledgedRequests, "were acknowledged, but no audit log says so", AuditOutcome.Success);
+        Require(counter, counter.AppliedRequests, "have ended, but no audit log says so", AuditOutcome.Success, AuditOutcome.Failure);
+    }
+
+    private void Require(HttpCounter counter, IEnumerable<long> requests, string complaint, params AuditOutcome[] outcomes)
+    {
         string actor = needsTokens ? HttpTokens.OwnerOf(counter.Name, HttpTokens.Ordinary) : counter.Name;
         long[] missing =
         [
-            .. counter.AcknowledgedRequests.Where(request => !_written.Contains((actor, node, request))
+            .. requests.Where(request => !outcomes.Any(outcome => _lines.Contains((actor, counter.Node!, request, outcome)))
                 && !Exemptions.AuditLogLost.AppliesIf(request <= _lastBeforeLoss.GetValueOrDefault(counter), world)),
         ];
         if (missing.Length > 0)
         {
             world.Fail(
                 ViolationClass.Safety, "http.change-unaudited",
-                $"increments {string.Join(", ", missing)} of node {node} by {actor} were acknowledged, but are in no audit log");
-        }
-    }
-
-    /// <summary>If no member has crashed or failed, every applied increment has a line, even if its client did not wait.</summary>
-    public void CheckUnanswered(HttpCounter counter)
-    {
-        int lines = _attempted.Count(attempt => attempt.Node == counter.Node);
-        if (lines < counter.Highest && !Exemptions.AuditLogLost.AppliesIf(_lastBeforeLoss.ContainsKey(counter), world))
-        {
-            world.Fail(
-                ViolationClass.Safety, "http.change-unaudited",
-                $"{counter.Highest} increments of node {counter.Node} were applied, but the audit logs have {lines}");
+                $"increments {string.Join(", ", missing)} of node {counter.Node} by {actor} {complaint}");
         }
     }
 

@@ -16,6 +16,7 @@ internal sealed class HttpCounter(World world, string name)
 
     private readonly List<long> _acknowledged = [];
     private readonly HashSet<long> _refused = [];
+    private readonly List<long> _applied = [];
 
     /// <summary>The client that increments it.</summary>
     public string Name => name;
@@ -33,6 +34,9 @@ internal sealed class HttpCounter(World world, string name)
 
     /// <summary>The numbers of the acknowledged increments.</summary>
     public IReadOnlyList<long> AcknowledgedRequests => _acknowledged;
+
+    /// <summary>The numbers of the increments in the committed log; known after <see cref="CheckLog"/>.</summary>
+    public IReadOnlyList<long> AppliedRequests => _applied;
 
     /// <summary>The number of increments requested.</summary>
     public long Asked { get; private set; }
@@ -63,8 +67,14 @@ internal sealed class HttpCounter(World world, string name)
     {
         for (ulong index = 1; index <= cluster.Commits.Newest; index++)
         {
-            if (cluster.Model.ChangeAt(index)?.Command.Operations is [IncrementNodeProperty, SetNodeProperty { Key: RequestKey } mark]
-                && mark.Node.Resolve(index).ToString() == Node && _refused.Contains(mark.Value.AsInt64()))
+            if (cluster.Model.ChangeAt(index)?.Command.Operations is not [IncrementNodeProperty, SetNodeProperty { Key: RequestKey } mark]
+                || mark.Node.Resolve(index).ToString() != Node)
+            {
+                continue;
+            }
+
+            _applied.Add(mark.Value.AsInt64());
+            if (_refused.Contains(mark.Value.AsInt64()))
             {
                 world.Fail(
                     ViolationClass.Safety, "http.refused-write-applied",

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
@@ -50,6 +51,7 @@ internal sealed class HttpInspector(
             [
                 InspectAsync(platform, stop),
                 plan.NeedsTokens ? VisitAsGuestAsync(platform, stop) : Task.CompletedTask,
+                plan.NeedsTokens ? FollowAsGuestAsync(platform, stop) : Task.CompletedTask,
                 .. members.Where(_ => plan.FollowsMembers).Select(member => FollowMemberAsync(platform, member, stop)),
             ]);
             await platform.Clock.DelayAsync(Timeout.InfiniteTimeSpan, stop);
@@ -167,18 +169,44 @@ internal sealed class HttpInspector(
             await platform.Clock.DelayAsync(GuestPauseMax * _random.NextDouble(), stop);
             HttpMember member = AnyMember();
             (string method, string target, string needed) = GuestRequests[_random.Next(GuestRequests.Length)];
-            int first = member.GuestRoles.Count - 1;
+            int first = member.Guest.Roles.Count - 1;
             HttpReply reply = await _caller.AskAsync(
                 member.Address, new(method, target) { Token = HttpTokens.GuestToken }, Patience * _random.NextDouble(), stop);
-            string[] roles = [.. member.GuestRoles.Skip(first)];
+            string[] roles = [.. member.Guest.Roles.Skip(first)];
             int refusal = reply.Status is 401 or 403 ? reply.Status : 0;
             World.Count(roles.Length > 1 ? "http.token-changed-in-request" : "http.guest-requests");
+            if (reply.Code == "token-revoked")
+            {
+                // This status does not say whether the token or only its role is gone.
+                refusal = roles.Max(role => HttpTokens.RefusalOf(role, needed)) is > 0 and int lost ? lost : refusal;
+            }
+
             if (reply.Status is not (0 or 503) && !roles.Any(role => HttpTokens.RefusalOf(role, needed) == refusal))
             {
                 World.Fail(
                     ViolationClass.Safety, "http.role-misjudged",
                     $"{member.Machine.Name}: {method} {target} needs the role '{needed}', but returned {reply.Status} for a token whose "
                         + $"role was '{string.Join("', then '", roles)}'");
+            }
+        }
+    }
+
+    /// <summary>A stream shows nothing that is committed after its token was revoked.</summary>
+    private async Task FollowAsGuestAsync(IPlatform platform, CancellationToken stop)
+    {
+        var request = new HttpRequest("GET", "/changes") { Token = HttpTokens.GuestToken };
+        while (World.Now < plan.SafetyTime)
+        {
+            await platform.Clock.DelayAsync(GuestPauseMax * _random.NextDouble(), stop);
+            HttpMember member = AnyMember();
+            HttpReply reply = await _caller.AskAsync(member.Address, request, Patience * (1 + (2 * _random.NextDouble())), stop);
+            World.Count("http.streams-revoked", reply.Text.Contains("token-revoked", StringComparison.Ordinal) ? 1 : 0);
+            if (reply.Status == 200 && member.Guest.LastVisible is { } last
+                && reply.Lines.Any(line => line.TryGetProperty("index", out JsonElement index) && index.GetUInt64() > last))
+            {
+                World.Fail(
+                    ViolationClass.Safety, "http.revoked-token-served",
+                    $"{member.Machine.Name}: /changes continued after entry {last}, although its token had been revoked by then");
             }
         }
     }

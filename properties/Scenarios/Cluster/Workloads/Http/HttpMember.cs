@@ -14,11 +14,11 @@ using SimGraph.Storage.Audit;
 namespace SimGraph.Properties.Http;
 
 /// <summary>The HTTP service of one member, over all its processes.</summary>
-internal sealed class HttpMember(ClusterNode node, HttpPlan plan, HttpOptions http, string tokens, AuditOptions audit)
+internal sealed class HttpMember(
+    ClusterUnderTest cluster, ClusterNode node, HttpPlan plan, HttpOptions http, string tokens, AuditOptions audit)
 {
     public const int Port = 8080;
 
-    private readonly List<string> _guestRoles = [];
     private int _processesWithoutStop;
     private AuditLog? _audit;
 
@@ -40,8 +40,7 @@ internal sealed class HttpMember(ClusterNode node, HttpPlan plan, HttpOptions ht
     /// <summary>Whether each of its processes ended with a graceful stop, at which its disk could take the remaining audit lines.</summary>
     public bool HasAlwaysStopped => _processesWithoutStop == 0;
 
-    /// <summary>The roles that the guest's token has had on this member, in order.</summary>
-    public IReadOnlyList<string> GuestRoles => _guestRoles;
+    public GuestHistory Guest { get; } = new(cluster);
 
     public MemberComponent CreateComponent(IPlatform platform)
     {
@@ -72,7 +71,7 @@ internal sealed class HttpMember(ClusterNode node, HttpPlan plan, HttpOptions ht
             _node = node;
             member._audit = _log = await AuditLog.OpenAsync(platform, new TaskScope(platform.Tasks, "audit"), audit, stop);
             TokenFile? file = _tokens = !plan.NeedsTokens ? null
-                : await new HttpTokenFile(member.Machine, tokens, platform.Random.Get("token-file"), member._guestRoles)
+                : await new HttpTokenFile(member.Machine, tokens, platform.Random.Get("token-file"), member.Guest)
                     .OpenAsync(platform);
             var parts = new HttpParts(node, _changes) { Audit = _log, Tokens = file is null ? null : () => file.Current };
             _service = new HttpService(platform, parts, http);

@@ -21,8 +21,9 @@ internal static class HttpStreamCheck
     {
         ReadOnlySpan<char> last = LastLineOf(body);
 
-        // A stream has passed every check of its request, so only a fault or a limit of its query can end it.
-        bool hasFailed = last.StartsWith("""{"error":{"status":50""") || last.StartsWith("""{"error":{"status":422""");
+        // A stream has passed every check of its request, so only a fault, a limit of its query or the guest's revocation can end it.
+        bool hasFailed = last.StartsWith("""{"error":{"status":50""") || last.StartsWith("""{"error":{"status":422""")
+            || (request.Token == HttpTokens.GuestToken && last.StartsWith("""{"error":{"status":401"""));
         return request.Route switch
         {
             "changes" => hasFailed,

@@ -43,7 +43,7 @@ internal sealed class HttpWorkload : Workload
         string tokens = HttpTokens.FileOf([.. clients, HttpInspector.Name]);
         HttpOptions http = ServiceOptions(_plan);
         HttpOptions ofMembers = http with { Cluster = Cluster.ClientOfServer with { OperationLimit = _plan.ClusterLimit } };
-        _members = [.. Cluster.Nodes.Select(node => new HttpMember(node, _plan, ofMembers, tokens, _auditOptions))];
+        _members = [.. Cluster.Nodes.Select(node => new HttpMember(Cluster, node, _plan, ofMembers, tokens, _auditOptions))];
         WorkloadPrograms programs = run.Programs;
         _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _plan, _members));
         _replica = !_plan.ReadReplica ? null : programs.Add(
@@ -139,10 +139,10 @@ internal sealed class HttpWorkload : Workload
         }
 
         _counters.ForEach(counter => counter.CheckLog(Cluster));
-        _counters.ForEach(_audit.Check);
-        if (!Exemptions.UnansweredChangeNotAudited.AppliesIf(!_members.TrueForAll(static member => member.HasAlwaysStopped), World))
+        _counters.ForEach(_audit.CheckApplied);
+        if (!Exemptions.OutcomeNotAudited.AppliesIf(!_members.TrueForAll(static member => member.HasAlwaysStopped), World))
         {
-            _counters.ForEach(_audit.CheckUnanswered);
+            _counters.ForEach(_audit.CheckOutcomes);
         }
     }
 
