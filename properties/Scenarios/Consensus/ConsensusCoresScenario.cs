@@ -73,7 +73,8 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
 
     private static async Task PlayAsync(World world, IPlatform harness, ConsensusPlan plan, CoreTrace? trace, List<CoreStep>? played)
     {
-        var cluster = new CoreCluster(plan, harness.Probes, plan.Clocks, trace) { Played = played };
+        var cluster = new CoreCluster(plan, harness.Probes, plan.Clocks, trace) { Played = played, World = world };
+        Exemption.Show(Restrictions.All, world);
         try
         {
             foreach (CoreStep step in plan.Listed ?? new CoreSchedule(plan, cluster).Steps())

@@ -79,6 +79,9 @@ internal sealed partial class CoreCluster
     /// <summary>Receives the steps that have an effect, including one that fails a check.</summary>
     public List<CoreStep>? Played { get; init; }
 
+    /// <summary>Counts the <see cref="Cluster.Restrictions"/> that hold a step back; null outside a scenario's run.</summary>
+    public World? World { get; init; }
+
     /// <summary>Whether a step has let messages or work wait.</summary>
     public bool HasDelayed { get; private set; }
 

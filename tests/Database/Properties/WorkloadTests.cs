@@ -41,11 +41,14 @@ public sealed class WorkloadTests
     }
 
     [Fact]
-    public void The_table_has_every_exemption()
+    public void The_tables_have_every_exemption_and_restriction()
     {
-        IEnumerable<Exemption> declared = typeof(Exemptions).GetProperties().Select(static one => one.GetValue(null)).OfType<Exemption>();
+        IEnumerable<Exemption> declared = typeof(Exemptions).GetProperties().Concat(typeof(Restrictions).GetProperties())
+            .Select(static one => one.GetValue(null)).OfType<Exemption>();
 
-        Assert.Equal(declared.Select(static one => one.Name).Order(), Exemptions.All.Select(static one => one.Name).Order());
+        Assert.Equal(
+            declared.Select(static one => one.Counter).Order(),
+            Exemptions.All.Concat(Restrictions.All).Select(static one => one.Counter).Distinct().Order());
     }
 
     [Fact, Slow]

@@ -188,5 +188,12 @@ public sealed partial record ClusterPlan
     /// <summary>Whether the run has no faults at random times. Workloads then add none either, because they could hide a defect.</summary>
     internal bool IsQuiet => Faults.Count == 0;
 
+    /// <summary>The <see cref="Restrictions"/> for which the planner has left something out. The run counts them.</summary>
+    internal IReadOnlyList<Exemption> Restricted { get; private init; } = [];
+
+    /// <summary>Notes that the planner has left something out, if the condition holds.</summary>
+    internal ClusterPlan Under(Exemption restriction, bool condition = true) =>
+        condition ? this with { Restricted = [.. Restricted, restriction] } : this;
+
     internal bool Sets(string option) => Options.Any(planned => planned.Name == option);
 }

@@ -60,7 +60,7 @@ internal static class WorkloadKinds
 
     /// <summary>Removes the faults that a workload of the plan cannot tolerate.</summary>
     public static ClusterPlan WithoutIntolerable(ClusterPlan plan) => IntolerableIn(plan).ToHashSet() is { Count: > 0 } kinds
-        ? plan with
+        ? plan.Under(Restrictions.TimedHandover) with
         {
             Faults = [.. plan.Faults.Where(fault => !kinds.Contains(fault.Kind))],
             Triggers = [.. plan.Triggers.Where(fault => !kinds.Contains(fault.Kind))],
