@@ -92,6 +92,7 @@ internal sealed class HttpProblemException(int status, string code, string detai
         RequestRefusedException => new HttpProblemException(422, "refused", exception.Message),
         TimeoutException => new HttpProblemException(503, "no-leader", $"{exception.Message}; nothing was applied"),
         NodeNotFoundException => new HttpProblemException(404, "no-such-node", exception.Message),
+        InvalidSumException => new HttpProblemException(422, "wrong-type", exception.Message),
         InvalidWeightException => new HttpProblemException(422, "invalid-weight", exception.Message),
         QueryLimitException => new HttpProblemException(422, "query-limit", exception.Message),
         MemoryRefusedException { IsTemporary: true } =>

@@ -38,7 +38,12 @@ internal sealed class MemoryShares(long heapBytes)
     public HttpOptions Fit(HttpOptions http) => http with
     {
         MemoryBytesMax = Share(4),
-        Queries = http.Queries with { VectorIndexBytesMax = Math.Max(ShareMin, (heapBytes - (256 * MiB)) / 8) },
+
+        // Half of the requests' share, because a query reserves up to as much again for collections that grow.
+        Queries = http.Queries.WithMemory(Math.Max(http.Queries.MemoryMax, Share(8))) with
+        {
+            VectorIndexBytesMax = Math.Max(ShareMin, (heapBytes - (256 * MiB)) / 8),
+        },
     };
 
     public ReplicaOptions Fit(ReplicaOptions node) => node with

@@ -29,7 +29,7 @@ internal sealed class GraphWriter(QueryMachine machine)
         for (int i = 0; i < nodes.Length; i++)
         {
             nodes[i] = new CreateNode(
-                _random.Next(4) == 0 ? LabelSet.Empty : LabelSet.Of(Name(), Name()), PropertyMap.Of((VectorKey, Vector()), Number()));
+                _random.Next(4) == 0 ? LabelSet.Empty : LabelSet.Of(Name(), Name()), PropertyMap.Of((VectorKey, Vector()), Property()));
         }
 
         await ApplyAsync(new GraphCommand(nodes), cancellation);
@@ -41,10 +41,15 @@ internal sealed class GraphWriter(QueryMachine machine)
             {
                 // Few sources, so that some nodes have pages of neighbours and others are far away.
                 ElementId from = existing[_random.Next(1 + _random.Next(existing.Count))].Id;
-                edges[i] = new CreateEdge(from, existing[_random.Next(existing.Count)].Id, Name(), PropertyMap.Of(Number()));
+                edges[i] = new CreateEdge(from, existing[_random.Next(existing.Count)].Id, Name(), PropertyMap.Of(Property()));
             }
 
             await ApplyAsync(new GraphCommand(edges), cancellation);
+        }
+
+        for (int i = _random.Next(4); i > 0; i--)
+        {
+            await ApplyAsync(new GraphCommand(new DefineIndex((ElementKind)(1 + _random.Next(2)), Name())), cancellation);
         }
     }
 
@@ -123,7 +128,13 @@ internal sealed class GraphWriter(QueryMachine machine)
         _ => new SetNodeProperty(node, VectorKey, Vector()),
     };
 
-    private (string Key, PropertyValue Value) Number() => (Name(), MixedNumbers.Draw(_random.Next));
+    private (string Key, PropertyValue Value) Property() => (Name(), _random.Next(30) switch
+    {
+        // A few values of the kinds that sort before and after numbers.
+        0 => PropertyValue.From("text"),
+        1 => PropertyValue.From(true),
+        _ => MixedNumbers.Draw(_random.Next),
+    });
 
     private PropertyValue Vector() => PropertyValue.FromVector(DrawVector(_random));
 

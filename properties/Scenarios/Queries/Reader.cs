@@ -193,6 +193,10 @@ internal sealed class Reader(QueryMachine machine, string name)
             machine.Check(
                 new SearchModel(picture.Nodes, picture.Edges).Confirms(search.Start, first), "wrong-plan",
                 $"at {view.Index} the step '{first.Name}' claims {first.Elements} elements, but the model disagrees");
+            if (first.Name == "index-order")
+            {
+                machine.Reached("query.sorted-by-index");
+            }
         }
         catch (QueryLimitException) when (picture.CountByLabel().Count > groupsMax)
         {
@@ -237,6 +241,12 @@ internal sealed class Reader(QueryMachine machine, string name)
     {
         if (exception is NodeNotFoundException && query.StartsNowhere)
         {
+            return;
+        }
+
+        if (exception is InvalidSumException && query.HasInvalidSum)
+        {
+            machine.Reached("query.sum-refused");
             return;
         }
 

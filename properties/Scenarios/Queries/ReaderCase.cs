@@ -55,6 +55,9 @@ internal sealed class ReaderCase
     /// <summary>True if the traversal starts at a node that does not exist.</summary>
     public bool StartsNowhere { get; private set; }
 
+    /// <summary>True if the search adds up a value that is not a number.</summary>
+    public bool HasInvalidSum { get; private set; }
+
     /// <summary>True if the query may fail at one of its limits. The model does not know what a search costs.</summary>
     public bool MayExceedLimit { get; private set; }
 
@@ -82,7 +85,9 @@ internal sealed class ReaderCase
         _machine.World.Count("query.searches");
         MayExceedLimit = _options.ReadMax < new QueryOptions().ReadMax;
         GraphSearch search = new SearchMaker(_random.Next, picture.Nodes, picture.Edges).Make();
-        return (queries.Search(view, search).Map(SearchModel.Describe), new SearchModel(picture.Nodes, picture.Edges).Answer(search));
+        var model = new SearchModel(picture.Nodes, picture.Edges);
+        HasInvalidSum = model.HasInvalidSum(search);
+        return (queries.Search(view, search).Map(SearchModel.Describe), model.Answer(search));
     }
 
     private (ResultStream<string> Stream, List<string> Expected) Traversal(GraphQueries queries, GraphView view, GraphPicture picture)

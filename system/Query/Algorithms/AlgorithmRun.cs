@@ -10,10 +10,11 @@ internal sealed class AlgorithmRun(ElementReader reader, GraphSearch search, Gra
 
     public ValueTask<bool> AddAsync(GraphElement node)
     {
-        reader.Budget.Remember(2 * sizeof(ulong));
+        reader.Budget.Remember(SearchBudget.ListedIdBytes);
         _nodes.Add(node.Id);
         if (algorithm.From is { } from && from.IsMetBy(node))
         {
+            reader.Budget.Remember(SearchBudget.ListedIdBytes);
             _sources.Add(node.Id);
         }
 
@@ -23,39 +24,46 @@ internal sealed class AlgorithmRun(ElementReader reader, GraphSearch search, Gra
     public async Task WriteAsync(ResultWriter<SearchResult> writer)
     {
         _nodes.Sort();
-        PropertyValue?[] values = [.. Compute(await Subgraph.LoadAsync(reader, _nodes, algorithm))];
-        IEnumerable<int> order = search.Sort.IsEmpty ? Enumerable.Range(0, values.Length) : await SortAsync(values);
+        Func<int, PropertyValue?> valueOf = await ComputeAsync(new Subgraph(reader, _nodes, algorithm));
+        IEnumerable<int> order = search.Sort.IsEmpty ? Enumerable.Range(0, _nodes.Count) : await SortAsync(valueOf);
         foreach (int node in order.Take(search.Limit ?? int.MaxValue))
         {
-            await writer.WriteAsync(new SearchResult { Node = await reader.NodeAsync(_nodes[node]), Value = values[node] }, cancellation);
+            await writer.WriteAsync(new SearchResult { Node = await reader.NodeAsync(_nodes[node]), Value = valueOf(node) }, cancellation);
         }
     }
 
-    private IEnumerable<PropertyValue?> Compute(Subgraph graph) => algorithm.Kind switch
+    private async Task<Func<int, PropertyValue?>> ComputeAsync(Subgraph graph)
     {
-        AlgorithmKind.Components => SubgraphAlgorithms.Components(graph, cancellation)
-            .Select(first => (PropertyValue?)PropertyValue.From((long)_nodes[first].Value)),
-        AlgorithmKind.PageRank => SubgraphAlgorithms.PageRank(graph, algorithm.Iterations, algorithm.Damping, cancellation)
-            .Select(static rank => (PropertyValue?)PropertyValue.From(rank)),
-        _ => SubgraphAlgorithms.Distances(graph, _sources.Select(source => _nodes.BinarySearch(source)), cancellation).Select(ValueOf),
-    };
+        switch (algorithm.Kind)
+        {
+            case AlgorithmKind.Components:
+                int[] firsts = await SubgraphAlgorithms.ComponentsAsync(graph);
+                return node => PropertyValue.From((long)_nodes[firsts[node]].Value);
+            case AlgorithmKind.PageRank:
+                double[] ranks = await SubgraphAlgorithms.PageRankAsync(graph, algorithm.Iterations, algorithm.Damping, cancellation);
+                return node => PropertyValue.From(ranks[node]);
+            default:
+                double[] distances = await SubgraphAlgorithms.DistancesAsync(graph, _sources.Select(source => _nodes.BinarySearch(source)));
+                return node => ValueOf(distances[node]);
+        }
+    }
 
-    private PropertyValue? ValueOf(double? distance) => distance is not { } reached ? null
-        : algorithm.Kind == AlgorithmKind.Bfs ? PropertyValue.From((long)reached)
-        : PropertyValue.From(reached);
+    private PropertyValue? ValueOf(double distance) => double.IsNaN(distance) ? null
+        : algorithm.Kind == AlgorithmKind.Bfs ? PropertyValue.From((long)distance)
+        : PropertyValue.From(distance);
 
-    private async Task<IEnumerable<int>> SortAsync(PropertyValue?[] values)
+    private async Task<IEnumerable<int>> SortAsync(Func<int, PropertyValue?> valueOf)
     {
         var order = new ElementOrder(search);
         var sorted = new SortedResults<int>(search.Sort, search.Limit, reader.Budget);
         bool needsProperties = search.Sort.Any(key => key.Key != algorithm.ResultKey);
-        for (int node = 0; node < values.Length; node++)
+        for (int node = 0; node < _nodes.Count; node++)
         {
             cancellation.ThrowIfCancellationRequested();
             PropertyValue[] row = order.ValuesOf(needsProperties ? (await reader.NodeAsync(_nodes[node])).Properties : PropertyMap.Empty)!;
             for (int i = 0; i < row.Length; i++)
             {
-                row[i] = search.Sort[i].Key == algorithm.ResultKey ? values[node].GetValueOrDefault() : row[i];
+                row[i] = search.Sort[i].Key == algorithm.ResultKey ? valueOf(node).GetValueOrDefault() : row[i];
             }
 
             sorted.Add(row, node);

@@ -42,7 +42,11 @@ public sealed record GraphAlgorithm(AlgorithmKind Kind)
 
     internal string Name => JsonNamingPolicy.KebabCaseLower.ConvertName(Kind.ToString());
 
-    internal EdgeStep OutgoingEdges => new() { Type = Type, Properties = Properties };
+    /// <summary>The edges to follow from a node. Components ignore the direction, so it is enough to see each edge once.</summary>
+    internal EdgeStep Edges => new()
+    {
+        Type = Type, Properties = Properties, Direction = Kind == AlgorithmKind.Components ? EdgeDirection.Outgoing : Direction,
+    };
 
     internal void Validate()
     {
@@ -52,7 +56,7 @@ public sealed record GraphAlgorithm(AlgorithmKind Kind)
         GraphSearch.Require(!string.IsNullOrEmpty(Weight), "'weight' is empty");
         GraphSearch.Require(Iterations is >= 1 and <= IterationsMax, $"'iterations' is a number from 1 to {IterationsMax}");
         GraphSearch.Require(Damping is >= 0 and <= 1, "'damping' is a number from 0 to 1");
-        (OutgoingEdges with { Direction = Direction }).Validate();
+        (Edges with { Direction = Direction }).Validate();
         From?.Validate();
     }
 }

@@ -2,44 +2,28 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>Adjacency lists in memory, charged to the budget of a search. Nodes are numbered in the order of their ids.</summary>
-internal sealed class Subgraph
+/// <summary>The nodes of an algorithm, numbered in the order of their ids. Their edges stay in the store, and are read on demand.</summary>
+/// <param name="reader">Reads the edges.</param>
+/// <param name="nodes">The ids, sorted.</param>
+/// <param name="algorithm">Selects the edges.</param>
+internal sealed class Subgraph(ElementReader reader, List<ElementId> nodes, GraphAlgorithm algorithm)
 {
-    // Estimates that include the spare capacity of lists and the per-node arrays of the algorithms.
-    private const int NodeBytes = 128;
-    private const int ArcBytes = 24;
-    private readonly List<(int To, double Weight)>[] _arcs;
+    private readonly EdgeStep _step = algorithm.Edges;
 
-    private Subgraph(int count) => _arcs = [.. Enumerable.Range(0, count).Select(static _ => new List<(int, double)>())];
+    public int Count => nodes.Count;
 
-    public int Count => _arcs.Length;
+    public SearchBudget Budget => reader.Budget;
 
-    /// <summary>Loads the edges between the given nodes, whose ids must be sorted.</summary>
-    public static async Task<Subgraph> LoadAsync(ElementReader reader, List<ElementId> nodes, GraphAlgorithm algorithm)
+    /// <summary>Invokes a callback with the target and the weight of each edge from a node to a node of the subgraph.</summary>
+    public ValueTask<bool> FollowAsync(int node, Action<int, double> onArc) => reader.FollowAsync(nodes[node], _step, async neighbour =>
     {
-        reader.Budget.Remember((long)nodes.Count * NodeBytes);
-        var graph = new Subgraph(nodes.Count);
-        EdgeStep step = algorithm.OutgoingEdges;
-        EdgeDirection direction = algorithm.Kind == AlgorithmKind.Components ? EdgeDirection.Both : algorithm.Direction;
-        foreach ((int from, ElementId node) in nodes.Index())
+        if (nodes.BinarySearch(neighbour.Node) is >= 0 and var to)
         {
-            await reader.FollowAsync(node, step, async neighbour =>
-            {
-                if (nodes.BinarySearch(neighbour.Node) is >= 0 and var to)
-                {
-                    reader.Budget.Remember(direction == EdgeDirection.Both ? 2 * ArcBytes : ArcBytes);
-                    bool isWeighted = algorithm.Kind == AlgorithmKind.Distances;
-                    graph.Add(from, to, isWeighted ? WeightOf(await reader.EdgeAsync(neighbour.Edge), algorithm.Weight) : 1, direction);
-                }
-
-                return true;
-            });
+            onArc(to, algorithm.Kind == AlgorithmKind.Distances ? WeightOf(await reader.EdgeAsync(neighbour.Edge), algorithm.Weight) : 1);
         }
 
-        return graph;
-    }
-
-    public List<(int To, double Weight)> ArcsOf(int node) => _arcs[node];
+        return true;
+    });
 
     private static double WeightOf(GraphEdge edge, string key)
     {
@@ -53,18 +37,5 @@ internal sealed class Subgraph
         return double.IsFinite(weight) && weight >= 0 ? weight
             : throw new InvalidWeightException(
                 $"'{key}' of edge {edge.Id} is missing, negative or not a finite number: correct it, or exclude such edges with 'where'");
-    }
-
-    private void Add(int from, int to, double weight, EdgeDirection direction)
-    {
-        if (direction != EdgeDirection.Incoming)
-        {
-            _arcs[from].Add((to, weight));
-        }
-
-        if (direction == EdgeDirection.Incoming || (direction == EdgeDirection.Both && from != to))
-        {
-            _arcs[to].Add((from, weight));
-        }
     }
 }

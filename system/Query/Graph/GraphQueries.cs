@@ -187,7 +187,7 @@ public sealed class GraphQueries
         if (counts.Count > _options.GroupsMax)
         {
             throw new QueryLimitException(
-                $"there are more than {_options.GroupsMax} labels to count: raise {nameof(QueryOptions.GroupsMax)}");
+                $"there are more than {_options.GroupsMax} labels to count: count single labels, or give the server a larger heap");
         }
     }
 

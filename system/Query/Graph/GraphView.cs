@@ -7,6 +7,12 @@ namespace SimGraph.Query;
 /// <summary>A snapshot of the graph after one command; every query reads that state. Thread-safe. Dispose it after its streams.</summary>
 public sealed class GraphView : IDisposable
 {
+    // A page of neighbours costs one visit to each edge type of the node. With this many edges per type, their own cost outweighs that.
+    private const int EdgesPerType = 4;
+
+    // A neighbour in a list that holds up to two pages.
+    private const int NeighbourBytes = 48;
+
     private readonly GraphStore _store;
     private readonly LsmSnapshot _snapshot;
 
@@ -65,7 +71,24 @@ public sealed class GraphView : IDisposable
     internal ValueTask<NodePage> ListNodesAsync(ElementId first, ElementId last, int limit, CancellationToken cancellation) =>
         Reader.ListNodesAsync(_store, first, last, limit, _snapshot, cancellation);
 
-    /// <summary>A page of neighbours; null when there is no such node.</summary>
-    internal async ValueTask<NeighboursAnswer?> ListNeighboursAsync(Neighbours query, CancellationToken cancellation) =>
-        await AskAsync(query, cancellation) as NeighboursAnswer;
+    internal IndexScan OpenIndex(IndexDefinition index) => _store.OpenIndex(index, _snapshot);
+
+    /// <summary>Reads a page of neighbours without their types. Also returns the range of the next page, if there is one.</summary>
+    internal async ValueTask<(NeighboursAnswer Page, NeighbourRange? Next)> ListNeighboursAsync(
+        NeighbourRange range, QueryOptions options, CancellationToken cancellation)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        NeighbourPage read = _store.OpenNeighbours(range, _snapshot);
+        NeighboursAnswer page = await Reader.ReadAsync(
+            read, static (source, token) => source.ReadAsync(token), static found => (long)NeighbourBytes * found.Neighbours.Length,
+            cancellation);
+        if (!page.More)
+        {
+            return (page, null);
+        }
+
+        int limit = (int)Math.Max(range.Limit, Math.Min((long)EdgesPerType * read.Types, options.MemoryMax / (8 * NeighbourBytes)));
+        Reader.Hold((long)NeighbourBytes * limit);
+        return (page, range with { After = page.Neighbours[^1].Edge, Limit = limit });
+    }
 }

@@ -17,6 +17,8 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
 
     public async Task RunAsync(ResultWriter<Visit> writer, WorkerPool? pool, CancellationToken cancellation)
     {
+        // Validates the direction and the type.
+        _ = new Neighbours(start, traversal.Direction, traversal.Type);
         if (await view.AskAsync(new GetNode(start), cancellation) is not NodeAnswer { Node: not null })
         {
             throw new NodeNotFoundException(start, view.Index);
@@ -78,8 +80,8 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
                 if (_visited.Count == options.VisitedMax)
                 {
                     throw new QueryLimitException(
-                        $"the traversal from {start} visits more than {options.VisitedMax} nodes: use a smaller depth, or raise "
-                            + $"{nameof(QueryOptions.VisitedMax)}");
+                        $"the traversal from {start} visits more than {options.VisitedMax} nodes: use a smaller depth, or give the "
+                            + "server a larger heap");
                 }
 
                 view.Reader.Memory.Reserve(IdBytes);
@@ -94,22 +96,12 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
     {
         List<ElementId> found = [];
         HashSet<ElementId> distinct = [];
-        ElementId after = default;
-        bool more = true;
-        while (more)
+        NeighbourRange? next = new NeighbourRange(node, traversal.Direction, traversal.Type, default, options.PageSize);
+        while (next is { } range)
         {
-            cancellation.ThrowIfCancellationRequested();
-            NeighboursAnswer? page = await view.ListNeighboursAsync(
-                new Neighbours(node, traversal.Direction, traversal.Type, after, options.PageSize), cancellation);
-            if (page is null)
-            {
-                throw new GraphStoreException(
-                    $"node {node} is the end of an edge and does not exist at entry {view.Index}: verify the store");
-            }
-
+            (NeighboursAnswer page, next) = await view.ListNeighboursAsync(range, options, cancellation);
             foreach (Neighbour neighbour in page.Neighbours)
             {
-                after = neighbour.Edge;
                 if (distinct.Add(neighbour.Node))
                 {
                     view.Reader.Memory.Reserve(IdBytes);
@@ -120,8 +112,6 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
                     }
                 }
             }
-
-            more = page.More;
         }
 
         return found;

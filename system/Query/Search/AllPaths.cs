@@ -1,12 +1,12 @@
-// Iterative deepening, so that shorter paths come first. PathGraph precomputes each node's distance to the nearest end node, so a path is
-// pruned as soon as it cannot reach one within the remaining length.
+// Iterative deepening, so that shorter paths come first, and a limit spares the reads that longer ones need. PathGraph has each node's
+// distance to the nearest end node, so a path is pruned as soon as it cannot reach one within the remaining length.
 
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
 /// <summary>Finds all simple paths (no repeated nodes). Used once.</summary>
-internal sealed class AllPaths(ElementReader reader, EdgeStep step)
+internal sealed class AllPaths(ElementReader reader, ElementFilter starts, EdgeStep step)
 {
     private readonly List<PathNode> _nodes = [];
     private readonly List<ElementId> _edges = [];
@@ -17,10 +17,10 @@ internal sealed class AllPaths(ElementReader reader, EdgeStep step)
     /// <summary>
     /// Invokes a callback for each path until it returns false. Paths are ordered by length, then by start node and edges.
     /// </summary>
-    public async Task ReadAsync(IReadOnlyList<ElementId> starts, Func<NodePath, ValueTask<bool>> onPath)
+    public async Task ReadAsync(Func<NodePath, ValueTask<bool>> onPath)
     {
-        PathGraph graph = await PathGraph.ReadAsync(reader, step, starts);
-        for (int length = 0; length <= step.Depth && length < graph.Count; length++)
+        var graph = new PathGraph(reader, starts, step);
+        for (int length = 0; length <= step.Depth && await graph.GrowAsync(length); length++)
         {
             foreach (PathNode start in graph.Starts)
             {
@@ -64,7 +64,7 @@ internal sealed class AllPaths(ElementReader reader, EdgeStep step)
         while (_positions[^1] < edges.Count)
         {
             (ElementId Edge, PathNode To) next = edges[_positions[^1]++];
-            if (!next.To.IsOnPath && next.To.Distance <= left && (left == 0 || next.To.IsPassable))
+            if (!next.To.IsOnPath && next.To.Distance <= left && (left == 0 || next.To.IsPassable == true))
             {
                 return next;
             }

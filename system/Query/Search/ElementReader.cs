@@ -3,9 +3,9 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>Reads elements from one snapshot for one search, within its budget.</summary>
-internal sealed class ElementReader(GraphView view, QueryOptions options, CancellationToken cancellation)
+internal sealed class ElementReader(GraphView view, GraphSearch search, QueryOptions options, CancellationToken cancellation)
 {
-    public SearchBudget Budget { get; } = new(options, view.Reader.Memory);
+    public SearchBudget Budget { get; } = new(search, options, view.Reader.Memory);
 
     /// <summary>The maximum number of index matches to collect.</summary>
     public int CollectedMax => options.VisitedMax;
@@ -22,18 +22,44 @@ internal sealed class ElementReader(GraphView view, QueryOptions options, Cancel
         return found is { Node: null, Edge: null } ? null : found;
     }
 
-    /// <summary>Reads a node that must exist because an edge, an index or an earlier page refers to it.</summary>
-    public async ValueTask<GraphNode> NodeAsync(ElementId id) =>
-        (await FindAsync(ElementKind.Node, id))?.Node ?? throw Missing("node", id);
+    /// <summary>Reads an element that must exist because another element, an index or an earlier page refers to it.</summary>
+    public async ValueTask<GraphElement> ElementAsync(ElementKind kind, ElementId id) =>
+        await FindAsync(kind, id) ?? throw Missing(kind == ElementKind.Node ? "node" : "edge", id);
 
-    /// <summary>Reads an edge that must exist because its node refers to it.</summary>
-    public async ValueTask<GraphEdge> EdgeAsync(ElementId id) =>
-        (await FindAsync(ElementKind.Edge, id))?.Edge ?? throw Missing("edge", id);
+    public async ValueTask<GraphNode> NodeAsync(ElementId id) => (await ElementAsync(ElementKind.Node, id)).Node!;
 
-    /// <summary>Whether an element is a node with <see cref="QueryOptions.HiddenLabel"/>, or a self-loop of such a node.</summary>
-    public async ValueTask<bool> IsHiddenAsync(GraphElement element) => element.Edge is { } edge
-        ? options.HiddenLabel is not null && edge.From == edge.To && options.Hides(await NodeAsync(edge.From))
-        : options.Hides(element.Node!);
+    public async ValueTask<GraphEdge> EdgeAsync(ElementId id) => (await ElementAsync(ElementKind.Edge, id)).Edge!;
+
+    /// <summary>Whether an element meets a filter. A hidden one does so only if it is selected by id or label.</summary>
+    public async ValueTask<bool> SelectsAsync(ElementFilter filter, GraphElement element) => filter.IsMetBy(element)
+        && (filter is { Ids: not null } or { Kind: ElementKind.Node, Name: not null } || !await IsHiddenAsync(element));
+
+    /// <summary>Whether an edge meets the conditions of a step on its properties.</summary>
+    public async ValueTask<bool> FollowsAsync(EdgeStep step, ElementId edge) =>
+        step.Properties.IsEmpty || ElementFilter.AreMetBy(step.Properties, (await EdgeAsync(edge)).Properties);
+
+    public async Task<bool> HasIndexAsync(IndexDefinition index) =>
+        (await view.ListIndexesAsync(cancellation)).Any(status => status.Definition == index && status.BuiltTo is null);
+
+    /// <summary>Reads the first entries of an index, in one direction, whose values lie beyond a given one.</summary>
+    public ValueTask<ElementId[]> ListIndexAsync(
+        IndexDefinition index, PropertyCondition? condition, bool isDescending, PropertyValue? beyond, int limit)
+    {
+        cancellation.ThrowIfCancellationRequested();
+        return view.Reader.ReadAsync(
+            view.OpenIndex(index), (scan, token) => scan.ReadAsync(condition, isDescending, beyond, limit, token),
+            static ids => sizeof(ulong) * ids.Length, cancellation);
+    }
+
+    public NeighbourRange FirstPage(ElementId node, EdgeDirection direction, string? type) => new(node, direction, type, default, PageSize);
+
+    /// <inheritdoc cref="GraphView.ListNeighboursAsync"/>
+    public async ValueTask<(NeighboursAnswer Page, NeighbourRange? Next)> ListNeighboursAsync(NeighbourRange range)
+    {
+        (NeighboursAnswer page, NeighbourRange? next) = await view.ListNeighboursAsync(range, options, cancellation);
+        Budget.Read(page.Neighbours.Length);
+        return (page, next);
+    }
 
     /// <summary>Counts the nodes with a label; for null, all nodes that are not hidden.</summary>
     public async ValueTask<long> CountNodesAsync(string? label) => ((CountAnswer)await AskAsync(new CountNodes(label))).Count
@@ -60,34 +86,28 @@ internal sealed class ElementReader(GraphView view, QueryOptions options, Cancel
     /// </summary>
     public async ValueTask<bool> FollowAsync(ElementId node, EdgeStep step, Func<Neighbour, ValueTask<bool>> onEdge)
     {
-        ElementId after = default;
-        bool more = true;
-        while (more)
+        NeighbourRange? next = FirstPage(node, step.Direction, step.Type);
+        while (next is { } range)
         {
-            if (await AskAsync(new Neighbours(node, step.Direction, step.Type, after, options.PageSize)) is not NeighboursAnswer page)
-            {
-                throw Missing("node", node);
-            }
-
-            Budget.Read(page.Neighbours.Length);
+            (NeighboursAnswer page, next) = await ListNeighboursAsync(range);
             foreach (Neighbour neighbour in page.Neighbours)
             {
-                bool isFollowed = step.Properties.IsEmpty
-                    || ElementFilter.AreMetBy(step.Properties, (await EdgeAsync(neighbour.Edge)).Properties);
-                if (isFollowed && !await onEdge(neighbour))
+                if (await FollowsAsync(step, neighbour.Edge) && !await onEdge(neighbour))
                 {
                     return false;
                 }
             }
-
-            more = page.More;
-            after = more ? page.Neighbours[^1].Edge : after;
         }
 
         return true;
     }
 
     public void ThrowIfCancelled() => cancellation.ThrowIfCancellationRequested();
+
+    /// <summary>Whether an element is a node with <see cref="QueryOptions.HiddenLabel"/>, or a self-loop of such a node.</summary>
+    private async ValueTask<bool> IsHiddenAsync(GraphElement element) => element.Edge is { } edge
+        ? options.HiddenLabel is not null && edge.From == edge.To && options.Hides(await NodeAsync(edge.From))
+        : options.Hides(element.Node!);
 
     private GraphStoreException Missing(string kind, ElementId id) =>
         new($"{kind} {id} is referred to and does not exist at entry {view.Index}: verify the store");

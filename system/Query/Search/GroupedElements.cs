@@ -29,8 +29,10 @@ internal sealed class GroupedElements
     /// <summary>Adds elements by count alone, for a search that needs none of their properties.</summary>
     public void AddCount(long count) => _groups[[]].Count += count;
 
-    public void Add(PropertyMap properties)
+    /// <exception cref="InvalidSumException">A value to add up is not a number.</exception>
+    public void Add(GraphElement element)
     {
+        PropertyMap properties = element.Properties;
         PropertyValue[] by = new PropertyValue[_grouping.By.Length];
         for (int i = 0; i < by.Length; i++)
         {
@@ -47,9 +49,11 @@ internal sealed class GroupedElements
         group.Count++;
         for (int i = 0; i < group.Sums.Length; i++)
         {
-            if (properties.TryGet(_grouping.Sums[i], out PropertyValue value))
+            if (properties.TryGet(_grouping.Sums[i], out PropertyValue value) && !group.Sums[i].TryAdd(value))
             {
-                group.Sums[i].Add(value);
+                throw new InvalidSumException(
+                    $"'{_grouping.Sums[i]}' of {(element.Node is null ? "edge" : "node")} {element.Id} is not a number, so it cannot be "
+                        + "added up: correct it, or select only numbers with a range in 'where'");
             }
         }
     }

@@ -9,8 +9,8 @@ internal sealed class NumberSum
     private double _fractions;
     private bool _hasFractions;
 
-    /// <summary>Adds a number; anything else is ignored.</summary>
-    public void Add(PropertyValue value)
+    /// <summary>Adds a number. Returns false for any other value.</summary>
+    public bool TryAdd(PropertyValue value)
     {
         if (value.Kind == PropertyKind.Int64)
         {
@@ -21,6 +21,8 @@ internal sealed class NumberSum
             _fractions += value.AsFloat64();
             _hasFractions = true;
         }
+
+        return NumberOrder.IsNumber(value.Kind);
     }
 
     /// <summary>Returns the sum, which is an integer if all inputs were integers.</summary>

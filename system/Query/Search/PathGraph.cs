@@ -2,94 +2,128 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Query;
 
-/// <summary>An in-memory copy of the subgraph that paths of a bounded length can use.</summary>
+/// <summary>An in-memory copy of the subgraph that paths of up to some length can use. It grows from both ends.</summary>
 internal sealed class PathGraph
 {
     private readonly ElementReader _reader;
-    private readonly EdgeStep _step;
+    private readonly PathEnds _sides;
     private readonly Dictionary<ElementId, PathNode> _nodes = [];
-    private readonly Queue<PathNode> _ends = [];
-    private List<PathNode> _next = [];
+    private readonly List<PathNode> _ends = [];
+    private readonly List<PathNode> _measured = [];
 
-    private PathGraph(ElementReader reader, EdgeStep step)
+    // The nodes that are not yet known to be start nodes, end nodes or neither.
+    private readonly Queue<PathNode> _new = [];
+    private bool _haveSidesMet;
+
+    public PathGraph(ElementReader reader, ElementFilter start, EdgeStep step)
     {
         _reader = reader;
-        _step = step;
+        _sides = new PathEnds(reader, start, step, Connect);
     }
 
-    public List<PathNode> Starts { get; } = [];
+    /// <summary>The start nodes, in the order of their ids.</summary>
+    public SortedSet<PathNode> Starts { get; } = new(Comparer<PathNode>.Create(static (left, right) => left.Id.CompareTo(right.Id)));
 
-    public int Count => _nodes.Count;
-
-    /// <summary>Reads the subgraph reachable from the start nodes, and computes each node's distance to the nearest end node.</summary>
-    public static async Task<PathGraph> ReadAsync(ElementReader reader, EdgeStep step, IReadOnlyList<ElementId> starts)
+    /// <summary>
+    /// Reads the edges of all paths of a length, and computes each node's distance to the nearest end node. Lengths must ascend from 0.
+    /// Returns false if it is certain that no path is that long.
+    /// </summary>
+    public async Task<bool> GrowAsync(int length)
     {
-        var graph = new PathGraph(reader, step);
-        foreach (ElementId start in starts)
+        if (length == 0)
         {
-            graph.Starts.Add(await graph.AddAsync(start));
+            (await _sides.BeginAsync()).Level.ForEach(origin => NodeOf(origin));
+        }
+        else if (_sides.IsExhausted)
+        {
+            return length < _measured.Count;
         }
 
-        List<PathNode> level = graph.Starts;
-        for (int depth = 1; depth <= step.Depth && level.Count > 0; depth++)
+        while (_sides.Length < length && !_sides.IsExhausted)
         {
-            graph._next = [];
-            foreach (PathNode node in level)
-            {
-                await reader.FollowAsync(node.Id, step, edge => graph.ConnectAsync(node, edge));
-            }
-
-            level = graph._next;
+            await _sides.AdvanceAsync();
         }
 
-        graph.Measure();
-        return graph;
+        while (_new.TryDequeue(out PathNode? node))
+        {
+            await ClassifyAsync(node);
+        }
+
+        if (_haveSidesMet)
+        {
+            await MeasureAsync();
+        }
+
+        return true;
     }
 
-    private async ValueTask<PathNode> AddAsync(ElementId id)
+    private PathNode NodeOf(ElementId id)
     {
-        var element = new GraphElement(await _reader.NodeAsync(id), null);
-        var node = new PathNode(id, _step.To!.IsMetBy(element), _step.Through?.IsMetBy(element) != false);
-        _reader.Budget.Remember(4 * SearchBudget.EntryBytes);
-        _nodes.Add(id, node);
-        if (node.IsEnd)
+        if (!_nodes.TryGetValue(id, out PathNode? node))
         {
-            node.Distance = 0;
-            _ends.Enqueue(node);
+            _reader.Budget.Remember(4 * SearchBudget.EntryBytes);
+            _nodes.Add(id, node = new PathNode(id));
+            _new.Enqueue(node);
         }
 
         return node;
     }
 
-    private async ValueTask<bool> ConnectAsync(PathNode from, Neighbour edge)
+    private void Connect(PathSide side, ElementId fromId, ElementId edge, ElementId toId)
     {
-        if (!_nodes.TryGetValue(edge.Node, out PathNode? to))
+        _reader.Budget.Remember(SearchBudget.EntryBytes);
+        (PathNode from, PathNode to) = (NodeOf(fromId), NodeOf(toId));
+        from.Edges.Add((edge, to));
+        to.Sources.Add(from);
+        Reach(side == _sides.Forward ? to : from, side);
+    }
+
+    private void Reach(PathNode node, PathSide side)
+    {
+        node.IsReachedForward |= side == _sides.Forward;
+        node.IsReachedBackward |= side == _sides.Backward;
+        _haveSidesMet |= node.IsReachedForward && node.IsReachedBackward;
+    }
+
+    private async ValueTask ClassifyAsync(PathNode node)
+    {
+        if (await _sides.Forward.DistanceAsync(node.Id) == 0)
         {
-            to = await AddAsync(edge.Node);
-            if (to.IsPassable)
-            {
-                _next.Add(to);
-            }
+            Starts.Add(node);
+            Reach(node, _sides.Forward);
         }
 
-        _reader.Budget.Remember(SearchBudget.EntryBytes);
-        from.Edges.Add((edge.Edge, to));
-        to.Sources.Add(from);
-        return true;
+        if (await _sides.Backward.DistanceAsync(node.Id) == 0)
+        {
+            node.IsEnd = true;
+            _ends.Add(node);
+            Reach(node, _sides.Backward);
+        }
     }
 
     /// <summary>Computes the distances by a backward breadth-first search from all end nodes.</summary>
-    private void Measure()
+    private async Task MeasureAsync()
     {
-        while (_ends.TryDequeue(out PathNode? node))
+        _measured.ForEach(static node => node.Distance = null);
+        _measured.Clear();
+        _measured.AddRange(_ends);
+        _ends.ForEach(static node => node.Distance = 0);
+        for (int i = 0; i < _measured.Count; i++)
         {
             _reader.ThrowIfCancelled();
-            foreach (PathNode source in node.IsEnd || node.IsPassable ? node.Sources : [])
+            PathNode node = _measured[i];
+            node.SortEdges();
+            if (node is { IsPassable: null, Sources.Count: > 0, Edges.Count: > 0 })
+            {
+                node.IsPassable = await _sides.Forward.IsPassableAsync(node.Id);
+            }
+
+            foreach (PathNode source in node.IsEnd || node.IsPassable == true ? node.Sources : [])
             {
                 if (source.Distance is null)
                 {
                     source.Distance = node.Distance + 1;
-                    _ends.Enqueue(source);
+                    _measured.Add(source);
                 }
             }
         }

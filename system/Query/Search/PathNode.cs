@@ -3,26 +3,41 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>A node of a <see cref="PathGraph"/>, with its edges.</summary>
-/// <param name="id">The id of the node.</param>
-/// <param name="isEnd">Whether paths may end here.</param>
-/// <param name="isPassable">Whether paths may continue from here.</param>
-internal sealed class PathNode(ElementId id, bool isEnd, bool isPassable)
+internal sealed class PathNode(ElementId id)
 {
+    private int _sorted;
+
     public ElementId Id { get; } = id;
 
-    public bool IsEnd { get; } = isEnd;
+    /// <summary>Whether paths may end here.</summary>
+    public bool IsEnd { get; set; }
 
-    public bool IsPassable { get; } = isPassable;
+    /// <summary>Whether paths may continue from here; null until a path could.</summary>
+    public bool? IsPassable { get; set; }
 
-    /// <summary>The edges that can be followed from here, in the order of their ids.</summary>
-    public List<(ElementId Edge, PathNode To)> Edges { get; } = [];
+    public bool IsReachedForward { get; set; }
 
-    /// <summary>The nodes that have an edge to this one.</summary>
+    public bool IsReachedBackward { get; set; }
+
+    /// <summary>The known edges that can be followed from here.</summary>
+    public List<(ElementId Edge, PathNode To)> Edges { get; private set; } = [];
+
+    /// <summary>The nodes that have a known edge to this one.</summary>
     public List<PathNode> Sources { get; } = [];
 
-    /// <summary>The minimum number of edges to an end node; null if none is reachable.</summary>
+    /// <summary>The minimum number of known edges to an end node; null if none is reachable.</summary>
     public int? Distance { get; set; }
 
     /// <summary>True while the current path contains this node.</summary>
     public bool IsOnPath { get; set; }
+
+    /// <summary>Orders the edges by id. An edge that both sides have read remains once.</summary>
+    public void SortEdges()
+    {
+        if (_sorted < Edges.Count)
+        {
+            Edges = [.. Edges.DistinctBy(static edge => edge.Edge).OrderBy(static edge => edge.Edge)];
+            _sorted = Edges.Count;
+        }
+    }
 }

@@ -4,12 +4,16 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Query;
 
 /// <summary>Fails a search that reads too many elements or uses too much memory.</summary>
+/// <param name="search">The search, for advice on its limits.</param>
 /// <param name="options">The limits of one search.</param>
 /// <param name="memory">The search's part of the memory that all requests share.</param>
-internal sealed class SearchBudget(QueryOptions options, MemoryLease memory)
+internal sealed class SearchBudget(GraphSearch search, QueryOptions options, MemoryLease memory)
 {
     /// <summary>The approximate size of a table entry for one id.</summary>
     public const int EntryBytes = 64;
+
+    /// <summary>The size of an id in a list that doubles as it grows.</summary>
+    public const int ListedIdBytes = 3 * sizeof(ulong);
 
     private long _read;
     private long _remembered;
@@ -21,8 +25,7 @@ internal sealed class SearchBudget(QueryOptions options, MemoryLease memory)
         _read += count;
         if (_read > options.ReadMax)
         {
-            throw new QueryLimitException(
-                $"the query reads more than {options.ReadMax} elements: add conditions, define an index, or use a smaller depth");
+            throw new QueryLimitException($"the query reads more than {options.ReadMax} elements: {SearchAdvice.ForReads(search)}");
         }
     }
 
@@ -35,7 +38,7 @@ internal sealed class SearchBudget(QueryOptions options, MemoryLease memory)
         if (_remembered > options.MemoryMax)
         {
             throw new QueryLimitException(
-                $"the query needs more than {options.MemoryMax} bytes of memory: add conditions or a limit, or use a smaller depth");
+                $"the query needs more than {options.MemoryMax} bytes of memory: {SearchAdvice.ForMemory(search)}");
         }
 
         memory.Reserve(bytes);

@@ -11,7 +11,7 @@ namespace SimGraph.Query;
 internal sealed class SearchRun(
     GraphView view, GraphSearch search, QueryOptions options, VectorIndexCache? vectors, CancellationToken cancellation)
 {
-    private readonly ElementReader _reader = new(view, options, cancellation);
+    private readonly ElementReader _reader = new(view, search, options, cancellation);
     private int _written;
 
     /// <summary>The kind of the result elements.</summary>
@@ -52,7 +52,7 @@ internal sealed class SearchRun(
             foreach ((PropertyValue[] values, ElementId id) in await SortAsync())
             {
                 // Only the ids were kept.
-                GraphElement element = (await _reader.FindAsync(Kind, id))!.Value;
+                GraphElement element = await _reader.ElementAsync(Kind, id);
                 double? distance = search.Nearest is null ? null : values[0].AsFloat64();
                 await WriteAsync(writer, new SearchResult { Node = element.Node, Edge = element.Edge, Distance = distance });
             }
@@ -67,7 +67,9 @@ internal sealed class SearchRun(
             return [new PlanStep("counter", search.Start.Name is { } name ? [name] : [], 1)];
         }
 
-        PlanStep start = (await ChooseStartAsync()).Plan;
+        PlanStep start = await IndexOrder.FitsAsync(_reader, search)
+            ? await new IndexOrder(_reader, search).ExplainAsync()
+            : (await ChooseStartAsync()).Plan;
         return [start, .. SearchPlan.StepsAfter(search, start)];
     }
 
@@ -110,13 +112,11 @@ internal sealed class SearchRun(
 
     private async Task FindPathsAsync(Func<NodePath, ValueTask<bool>> onPath)
     {
-        StartElements start = await ChooseStartAsync();
-        List<ElementId> starts = await CollectAsync(start.ReadAsync);
         if (search.Paths == PathSelection.All)
         {
-            await new AllPaths(_reader, search.Steps[0]).ReadAsync(starts, onPath);
+            await new AllPaths(_reader, search.Start, search.Steps[0]).ReadAsync(onPath);
         }
-        else if (await new ShortestPath(_reader, search.Steps[0]).FindAsync(starts) is { } path)
+        else if (await new ShortestPath(_reader, search.Start, search.Steps[0]).FindAsync() is { } path)
         {
             await onPath(path);
         }
@@ -154,7 +154,7 @@ internal sealed class SearchRun(
         {
             await FindAsync(element =>
             {
-                groups.Add(element.Properties);
+                groups.Add(element);
                 return ValueTask.FromResult(true);
             });
         }
@@ -184,6 +184,11 @@ internal sealed class SearchRun(
 
     private async Task<IEnumerable<(PropertyValue[] Values, ElementId Element)>> SortAsync()
     {
+        if (await IndexOrder.FitsAsync(_reader, search))
+        {
+            return await new IndexOrder(_reader, search).SortAsync();
+        }
+
         var order = new ElementOrder(search);
         var sorted = new SortedResults<ElementId>(search.Sort, search.Limit, _reader.Budget);
         await FindAsync(element =>

@@ -30,18 +30,49 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
             return Shape(new GraphSearch(Filter(ElementKind.Edge)));
         }
 
+        if (next(3) == 0)
+        {
+            return Paths();
+        }
+
         if (next(4) == 0)
         {
-            // Use few start nodes and a small depth, because the number of paths can explode.
-            return new GraphSearch(Ids(ElementKind.Node, 1 + next(2)))
-            {
-                Steps = [Step(3) with { To = next(2) == 0 ? Ids(ElementKind.Node, 4) : Filter(ElementKind.Node) }],
-                Paths = next(2) == 0 ? PathSelection.All : PathSelection.Shortest,
-                Limit = Limit(),
-            };
+            return FirstSorted();
         }
 
         return Shape(new GraphSearch(Filter(ElementKind.Node)) { Steps = [.. Enumerable.Range(0, next(3)).Select(_ => Step(4))] });
+    }
+
+    private GraphSearch Paths()
+    {
+        // The number of paths can explode, so many start nodes get a small depth and a limit.
+        bool hasFewStarts = next(3) > 0;
+        EdgeStep step = Step(hasFewStarts ? 5 : 2);
+        step = next(2) == 0 ? step : step with { Type = null, Properties = [] };
+        return new GraphSearch(hasFewStarts ? Ids(ElementKind.Node, 1 + next(2)) : Filter(ElementKind.Node))
+        {
+            Steps =
+            [
+                step with
+                {
+                    To = next(2) == 0 ? Ids(ElementKind.Node, 1 + next(4)) : Filter(ElementKind.Node),
+                    Depth = Math.Min(step.Depth, edges.Count > 2 * nodes.Count ? 2 : int.MaxValue),
+                },
+            ],
+            Paths = next(2) == 0 ? PathSelection.All : PathSelection.Shortest,
+            Limit = hasFewStarts ? Limit() : 1 + next(20),
+        };
+    }
+
+    /// <summary>A search that an index on its first sort key can answer.</summary>
+    private GraphSearch FirstSorted()
+    {
+        ElementKind kind = next(3) == 0 ? ElementKind.Edge : ElementKind.Node;
+        return new GraphSearch(new ElementFilter(kind) { Name = next(3) == 0 ? Name() : null, Properties = Properties(next(4) / 3) })
+        {
+            Sort = [.. Names(1 + (next(4) / 3)).Select(key => new SortKey(key, next(2) == 0))],
+            Limit = 1 + next(1 + next(20)),
+        };
     }
 
     private GraphSearch Shape(GraphSearch search)

@@ -20,8 +20,17 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
         : result.Path is { } path ? ModelPath.Describe(path.Nodes.Select(static one => one.Id), path.Edges.Select(static one => one.Id))
         : ModelGroups.Describe(result.Group!.By, result.Group.Count, result.Group.Sums);
 
+    /// <summary>True if the search must fail, because it adds up a value that is not a number.</summary>
+    public bool HasInvalidSum(GraphSearch search) => search.Grouping is { } grouping && Find(search).Any(
+        element => grouping.Sums.Any(key => ModelOrder.ValueOf(element.Properties, key) is { } value && !ExactNumber.IsNumber(value)));
+
     public List<string> Answer(GraphSearch search)
     {
+        if (HasInvalidSum(search))
+        {
+            return [];
+        }
+
         IEnumerable<string> results = search.Paths != PathSelection.None ? Paths(search)
             : search.Algorithm is { } algorithm ? Compute(search, algorithm)
             : search.Grouping is { } grouping
@@ -40,6 +49,7 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
         return step.Name switch
         {
             "ids" => step.Elements == start.Ids?.Length,
+            "index-order" => start.Ids is null && step.Elements is null,
             "counter" => start is { Ids: null, Properties.IsEmpty: true },
             "index" => start.Properties.Any(one => one.Key == step.On[0] && Counts(new ElementFilter(start.Kind) { Properties = [one] })),
             _ => start.Kind == ElementKind.Edge ? step.Elements is null : Counts(new ElementFilter(start.Kind) { Name = start.Name }),

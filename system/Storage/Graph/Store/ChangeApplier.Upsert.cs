@@ -45,7 +45,8 @@ internal sealed partial class ChangeApplier
         foreach (ElementId id in candidates.Nodes.ToArray())
         {
             var node = (PendingNode?)await changes.FindAsync(KeySpace.Node, id, cancellation);
-            if (node is not { Exists: true } || !await HasKeyValueAsync(node, upsert, cancellation))
+            UpsertCandidates.Traits? traits = node is { Exists: true } ? await TraitsAsync(node, cancellation) : null;
+            if (traits is null || !traits.KeyValues.Contains(candidates))
             {
                 candidates.Nodes.Remove(id);
             }
@@ -53,19 +54,24 @@ internal sealed partial class ChangeApplier
             {
                 return null;
             }
-            else if (upsert.Label is null || node.Current(names).Labels.Contains(upsert.Label))
+            else if (upsert.Label is null || traits.Labels.Contains(upsert.Label))
             {
-                matches.Add(node);
+                matches.Add(node!);
             }
         }
 
         return matches;
     }
 
-    private async ValueTask<bool> HasKeyValueAsync(PendingNode node, UpsertNode upsert, CancellationToken cancellation)
+    private async ValueTask<UpsertCandidates.Traits> TraitsAsync(PendingNode node, CancellationToken cancellation)
     {
+        if (_candidates!.FindTraits(node.Id) is { } known)
+        {
+            return known;
+        }
+
         await changes.LoadAsync(node, cancellation);
-        return node.Properties(names).TryGet(upsert.Key, out PropertyValue value) && PropertyOrder.CompareValues(value, upsert.Value) == 0;
+        return _candidates.Examine(node.Current(names));
     }
 
     private GraphError SetAll(PendingNode node, PropertyMap properties)

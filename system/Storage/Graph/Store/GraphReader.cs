@@ -32,7 +32,7 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
                 return new CountAnswer((await ReadCountersAsync(cancellation)).Nodes);
             case Neighbours neighbours:
                 return (await GetAsync(_key.Begin(KeySpace.Node).Id(neighbours.Node), cancellation)).Found
-                    ? await new NeighbourPage(tree, at, neighbours).ReadAsync(cancellation)
+                    ? await NeighbourPage.Of(tree, at, neighbours).ReadAsync(cancellation)
                     : new FailedAnswer(GraphError.NoSuchNode);
             case FindByLabel find:
                 return await ListAsync(_key.Begin(KeySpace.LabelIndex).Name(find.Label), find.After, find.Limit, cancellation);
@@ -158,9 +158,8 @@ internal sealed class GraphReader(LsmTree tree, LsmSnapshot? at)
             return new FailedAnswer(GraphError.NoSuchIndex);
         }
 
-        (ElementId[] ids, bool more) = NumberOrder.IsNumber(query.Condition.ValueKind)
-            ? await NumberScan.ReadAsync(tree, at, query, _key, cancellation)
-            : await ScanAsync(IndexRange.Of(query, _key), query.Limit, cancellation);
+        (ElementId[] ids, bool more) =
+            await new IndexScan(tree, at, new IndexDefinition(query.Target, query.Key), _key).ReadAsync(query, cancellation);
         PropertyPosition? next = null;
         if (more)
         {

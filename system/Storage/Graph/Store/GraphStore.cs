@@ -247,6 +247,11 @@ public sealed class GraphStore
         await new GraphExport(_tree, snapshot, target).WriteAsync(cancellation);
     }
 
+    /// <summary>Prepares a read of neighbours that leaves their types empty.</summary>
+    internal NeighbourPage OpenNeighbours(NeighbourRange range, LsmSnapshot at) => new(_tree, at, range, hasTypes: false);
+
+    internal IndexScan OpenIndex(IndexDefinition index, LsmSnapshot at) => new(_tree, at, index, new PairBuffer());
+
     private async ValueTask<GraphAnswer> AskAsync(GraphQuery query, CancellationToken cancellation)
     {
         using LsmSnapshot snapshot = _tree.TakeSnapshot();

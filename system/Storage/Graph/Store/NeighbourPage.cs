@@ -4,11 +4,12 @@
 
 using System.Runtime.InteropServices;
 using SimGraph.Storage.Lsm;
+using SimGraph.Storage.Lsm.Cursors;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Answers one <see cref="Neighbours"/> query.</summary>
-internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours query)
+/// <summary>Reads one page of neighbours, in the order of the edge ids. Used once.</summary>
+internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, NeighbourRange query, bool hasTypes)
 {
     // In a key, the type follows the key space letter and the node id.
     private const int TypeOffset = 1 + sizeof(ulong);
@@ -16,11 +17,23 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
     // Most keys are shorter; the buffer grows for longer ones.
     private const int KeyBytes = 64;
 
+    // A seek costs about as much as this many steps of a cursor.
+    private const int StepsPerSeek = 8;
+
     private readonly PairBuffer _key = new(KeyBytes);
     private readonly List<Neighbour> _found = [];
+    private readonly ByteBuffer _type = new();
     private ulong _last = ulong.MaxValue;
-    private byte[] _type = [];
-    private string _typeText = "";
+    private string? _typeText;
+
+    // The keys that were skipped since the type began or an edge was taken.
+    private int _skipped;
+
+    /// <summary>The number of types that the read has visited, which is its cost apart from the edges on the page.</summary>
+    public int Types { get; private set; }
+
+    public static NeighbourPage Of(LsmTree tree, LsmSnapshot? at, Neighbours query) =>
+        new(tree, at, new NeighbourRange(query.Node, query.Direction, query.Type, query.After, query.Limit), hasTypes: true);
 
     public async ValueTask<NeighboursAnswer> ReadAsync(CancellationToken cancellation)
     {
@@ -64,26 +77,24 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
         while (cursor.IsValid)
         {
             ElementId edge = ReadType(cursor.Key.Span);
-            if (edge < first)
+            if (edge >= first && edge.Value <= _last)
             {
-                await cursor.SeekAsync(_key.Begin(space).Id(query.Node).Name(_typeText).Id(first).CopyKey(), cancellation);
+                Add(edge, cursor);
             }
-            else if (edge.Value > _last)
+            else if (query.Type is not null)
             {
-                if (query.Type is not null)
-                {
-                    return;
-                }
+                return;
+            }
+            else if (++_skipped > StepsPerSeek)
+            {
+                _key.Begin(space).Id(query.Node).Name(TypeText(cursor));
+                await cursor.SeekAsync((edge < first ? _key.Id(first) : _key.Successor()).CopyKey(), cancellation);
+                continue;
+            }
 
-                await cursor.SeekAsync(_key.Begin(space).Id(query.Node).Name(_typeText).Successor().CopyKey(), cancellation);
-            }
-            else
+            if (!cursor.TryMoveNext())
             {
-                Add(new Neighbour(edge, _typeText, ElementRecord.ReadIdValue(cursor.Key.Span, cursor.Value.Span)));
-                if (!cursor.TryMoveNext())
-                {
-                    await cursor.MoveNextAsync(cancellation);
-                }
+                await cursor.MoveNextAsync(cancellation);
             }
         }
     }
@@ -92,10 +103,12 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
     private ElementId ReadType(ReadOnlySpan<byte> key)
     {
         ReadOnlySpan<byte> type = ElementRecord.ReadKeyName(key, TypeOffset);
-        if (!type.SequenceEqual(_type))
+        if (!type.SequenceEqual(_type.Span))
         {
-            _type = type.ToArray();
-            _typeText = ElementRecord.ReadText(key, type);
+            _type.Set(type);
+            _typeText = null;
+            _skipped = 0;
+            Types++;
         }
 
         return key.Length == TypeOffset + sizeof(ushort) + type.Length + sizeof(ulong)
@@ -103,9 +116,12 @@ internal sealed class NeighbourPage(LsmTree tree, LsmSnapshot? at, Neighbours qu
             : throw new GraphStoreCorruptException(key, "it is not an adjacency key");
     }
 
-    private void Add(Neighbour neighbour)
+    private string TypeText(LsmCursor cursor) => _typeText ??= ElementRecord.ReadText(cursor.Key.Span, _type.Span);
+
+    private void Add(ElementId edge, LsmCursor cursor)
     {
-        _found.Add(neighbour);
+        _skipped = 0;
+        _found.Add(new Neighbour(edge, hasTypes ? TypeText(cursor) : "", ElementRecord.ReadIdValue(cursor.Key.Span, cursor.Value.Span)));
         if (_found.Count > 2 * query.Limit + 2)
         {
             Shrink(query.Limit + 1);

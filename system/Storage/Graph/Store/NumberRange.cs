@@ -38,6 +38,14 @@ internal static class NumberRange
         return new LsmRange(start, end.AsSpan().SequenceCompareTo(start) > 0 ? end : start);
     }
 
+    /// <summary>The key that separates the numbers of one kind below a bound from those above it.</summary>
+    public static byte[] FirstKeyFrom(IndexDefinition index, PropertyKind kind, PropertyValue bound, bool includesBound, PairBuffer scratch)
+    {
+        Int128 rank = FirstFrom(kind, bound, includesBound);
+        return (rank > long.MaxValue ? Entry(scratch, index, kind, long.MaxValue).Successor() : Entry(scratch, index, kind, rank))
+            .CopyKey();
+    }
+
     private static PairBuffer Entry(PairBuffer scratch, IndexDefinition index, PropertyKind kind, Int128 rank) =>
         IndexState.BeginEntry(scratch, index).OrderedValue(
             PropertyValue.FromCheckedBits(kind, kind == PropertyKind.Int64 ? (long)rank : PropertyOrder.Ordinal((long)rank)));

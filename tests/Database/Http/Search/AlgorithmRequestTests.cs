@@ -19,7 +19,7 @@ public sealed class AlgorithmRequestTests
             Assert.Matches("\"step\":\"page-rank\"", (await AskAsync("""{"name":"page-rank"},"explain":true""")).Text);
             Assert.Equal("invalid-weight", (await AskAsync("""{"name":"distances","from":{}}""")).Code);
             Assert.Equal("invalid-weight", (await AskAsync("""{"name":"distances","from":{},"weight":"missing"}""")).Code);
-            await lab.CreateAsync(1, 10, "a");
+            await lab.CreateAsync(1, 40, "a");
             Assert.Equal("query-limit", (await AskAsync("""{"name":"components"}""")).Code);
         },
         static options => options with { Queries = new() { MemoryMax = 1000 } });

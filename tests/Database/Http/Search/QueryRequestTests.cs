@@ -116,6 +116,19 @@ public sealed class QueryRequestTests
         },
         options => options with { Queries = options.Queries with { MemoryMax = 600 } });
 
+    [Theory]
+    [InlineData("""{"nodes":{},"sum":"number"}""")]
+    [InlineData("""{"nodes":{},"by":"number","sum":["other","number"],"limit":1}""")]
+    public void A_sum_over_a_text_is_refused_unless_a_range_leaves_it_out(string query) => HttpLab.Run(1, async lab =>
+    {
+        await lab.CreateAsync(1, 4, "a");
+        await lab.AskAsync(1, "POST", "/nodes", """{"properties":{"number":"900"}}""");
+        MemoryExchange refused = await lab.AskAsync(1, "POST", "/query", query);
+        Assert.Equal((422, "wrong-type"), (refused.Status, refused.Code));
+        MemoryExchange numbers = await lab.AskAsync(1, "POST", "/query", """{"nodes":{"where":{"number":{"from":0}}},"sum":"number"}""");
+        Assert.Equal("""{"count":4,"sum":{"number":{"int64":6}}}""", numbers.Lines[0]);
+    });
+
     [Fact]
     public void A_truncated_response_reports_the_error_in_its_last_line() => HttpLab.Run(
         1,

@@ -39,6 +39,9 @@ internal sealed class StoreUnderTest : IAsyncDisposable
 
     public GraphStore Store { get; private set; } = null!;
 
+    /// <summary>How often a block of a table was read, from the cache or the disk.</summary>
+    public long BlockReads => Tree.Statistics.CacheHits + Tree.Statistics.CacheMisses;
+
     public static async Task<StoreUnderTest> OpenAsync(LsmOptions? options = null, CommandLimits? limits = null)
     {
         StoreUnderTest store = new(options ?? SmallTables, new MemoryDisk()) { _limits = limits };

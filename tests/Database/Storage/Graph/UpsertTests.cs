@@ -34,6 +34,20 @@ public sealed class UpsertTests
     }
 
     [Fact]
+    public async Task The_upserts_of_a_command_read_an_unchanged_candidate_once()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions(), new CommandLimits { LoadedBytesMax = 1 });
+        PropertyValue one = PropertyValue.From(1L);
+        GraphOperation[] nodes = [.. Enumerable.Range(0, 50).Select(i => new CreateNode(LabelSet.Of($"L{i}"), PropertyMap.Of(("k", one))))];
+        await store.ApplyAsync(new GraphCommand([new DefineIndex(ElementKind.Node, "k"), .. nodes]), 1);
+        await store.Tree.FlushAsync(CancellationToken.None);
+        long before = store.BlockReads;
+        var upserts = new GraphCommand([.. Enumerable.Repeat(new UpsertNode("L0", "k", one, PropertyMap.Of(("n", one))), 100)]);
+        Assert.True((await store.ApplyAsync(upserts, 2)).IsApplied);
+        Assert.InRange(store.BlockReads - before, 50, 200);
+    }
+
+    [Fact]
     public async Task An_upsert_of_a_value_that_too_many_nodes_have_is_refused()
     {
         await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
