@@ -26,6 +26,12 @@ internal sealed class ImportCommand : Command
         Description = "Name of this import. The same files are imported once for each name.",
     };
 
+    private readonly Option<string?> _earlier = new("--earlier")
+    {
+        Description = "What to do with the nodes and edges of an earlier import that this one corrects or repeats. By default such an "
+            + "import is refused. delete also removes the edges that were added to those nodes since.",
+    };
+
     private readonly ClusterArguments _cluster = new("--to");
 
     public ImportCommand()
@@ -33,6 +39,7 @@ internal sealed class ImportCommand : Command
     {
         Arguments.Add(_files);
         Options.Add(_name);
+        Options.Add(_earlier.AcceptOnlyFromAmong("delete", "keep"));
         _cluster.AddTo(this);
         SetAction(
             (parsed, cancellationToken) => JobProcess.RunAsync((logging, token) => RunAsync(parsed, logging, token), cancellationToken));
@@ -56,7 +63,10 @@ internal sealed class ImportCommand : Command
         try
         {
             var importer = new GraphImporter(
-                [.. clients.Select(static client => new ClusterConnection(client))], new ImportReport(TimeProvider.System));
+                [.. clients.Select(static client => new ClusterConnection(client))], new ImportReport(TimeProvider.System))
+            {
+                Earlier = parsed.GetValue(_earlier) is { } word ? Enum.Parse<EarlierElements>(word, ignoreCase: true) : null,
+            };
             ImportSummary summary = await importer.ImportAsync(files, parsed.GetValue(_name), cancellationToken);
             Console.WriteLine(Describe(summary));
             foreach (IgnoredCount part in summary.Ignored)

@@ -4,25 +4,30 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http.Imports;
 
-/// <summary>Removes import records from query results, because the cluster treats them as ordinary nodes.</summary>
-/// <param name="ask">Executes a query. Each call may see a different state.</param>
-internal sealed class ImportRecordFilter(Func<GraphQuery, Task<GraphAnswer>> ask)
+/// <summary>
+/// Removes the records of imports and their markers from query results, because the cluster treats them as ordinary elements. Each method
+/// takes a function that executes a query; each call of it may see a different state. Thread-safe.
+/// </summary>
+internal sealed class ImportRecordFilter
 {
+    /// <summary>The completed records that the latest request has seen, which need not be read again.</summary>
+    private ImmutableHashSet<ElementId> _completed = [];
+
     /// <summary>Counts the nodes with the query's label or, if it has none, all nodes except import records.</summary>
-    public async Task<long> CountAsync(CountNodes query)
+    public async Task<long> CountAsync(CountNodes query, Func<GraphQuery, Task<GraphAnswer>> ask)
     {
         if (query.Label is not null)
         {
-            return await ReadCountAsync(query.Label);
+            return ((CountAnswer)await ask(query)).Count;
         }
 
         // An import that begins between two reads would make the difference wrong. The deadline of the request bounds the loop.
-        long records = await ReadCountAsync(ImportRecord.Label);
+        int records = (await ListRecordsAsync(ask)).Count;
         while (true)
         {
-            long before = records;
-            long all = await ReadCountAsync(null);
-            records = await ReadCountAsync(ImportRecord.Label);
+            int before = records;
+            long all = ((CountAnswer)await ask(query)).Count;
+            records = (await ListRecordsAsync(ask)).Count;
             if (records == before)
             {
                 return all - records;
@@ -30,22 +35,58 @@ internal sealed class ImportRecordFilter(Func<GraphQuery, Task<GraphAnswer>> ask
         }
     }
 
-    /// <summary>Removes import records from a page of ids, unless the query selects by label.</summary>
-    public async Task<ImmutableArray<ElementId>> RemoveRecordsAsync(GraphQuery query, ImmutableArray<ElementId> page)
+    /// <summary>Removes import records and their markers from a page of ids, unless the query selects by label.</summary>
+    public async Task<ImmutableArray<ElementId>> RemoveRecordsAsync(
+        GraphQuery query, ImmutableArray<ElementId> page, Func<GraphQuery, Task<GraphAnswer>> ask)
     {
         bool mayHaveRecords = query is ListElements { Target: ElementKind.Node }
-            || (query is FindByProperty { Target: ElementKind.Node } search && ImportRecord.HasKey(search.Key));
-        ElementId after = query is ListElements list ? list.After : default;
-        while (mayHaveRecords && !page.IsEmpty)
+            || (query is FindByProperty { Target: ElementKind.Node } search && RecordFormat.HasKey(search.Key));
+        if (mayHaveRecords && page.Any(RecordFormat.MayBeRecord))
         {
-            var records = (ElementsAnswer)await ask(new FindByLabel(ImportRecord.Label, after));
-            page = page.RemoveAll(id => records.Elements.BinarySearch(id) >= 0);
-            after = records.Elements.LastOrDefault();
-            mayHaveRecords = records.More && page.Any(id => id.Value > after.Value);
+            return page.RemoveAll((await ListRecordsAsync(ask)).Contains);
+        }
+
+        bool mayHaveMarkers = query is ListElements { Target: ElementKind.Edge }
+            || (query is FindEdgesByType edges && RecordFormat.IsMarkerType(edges.Type));
+        if (!mayHaveMarkers || !page.Any(RecordFormat.MayBeMarker) || await ListRecordsAsync(ask) is not { Count: > 0 } records)
+        {
+            return page;
+        }
+
+        foreach (ElementId id in page.Where(RecordFormat.MayBeMarker))
+        {
+            // An edge that is gone by now may have been a marker.
+            if (((EdgeAnswer)await ask(new GetEdge(id))).Edge is not { } edge
+                || (records.Contains(edge.From) && RecordFormat.IsMarker(edge)))
+            {
+                page = page.Remove(id);
+            }
         }
 
         return page;
     }
 
-    private async Task<long> ReadCountAsync(string? label) => ((CountAnswer)await ask(new CountNodes(label))).Count;
+    private async Task<HashSet<ElementId>> ListRecordsAsync(Func<GraphQuery, Task<GraphAnswer>> ask)
+    {
+        ImmutableHashSet<ElementId> known = Volatile.Read(ref _completed);
+        HashSet<ElementId> records = [];
+        List<ElementId> completed = [];
+        ElementsAnswer page = new([], More: true);
+        while (page.More)
+        {
+            page = (ElementsAnswer)await ask(new FindByLabel(RecordFormat.Label, page.Elements.LastOrDefault()));
+            foreach (ElementId id in page.Elements.Where(RecordFormat.MayBeRecord))
+            {
+                GraphNode? node = known.Contains(id) ? null : ((NodeAnswer)await ask(new GetNode(id))).Node;
+                if (known.Contains(id) || (node is not null && RecordFormat.IsRecord(node)))
+                {
+                    records.Add(id);
+                    completed.AddRange(node?.Properties.TryGet(RecordFormat.DoneKey, out _) == false ? [] : [id]);
+                }
+            }
+        }
+
+        Volatile.Write(ref _completed, [.. completed]);
+        return records;
+    }
 }

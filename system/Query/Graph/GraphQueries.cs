@@ -169,7 +169,7 @@ public sealed class GraphQueries
             _options.PageSize,
             node =>
             {
-                foreach (string label in node.Labels)
+                foreach (string label in _options.Hides(node) ? LabelSet.Empty : node.Labels)
                 {
                     int known = counts.Count;
                     Add(counts, label, 1);

@@ -28,6 +28,12 @@ public sealed record QueryOptions
     /// </summary>
     public string? HiddenLabel { get; init; }
 
+    /// <summary>Tells the bookkeeping nodes from other nodes with <see cref="HiddenLabel"/>.</summary>
+    internal Predicate<GraphNode> IsHiddenNode { get; init; } = static _ => true;
+
+    /// <summary>Tells the bookkeeping edges from other self-loops of a hidden node.</summary>
+    internal Predicate<GraphEdge> IsHiddenLoop { get; init; } = static _ => true;
+
     /// <summary>The memory of all vector indexes together. A property whose index does not fit is searched without one.</summary>
     internal long VectorIndexBytesMax { get; init; } = VectorIndexCache.DefaultBytesMax;
 
@@ -53,5 +59,5 @@ public sealed record QueryOptions
         new ElementFilter(ElementKind.Node) { Name = HiddenLabel }.Validate();
     }
 
-    internal bool Hides(GraphNode node) => HiddenLabel is { } label && node.Labels.Contains(label);
+    internal bool Hides(GraphNode node) => HiddenLabel is { } label && node.Labels.Contains(label) && IsHiddenNode(node);
 }

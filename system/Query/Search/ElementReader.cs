@@ -61,9 +61,26 @@ internal sealed class ElementReader(GraphView view, GraphSearch search, QueryOpt
         return (page, next);
     }
 
-    /// <summary>Counts the nodes with a label; for null, all nodes that are not hidden.</summary>
+    /// <summary>Counts the nodes with a label; for null, all nodes without the hidden label. Reads no node.</summary>
     public async ValueTask<long> CountNodesAsync(string? label) => ((CountAnswer)await AskAsync(new CountNodes(label))).Count
         - (label is null && options.HiddenLabel is { } hidden ? await CountNodesAsync(hidden) : 0);
+
+    /// <summary>Counts the nodes with a label; for null, all nodes that are not hidden.</summary>
+    public async ValueTask<long> CountVisibleNodesAsync(string? label)
+    {
+        long count = await CountNodesAsync(label);
+        ElementsAnswer page = new([], More: true);
+        while (page.More && label is null && options.HiddenLabel is { } hidden)
+        {
+            page = (ElementsAnswer)await AskAsync(new FindByLabel(hidden, page.Elements.LastOrDefault(), PageSize));
+            foreach (ElementId id in page.Elements)
+            {
+                count += options.Hides(await NodeAsync(id)) ? 0 : 1;
+            }
+        }
+
+        return count;
+    }
 
     public ValueTask<GraphAnswer> AskAsync(GraphQuery query)
     {
@@ -106,7 +123,7 @@ internal sealed class ElementReader(GraphView view, GraphSearch search, QueryOpt
 
     /// <summary>Whether an element is a node with <see cref="QueryOptions.HiddenLabel"/>, or a self-loop of such a node.</summary>
     private async ValueTask<bool> IsHiddenAsync(GraphElement element) => element.Edge is { } edge
-        ? options.HiddenLabel is not null && edge.From == edge.To && options.Hides(await NodeAsync(edge.From))
+        ? options.HiddenLabel is not null && edge.From == edge.To && options.IsHiddenLoop(edge) && options.Hides(await NodeAsync(edge.From))
         : options.Hides(element.Node!);
 
     private GraphStoreException Missing(string kind, ElementId id) =>

@@ -148,7 +148,7 @@ internal sealed class SearchRun(
         var groups = new GroupedElements(grouping, _reader.Budget);
         if (IsCounted)
         {
-            groups.AddCount(await _reader.CountNodesAsync(search.Start.Name));
+            groups.AddCount(await _reader.CountVisibleNodesAsync(search.Start.Name));
         }
         else
         {

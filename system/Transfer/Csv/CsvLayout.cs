@@ -145,7 +145,8 @@ internal sealed record CsvLayout(int Start, int Lines, int Comments, char Separa
     {
         /// <summary>Spaces are common in names, so they are accepted as separators only in edge lists.</summary>
         public bool IsPossible => First.Length > 1
-            && (Separator != ' ' || CsvHeader.IsEdgeList(First, Separator) || (Misfits == 0 && CsvDialects.BeginsWithEnds(First)));
+            && (Separator != ' ' || CsvHeader.IsEdgeList(First, Separator)
+                || (Misfits == 0 && CsvDialects.BeginsWithEnds(First) && !First[0].AsSpan().ContainsAny(Separators)));
 
         public static Reading Of(ReadOnlyMemory<byte> table, char separator, bool isComplete)
         {

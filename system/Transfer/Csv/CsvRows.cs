@@ -31,6 +31,7 @@ internal sealed class CsvRows : IDisposable
     {
         _name = name;
         _layout = CsvLayout.Of(text.Peek(CsvLayout.SampleBytes));
+        IsUndirected = UndirectedEdges.AreDeclaredIn(Encoding.UTF8.GetString(text.Peek(CsvLayout.SampleBytes).Span[.._layout.Start]));
         text.Skip(_layout.Start);
         Comments = _layout.Comments;
         CsvReaderOptions options = CsvLayout.OptionsFor(_layout.Separator) with
@@ -45,6 +46,11 @@ internal sealed class CsvRows : IDisposable
 
     /// <summary>The number of comment lines read so far.</summary>
     public long Comments { get; private set; }
+
+    /// <summary>Whether the comments above the table call the graph undirected.</summary>
+    public bool IsUndirected { get; }
+
+    public char Separator => _layout.Separator;
 
     public int Count => _reader.FieldCount;
 

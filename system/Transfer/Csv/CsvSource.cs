@@ -8,10 +8,54 @@ namespace SimGraph.Transfer.Csv;
 /// <summary>Reads a table of nodes or of edges, as its <see cref="CsvHeader"/> describes it.</summary>
 internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
 {
+    /// <summary>The columns that may hold directions, by position.</summary>
+    private readonly Dictionary<int, DirectionColumn> _directions = [];
     private List<(string Key, PropertyValue Value)> _properties = [];
-    private CsvDialect _dialect;
 
-    public override bool DiffersFromFirstReader => _dialect != CsvDialect.Standard;
+    /// <summary>For each column without a type, what its cells have shown.</summary>
+    private PlainColumn?[] _plain = [];
+
+    protected override IEnumerable<bool?> Survey()
+    {
+        using Utf8Stream text = new(File);
+        using CsvRows rows = Checked(1, () => new CsvRows(File.Name, text));
+        CsvHeader header = rows.ReadHeader(File.Memory);
+        if (header.ExportVersion > 0)
+        {
+            // An export names every type, and lists each direction.
+            yield break;
+        }
+
+        _plain = [.. header.Columns.Select(column => PlainColumn.Of(column, rows.Separator))];
+        File.Memory?.Lease.Reserve((long)PlainColumn.Bytes * _plain.Count(static column => column is not null));
+        for (int i = 0; i < header.Columns.Length && header.HasEdges; i++)
+        {
+            if (header.Columns[i].DirectionName is { } name)
+            {
+                _directions[i] = new DirectionColumn(name);
+            }
+        }
+
+        bool hasQuestions = _directions.Count > 0 || Array.Exists(_plain, static column => column is not null);
+        for (bool isFirst = true; hasQuestions && rows.Read(); isFirst = false)
+        {
+            CheckWidth(header, rows, isFirst);
+            for (int i = 0; i < rows.Count; i++)
+            {
+                _plain[i]?.Survey(rows[i], rows.Line);
+                _directions.GetValueOrDefault(i)?.Survey(rows[i], rows.Line);
+            }
+
+            yield return null;
+        }
+
+        foreach (DirectionColumn column in _directions.Values)
+        {
+            column.Check(File.Name);
+        }
+
+        PlainColumn.Decide(File.Name, [.. _plain.OfType<PlainColumn>()]);
+    }
 
     protected override IEnumerable<SourceNode?> ReadNodes() => ReadRows(wantsEdges: false, ReadNode);
 
@@ -23,7 +67,6 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         using Utf8Stream text = new(File);
         using CsvRows rows = Checked(1, () => new CsvRows(File.Name, text));
         CsvHeader header = rows.ReadHeader(File.Memory);
-        _dialect = header.Dialect;
         ImpliesNodes = header.Dialect == CsvDialect.EdgeList;
         if (!(wantsEdges ? header.HasEdges : header.HasNodes))
         {
@@ -50,6 +93,11 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
             foreach (string options in header.Columns.Select(static column => column.IgnoredOptions).OfType<string>())
             {
                 Ignore(options);
+            }
+
+            foreach (PlainColumn column in _plain.OfType<PlainColumn>())
+            {
+                column.Report(Ignore);
             }
         }
     }
@@ -102,6 +150,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         string? from = null;
         string? to = null;
         string type = File.Tag ?? DefaultType;
+        bool isUndirected = rows.IsUndirected || _directions.Any(column => column.Value.IsUndirected(rows[column.Key]));
         ReadCells(header, rows, (column, cell) =>
         {
             switch (column.Role)
@@ -113,8 +162,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
                     to = SourceIds.In(column.Space, cell);
                     break;
 
-                // Gephi's column "Type" is the direction.
-                case CsvRole.Type when column.Key.Length > 0 && cell.Trim().ToUpperInvariant() is "DIRECTED" or "UNDIRECTED" or "MIXED":
+                case CsvRole.Type when column.Key.Length > 0 && _directions[Array.IndexOf(header.Columns, column)].HasDirections:
                     AddProperty(header, column, cell);
                     break;
                 case CsvRole.Type:
@@ -126,7 +174,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         });
         return from is null || to is null
             ? throw new FormatException("the edge has no node at one of its ends")
-            : new SourceEdge(from, to, type, TakeProperties(), rows.Line);
+            : new SourceEdge(from, to, type, TakeProperties(), rows.Line, isUndirected);
     }
 
     /// <summary>Collects the properties, and passes the other non-empty cells to <paramref name="take"/>.</summary>
@@ -160,6 +208,13 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
                     break;
                 case CsvRole.Unnamed:
                     throw new FormatException($"column {i + 1} has a value but no name: name it, or remove titles above the header");
+                case CsvRole.Property when _plain.ElementAtOrDefault(i) is { HasNumbers: true } numbers:
+                    if (numbers.Read(cell) is { } number)
+                    {
+                        _properties.Add((column.Key, number));
+                    }
+
+                    break;
                 case CsvRole.Property:
                     AddProperty(header, column, cell);
                     break;

@@ -21,7 +21,8 @@ internal sealed class EdgeListSource(ImportFile file) : ImportSource(file)
                 PropertyMap properties = rows.Count == 2
                     ? PropertyMap.Empty
                     : PropertyMap.Of(("weight", rows.Number(2, "weight")));
-                return new SourceEdge(NumberRows.Id(rows.Integer(0)), NumberRows.Id(rows.Integer(1)), _type, properties, rows.Line);
+                return new SourceEdge(
+                    NumberRows.Id(rows.Integer(0)), NumberRows.Id(rows.Integer(1)), _type, properties, rows.Line, rows.IsUndirected);
             });
         }
 

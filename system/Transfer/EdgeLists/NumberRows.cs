@@ -11,12 +11,16 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
     private static readonly char[] Blanks = [' ', '\t'];
     private readonly StreamReader _reader = new(file.Open());
     private string[] _cells = [];
+    private bool _hasRows;
 
     /// <summary>The current line number, one-based.</summary>
     public long Line { get; private set; }
 
     /// <summary>The number of comment lines read so far.</summary>
     public long Comments { get; private set; }
+
+    /// <summary>Whether a comment above the first row calls the graph undirected.</summary>
+    public bool IsUndirected { get; private set; }
 
     public int Count => _cells.Length;
 
@@ -30,9 +34,11 @@ internal sealed class NumberRows(ImportFile file) : IDisposable
             _cells = line.Split(Blanks, StringSplitOptions.RemoveEmptyEntries);
             if (_cells.Length > 0 && !_cells[0].StartsWith('#'))
             {
+                _hasRows = true;
                 return true;
             }
 
+            IsUndirected |= !_hasRows && UndirectedEdges.AreDeclaredIn(line);
             Comments += _cells.Length > 0 ? 1 : 0;
         }
 

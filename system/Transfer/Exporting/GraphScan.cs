@@ -1,4 +1,5 @@
-// An export contains everything in one snapshot except import records and the edges that they have while an import is incomplete.
+// An export contains everything in one snapshot except the records of imports and their markers. A record that a client
+// has linked is exported, because the client's edge needs it.
 
 using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
@@ -19,6 +20,7 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
 
     private static readonly ElementId Last = new(ulong.MaxValue - 1);
     private readonly HashSet<ElementId> _records = [];
+    private readonly SortedSet<ElementId> _linked = [];
     private readonly BudgetedReader _reader = reader ?? BudgetedReader.Unlimited();
     private readonly MemoryPeak _text = new(reader?.Memory ?? MemoryLease.Unlimited);
 
@@ -28,6 +30,12 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
         writer.Memory = _reader.Memory;
         long nodes = await ScanNodesAsync(writer.Survey, cancellationToken);
         long edges = await ScanEdgesAsync(writer.Survey, cancellationToken);
+        foreach (ElementId record in _linked)
+        {
+            nodes++;
+            writer.Survey(((NodeAnswer)await _reader.AskAsync(store, new GetNode(record), at, cancellationToken)).Node!);
+        }
+
         IReadOnlyList<IndexStatus> indexes = await store.ListIndexesAsync(at, cancellationToken);
         GraphContent content =
             new(nodes, edges, [.. indexes.Where(static one => one.BuiltTo is null).Select(static one => one.Definition)]);
@@ -49,7 +57,7 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
             foreach (GraphNode node in page.Nodes)
             {
                 first = new ElementId(node.Id.Value + 1);
-                if (node.Labels.Contains(ImportRecord.Label))
+                if (RecordFormat.IsRecord(node) && !_linked.Contains(node.Id))
                 {
                     _records.Add(node.Id);
                     continue;
@@ -77,8 +85,10 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
             foreach (GraphEdge edge in page.Edges)
             {
                 first = new ElementId(edge.Id.Value + 1);
-                if (!_records.Contains(edge.From) && !_records.Contains(edge.To))
+                if (!_records.Contains(edge.From) || !RecordFormat.IsMarker(edge))
                 {
+                    NoteLink(edge.From);
+                    NoteLink(edge.To);
                     count++;
                     _text.Raise(TextBytesPerByte * MemorySize.Of(edge));
                     take(edge);
@@ -89,5 +99,13 @@ internal sealed class GraphScan(GraphStore store, LsmSnapshot at, Func<ValueTask
         while (page.More);
 
         return count;
+    }
+
+    private void NoteLink(ElementId node)
+    {
+        if (_records.Contains(node))
+        {
+            _linked.Add(node);
+        }
     }
 }

@@ -9,9 +9,6 @@ namespace SimGraph.Transfer.GraphMl;
 /// <param name="ignore">Counts a part of the file that is not imported.</param>
 internal sealed class GraphMlElement(GraphMlKeys keys, string? labelAttribute, Action<string> ignore)
 {
-    /// <summary>The property that is false on edges that a file declares as undirected.</summary>
-    public const string DirectedKey = "directed";
-
     /// <summary>Precedes the name of an implicit property if the data of the element uses that name.</summary>
     private const string ImplicitPrefix = "graphml.";
 

@@ -16,6 +16,9 @@ internal sealed record GraphMlKey(string Id, string Name, CellKind Kind, bool Is
     /// <summary>The namespace that exports of SimGraph declare.</summary>
     public const string ExportSpace = "urn:simgraph:graphml";
 
+    /// <summary>An export declares this namespace if each of its undirected edges stands for one in each direction.</summary>
+    public const string PairsSpace = "urn:simgraph:graphml:pairs";
+
     /// <summary>The attribute in <see cref="ExportSpace"/> that marks keys whose values are JSON.</summary>
     public const string JsonMark = "json";
 

@@ -17,6 +17,9 @@ internal sealed class GraphMlReader
     private readonly GraphMlKeys _keys;
     private readonly string _rootSpace;
     private readonly bool _isExport;
+
+    /// <summary>Whether an undirected edge stands for two. In an export it may stand for one.</summary>
+    private readonly bool _hasPairs;
     private bool _isInGraph;
     private bool _isDirected = true;
 
@@ -29,6 +32,7 @@ internal sealed class GraphMlReader
         _ignoreOnce = kind == ElementKind.Node ? ignore : static _ => { };
         _rootSpace = xml.Node.NamespaceURI;
         _isExport = xml.Attributes().Any(static attribute => attribute.Value == GraphMlKey.ExportSpace);
+        _hasPairs = !_isExport || xml.Attributes().Any(static attribute => attribute.Value == GraphMlKey.PairsSpace);
         _keys = new GraphMlKeys(kind, _isExport, ignore);
     }
 
@@ -108,15 +112,11 @@ internal sealed class GraphMlReader
         GraphMlElement element = ReadElement();
         if (!isDirected)
         {
-            element.AddImplicit(GraphMlElement.DirectedKey, PropertyValue.From(false));
-            if (!_isExport)
-            {
-                _ignore("reverse directions of undirected edges (each is stored once, from source to target, with directed = false)");
-            }
+            element.AddImplicit(UndirectedEdges.Key, PropertyValue.From(false));
         }
 
         string type = GraphLimits.CheckedName(element.TakeType() ?? defaultType, "type");
-        return new SourceEdge(from, to, type, element.TakeProperties(_xml.Position), line);
+        return new SourceEdge(from, to, type, element.TakeProperties(_xml.Position), line, IsUndirected: !isDirected && _hasPairs);
     }
 
     private GraphMlElement ReadElement()

@@ -7,8 +7,6 @@ namespace SimGraph.Transfer.GraphMl;
 /// <summary>Reads GraphML without nested graphs and hyperedges.</summary>
 internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
 {
-    public override bool DiffersFromFirstReader => true;
-
     protected override IEnumerable<SourceNode?> ReadNodes() => Read(ElementKind.Node, static reader => reader.ReadNode());
 
     protected override IEnumerable<SourceEdge?> ReadEdges() => Read(ElementKind.Edge, reader => reader.ReadEdge(File.Tag ?? DefaultType));

@@ -3,6 +3,7 @@ using System.Xml;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Cells;
 using SimGraph.Transfer.Exporting;
+using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.GraphMl;
 
@@ -26,12 +27,19 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
     private bool _hasDirectedEdges;
     private bool _isUndirected;
 
+    /// <summary>The hashes of the edges, added or subtracted by direction. Zero if each edge has an equal one in reverse.</summary>
+    private Int128 _unpaired;
+
+    /// <summary>Whether two opposite edges are written as one undirected edge, from which an import makes both again.</summary>
+    private bool HasPairs => _isUndirected && _unpaired == 0;
+
     public override void Survey(GraphNode node) => Survey(ElementKind.Node, node.Properties);
 
     public override void Survey(GraphEdge edge)
     {
-        _hasDirectedEdges |= !edge.Properties.TryGet(GraphMlElement.DirectedKey, out PropertyValue directed)
+        _hasDirectedEdges |= !edge.Properties.TryGet(UndirectedEdges.Key, out PropertyValue directed)
             || directed != PropertyValue.From(false);
+        _unpaired += _hasDirectedEdges ? 0 : (Int128)edge.From.CompareTo(edge.To) * HashWithoutDirection(edge);
         Survey(ElementKind.Edge, edge.Properties);
     }
 
@@ -41,6 +49,11 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         _isUndirected = content.Edges > 0 && !_hasDirectedEdges;
         _writer.WriteStartElement("graphml", Space);
         _writer.WriteAttributeString("xmlns", "simgraph", null, GraphMlKey.ExportSpace);
+        if (HasPairs)
+        {
+            _writer.WriteAttributeString("xmlns", "pairs", null, GraphMlKey.PairsSpace);
+        }
+
         WriteLabelKey(ElementKind.Node);
         WriteLabelKey(ElementKind.Edge);
         foreach (((ElementKind target, string key, CellKind kind), string id) in _keys)
@@ -70,6 +83,11 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
 
     public override void Write(GraphEdge edge)
     {
+        if (HasPairs && edge.From > edge.To)
+        {
+            return;
+        }
+
         StartLine("edge");
         _writer.WriteAttributeString("id", edge.Id.ToString());
         _writer.WriteAttributeString("source", edge.From.ToString());
@@ -86,6 +104,11 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
         _writer.Dispose();
     }
 
+    private static long HashWithoutDirection(GraphEdge edge) => edge.Properties.Aggregate(
+        NodeSample.Combine(
+            (long)Math.Min(edge.From.Value, edge.To.Value), (long)Math.Max(edge.From.Value, edge.To.Value), NodeSample.HashOf(edge.Type)),
+        static (hash, property) => NodeSample.Combine(hash, NodeSample.HashOf(property.Key), NodeSample.HashOf(property.Value)));
+
     private static CellKind KindOf(PropertyValue value) => value.Kind switch
     {
         PropertyKind.Text when value.AsText().All(static one => XmlConvert.IsXmlChar(one) || char.IsSurrogate(one)) => CellKind.Text,
@@ -99,7 +122,7 @@ internal sealed class GraphMlWriter(Stream target) : GraphFileWriter
     };
 
     private bool IsImplicit(ElementKind target, string key) =>
-        _isUndirected && target == ElementKind.Edge && key == GraphMlElement.DirectedKey;
+        _isUndirected && target == ElementKind.Edge && key == UndirectedEdges.Key;
 
     private void Survey(ElementKind target, PropertyMap properties)
     {

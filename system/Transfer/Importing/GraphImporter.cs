@@ -19,10 +19,9 @@ namespace SimGraph.Transfer.Importing;
 internal sealed class GraphImporter(
     IReadOnlyList<IGraphConnection> connections, IProgress<ImportProgress>? progress = null, int batchOperations = 1024)
 {
-    /// <summary>The version of the batching rules. An import started by another version is not resumed.</summary>
+    /// <summary>A part of the hash. It stays the same, so that the imports of earlier releases are recognized.</summary>
     private const int Version = 1;
 
-    private const int Lanes = 8;
     private const int HashBlockBytes = 4096;
     private long _nodes;
     private long _edges;
@@ -30,39 +29,36 @@ internal sealed class GraphImporter(
     /// <summary>Memory for the ids of all nodes. Files that need more are refused.</summary>
     public long IdBytesMax { get; init; } = long.MaxValue;
 
+    /// <summary>What to do with elements of an earlier import that this one would duplicate; null refuses the import.</summary>
+    public EarlierElements? Earlier { get; init; }
+
     /// <summary>Imports the files, or the part that is still missing.</summary>
     /// <param name="files">The files, in import order.</param>
     /// <param name="name">A different name imports the same files again; null for the default.</param>
     /// <param name="cancellationToken">Cancels the import.</param>
     /// <exception cref="ImportException">A file is invalid and nothing was applied, or the cluster refused a line.</exception>
+    /// <exception cref="RequestRefusedException">The import would duplicate elements of an earlier one.</exception>
     public async Task<ImportSummary> ImportAsync(
         IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
     {
         ImportSource[] sources = [.. files.Select(ImportSource.Of)];
         ImportPlan plan = await ImportPlan.ReadAsync(sources, IdBytesMax, progress, cancellationToken);
-        string recordName = await NameAsync(files, name, cancellationToken);
-        ImportRecord record = await ImportRecord.OpenAsync(connections[0], recordName, cancellationToken);
-        if (record.IsDone)
-        {
-            return await CompleteAsync(before: 0, commands: 0, wasDone: true);
-        }
-
-        if (record.HasFirstReader && Array.Find(sources, static source => source.DiffersFromFirstReader) is { } changed)
-        {
-            throw new ImportException(
-                changed.File.Name, 1,
-                "an earlier release began this import and read the file differently: finish it with that release, or delete what it "
-                    + "imported and start again under another name");
-        }
-
+        await IndexBuild.CheckValuesAsync(connections[0], plan, cancellationToken);
+        string hash = await HashAsync(files, name, cancellationToken);
+        ImportRecord record = await new EarlierImports(connections[0], plan, name, Earlier).OpenAsync(hash, cancellationToken);
         foreach (IndexDefinition index in plan.Indexes)
         {
             await IndexBuild.RunAsync(connections[0], index, cancellationToken);
         }
 
+        if (record.IsDone)
+        {
+            return await CompleteAsync(before: 0, commands: 0, created: null);
+        }
+
         var nodes = new ElementId[plan.Nodes];
-        var lanes = new ImportLane[Lanes];
-        for (int i = 0; i < Lanes; i++)
+        var lanes = new ImportLane[RecordFormat.Lanes];
+        for (int i = 0; i < lanes.Length; i++)
         {
             lanes[i] = new ImportLane(i, record.Id, connections[i % connections.Count], nodes);
             await lanes[i].LoadAsync(cancellationToken);
@@ -77,22 +73,23 @@ internal sealed class GraphImporter(
         catch (RequestRefusedException)
         {
             // Another client may have completed the same import and removed the markers that this one needs.
-            if (!await record.IsDoneNowAsync(cancellationToken))
+            if (await record.ReloadAsync(cancellationToken) is not { IsDone: true, IsUsable: true })
             {
                 throw;
             }
 
-            return await CompleteAsync(before: 0, commands: 0, wasDone: true);
+            return await CompleteAsync(before: 0, commands: 0, created: null);
         }
 
-        return await CompleteAsync(before, batches, wasDone: false);
+        return await CompleteAsync(before, batches, new ImportedElements(connections[0], lanes.SelectMany(static lane => lane.Batches)));
 
-        async Task<ImportSummary> CompleteAsync(long before, long commands, bool wasDone) =>
-            new(plan.Nodes, plan.Edges, before, commands, wasDone, await record.CompleteAsync(cancellationToken), plan.Ignored);
+        async Task<ImportSummary> CompleteAsync(long before, long commands, ImportedElements? created) => new(
+            plan.Nodes, plan.Edges, before, commands, WasDone: created is null, await record.CompleteAsync(created, cancellationToken),
+            plan.Ignored);
     }
 
-    /// <summary>Computes the name for the record. It depends on the content of the files, not on their location.</summary>
-    private async Task<string> NameAsync(IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
+    /// <summary>Computes the hash for the record. It depends on the content of the files, not on their location.</summary>
+    private async Task<string> HashAsync(IReadOnlyList<ImportFile> files, string? name, CancellationToken cancellationToken)
     {
         byte[] block = new byte[HashBlockBytes];
         XxHash128 hash = new();

@@ -31,7 +31,11 @@ internal sealed class ImportBatch(ImportFile file, int firstNode)
         Bytes += bytes;
     }
 
-    public GraphCommand Command(GraphOperation guard, GraphOperation mark) => new([guard, mark, .. _operations]);
+    /// <summary>The number of elements that the operations create.</summary>
+    public int Created => _operations.Count(static operation => operation is CreateNode or CreateEdge);
+
+    public GraphCommand Command(GraphOperation guard, GraphOperation mark, GraphOperation count) =>
+        new([guard, mark, .. _operations, count]);
 
     /// <summary>Marks the batch as applied, and derives the ids of its nodes from the log index.</summary>
     public void Complete(ulong logIndex, ElementId[] nodes)
@@ -53,7 +57,8 @@ internal sealed class ImportBatch(ImportFile file, int firstNode)
             _ => $"{outcome.Error}",
         };
         return new ImportException(
-            file.Name, _lines[Math.Max(0, outcome.FailedOperation - OperationsBefore)],
-            $"the cluster refused it: {reason}. What was imported before stays; start the same import again to continue");
+            file.Name, _lines[Math.Clamp(outcome.FailedOperation - OperationsBefore, 0, Count - 1)],
+            $"the cluster refused it: {reason}. What was imported before stays. Repeat the import to continue it, or import a corrected "
+                + "file with --earlier delete (over HTTP: earlier=delete)");
     }
 }

@@ -4,6 +4,7 @@
 // Each command starts with two operations on the import's record node. The first advances the lane's counter by compare-and-set, and fails
 // the entire command if the counter has an unexpected value. A batch is therefore applied once, even if an interrupted import still has a
 // request in flight. The second creates a marker edge whose id reveals the log index, and thereby the ids of all nodes in the batch.
+// A last operation counts the created elements, so that a later attempt notices if one was deleted.
 
 using SimGraph.Storage.Graph;
 
@@ -16,13 +17,16 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="nodes">Receives the ids of the created nodes.</param>
 internal sealed class ImportLane(int number, ElementId record, IGraphConnection connection, ElementId[] nodes)
 {
-    private readonly string _name = $"{ImportRecord.LanePrefix}{number}";
+    private readonly string _name = RecordFormat.MarkerOf(number);
     private readonly List<ElementId> _marks = [];
     private Task _pending = Task.CompletedTask;
     private int _given;
 
     /// <summary>The number of this lane's batches that have been applied.</summary>
     public int Applied => _marks.Count;
+
+    /// <summary>The log indexes of those batches.</summary>
+    public IEnumerable<ulong> Batches => _marks.Select(static mark => mark.LogIndex);
 
     /// <summary>Reads which batches are applied.</summary>
     public async Task LoadAsync(CancellationToken cancellationToken)
@@ -62,11 +66,12 @@ internal sealed class ImportLane(int number, ElementId record, IGraphConnection 
 
     private async Task WriteAsync(ImportBatch batch, int position, CancellationToken cancellationToken)
     {
-        PropertyValue? before = position == 0 ? null : PropertyValue.From((long)position);
+        PropertyValue before = PropertyValue.From((long)position);
         GraphOutcome outcome = await connection.WriteAsync(
             batch.Command(
-                new CompareAndSetNodeProperty(record, _name, before, PropertyValue.From(position + 1L)),
-                new CreateEdge(record, record, _name, PropertyMap.Empty)),
+                new CompareAndSetNodeProperty(record, RecordFormat.CounterOf(number), before, PropertyValue.From(position + 1L)),
+                new CreateEdge(record, record, _name, PropertyMap.Empty),
+                new IncrementNodeProperty(record, RecordFormat.ElementsKey, batch.Created)),
             cancellationToken);
         if (outcome.IsApplied)
         {

@@ -15,16 +15,24 @@ internal sealed class ImportPlan
 
     private readonly Dictionary<string, int> _numbers = [];
     private readonly List<IndexDefinition> _indexes = [];
+    private readonly SortedDictionary<IndexDefinition, (ImportFile File, long Line)> _longValues = [];
+    private readonly IReadOnlyList<ImportSource> _sources;
     private readonly IProgress<ImportProgress>? _progress;
     private long _idBytesLeft;
 
-    private ImportPlan(long idBytesMax, IProgress<ImportProgress>? progress)
+    private ImportPlan(IReadOnlyList<ImportSource> sources, long idBytesMax, IProgress<ImportProgress>? progress)
     {
+        _sources = sources;
         _idBytesLeft = idBytesMax;
         _progress = progress;
     }
 
     public IReadOnlyList<IndexDefinition> Indexes => _indexes;
+
+    /// <summary>For each key, the first value that an index would refuse.</summary>
+    public IReadOnlyDictionary<IndexDefinition, (ImportFile File, long Line)> LongValues => _longValues;
+
+    public NodeSample Sample { get; } = new();
 
     /// <summary>The number of nodes in all files.</summary>
     public int Nodes { get; private set; }
@@ -43,10 +51,11 @@ internal sealed class ImportPlan
     public static async Task<ImportPlan> ReadAsync(
         IReadOnlyList<ImportSource> sources, long idBytesMax, IProgress<ImportProgress>? progress, CancellationToken cancellation)
     {
-        ImportPlan plan = new(idBytesMax, progress);
+        ImportPlan plan = new(sources, idBytesMax, progress);
         foreach (ImportSource source in sources)
         {
             await source.CheckSignatureAsync(cancellation);
+            await source.SurveyAsync(cancellation);
             plan._indexes.AddRange(await source.ReadIndexesAsync(cancellation));
             await source.ReadNodesAsync(node => plan.AddAsync(source.File, node), cancellation);
         }
@@ -66,6 +75,23 @@ internal sealed class ImportPlan
         return plan;
     }
 
+    /// <summary>Reads the nodes again. One that only edges define is visited once for each of them.</summary>
+    public async Task VisitNodesAsync(Action<ImportFile, SourceNode> visit, CancellationToken cancellation)
+    {
+        foreach (ImportSource source in _sources)
+        {
+            ValueTask VisitAsync(SourceNode node)
+            {
+                visit(source.File, node);
+                return default;
+            }
+
+            await (EdgeLists.Contains(source)
+                ? source.ReadEndsAsync(VisitAsync, cancellation)
+                : source.ReadNodesAsync(VisitAsync, cancellation));
+        }
+    }
+
     /// <summary>Returns the number of the node with an id.</summary>
     /// <exception cref="ImportException">No node has this id.</exception>
     public int NumberOf(ImportFile file, string id, long line) => _numbers.TryGetValue(id, out int number)
@@ -83,11 +109,8 @@ internal sealed class ImportPlan
             throw new ImportException(file.Name, node.Line, $"node {Shown(id)} is duplicated");
         }
 
-        if (node.Labels.Contains(ImportRecord.Label))
-        {
-            throw new ImportException(file.Name, node.Line, $"the label {ImportRecord.Label} is reserved for the records of imports");
-        }
-
+        Sample.Add(node);
+        NoteLongValues(ElementKind.Node, node.Properties, file, node.Line);
         int bytes = NodeBytes + (sizeof(char) * (node.Id?.Length ?? 0));
         file.Memory?.Lease.Reserve(bytes);
         _idBytesLeft -= bytes;
@@ -105,9 +128,22 @@ internal sealed class ImportPlan
     {
         NumberOf(file, edge.From, edge.Line);
         NumberOf(file, edge.To, edge.Line);
+        NoteLongValues(ElementKind.Edge, edge.Properties, file, edge.Line);
         Edges++;
         Report();
         return default;
+    }
+
+    private void NoteLongValues(ElementKind kind, PropertyMap properties, ImportFile file, long line)
+    {
+        for (int i = 0; i < properties.Count; i++)
+        {
+            (string key, PropertyValue value) = properties[i];
+            if (!IndexDefinition.Accepts(value) && _longValues.TryAdd(new IndexDefinition(kind, key), (file, line)))
+            {
+                file.Memory?.Lease.Reserve(NodeBytes + (sizeof(char) * key.Length));
+            }
+        }
     }
 
     private void Report()

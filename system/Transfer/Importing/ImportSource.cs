@@ -27,9 +27,6 @@ internal abstract class ImportSource(ImportFile file)
     /// <summary>Whether its edge endpoints become nodes if no file lists any. Known after the nodes have been read.</summary>
     public bool ImpliesNodes { get; protected set; }
 
-    /// <summary>Whether the first version of the readers parsed the file differently, and so produced different batches.</summary>
-    public virtual bool DiffersFromFirstReader => false;
-
     public static ImportSource Of(ImportFile file) => file.Format switch
     {
         FileFormat.JsonLines => new JsonLinesSource(file),
@@ -46,6 +43,9 @@ internal abstract class ImportSource(ImportFile file)
         FileSignature.Check(File);
     }
 
+    /// <inheritdoc cref="Survey"/>
+    public Task SurveyAsync(CancellationToken cancellation) => ReadAsync(Survey(), pass: 0, static _ => default, cancellation);
+
     /// <inheritdoc cref="ReadIndexes"/>
     public async Task<IndexDefinition[]> ReadIndexesAsync(CancellationToken cancellation)
     {
@@ -57,8 +57,9 @@ internal abstract class ImportSource(ImportFile file)
     public Task ReadNodesAsync(Func<SourceNode, ValueTask> take, CancellationToken cancellation) =>
         ReadAsync(ReadNodes(), pass: 0, take, cancellation);
 
-    public Task ReadEdgesAsync(Func<SourceEdge, ValueTask> take, CancellationToken cancellation) =>
-        ReadAsync(ReadEdges(), pass: 1, take, cancellation);
+    /// <summary>Passes an undirected edge to <paramref name="take"/> once for each direction, unless it is a self-loop.</summary>
+    public Task ReadEdgesAsync(Func<SourceEdge, ValueTask> take, CancellationToken cancellation) => ReadAsync(
+        ReadEdges(), pass: 1, edge => edge.IsUndirected ? TakeBothAsync(edge, take) : take(edge), cancellation);
 
     /// <summary>Passes both ends of each edge to <paramref name="take"/>, as nodes with the property <c>id</c>.</summary>
     public Task ReadEndsAsync(Func<SourceNode, ValueTask> take, CancellationToken cancellation) => ReadEdgesAsync(
@@ -68,6 +69,10 @@ internal abstract class ImportSource(ImportFile file)
             await take(EndOf(edge.To, edge.Line));
         },
         cancellation);
+
+    /// <summary>Learns, before the other passes, what only the whole file shows. Yields after each row.</summary>
+    /// <exception cref="ImportException">The file is invalid.</exception>
+    protected virtual IEnumerable<bool?> Survey() => [];
 
     /// <summary>The indexes that the file defines.</summary>
     /// <exception cref="ImportException">The file is invalid.</exception>
@@ -97,6 +102,16 @@ internal abstract class ImportSource(ImportFile file)
             or KeyNotFoundException or OverflowException or System.Text.Json.JsonException)
         {
             throw new ImportException(File.Name, line, exception.Message.TrimEnd('.'), exception);
+        }
+    }
+
+    private async ValueTask TakeBothAsync(SourceEdge edge, Func<SourceEdge, ValueTask> take)
+    {
+        edge = edge with { Properties = Checked(edge.Line, () => UndirectedEdges.Marked(edge.Properties)) };
+        await take(edge);
+        if (edge.From != edge.To)
+        {
+            await take(edge with { From = edge.To, To = edge.From });
         }
     }
 

@@ -1,5 +1,5 @@
 // Packs elements into batches. Batch boundaries depend only on the elements, because a restarted import must produce the same batches.
-// Changing that rule requires a new GraphImporter.Version.
+// Changing that rule requires a new ImportRecord.Version.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Storage.Graph;

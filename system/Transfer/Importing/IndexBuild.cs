@@ -6,6 +6,21 @@ namespace SimGraph.Transfer.Importing;
 /// <summary>Defines an index on a graph of any size. Idempotent.</summary>
 internal static class IndexBuild
 {
+    /// <summary>Refuses files with a value that an index of the graph, or of the files, cannot hold.</summary>
+    /// <exception cref="ImportException">There is such a value.</exception>
+    public static async Task CheckValuesAsync(IGraphConnection connection, ImportPlan plan, CancellationToken cancellationToken)
+    {
+        foreach ((IndexDefinition index, (ImportFile file, long line)) in plan.LongValues)
+        {
+            FindByProperty probe = new(index.Target, index.Key, PropertyCondition.Exactly(PropertyValue.From(true)), Limit: 1);
+            if (plan.Indexes.Contains(index) || await connection.ReadAsync(probe, cancellationToken) is ElementsAnswer)
+            {
+                throw new ImportException(
+                    file.Name, line, $"the value of '{index.Key}' is too long for its index (4 KiB): shorten it, or drop the index");
+            }
+        }
+    }
+
     /// <summary>Returns when the index is complete.</summary>
     /// <exception cref="RequestRefusedException">There are too many indexes, or a value is too long for one.</exception>
     public static async Task RunAsync(IGraphConnection connection, IndexDefinition index, CancellationToken cancellationToken)

@@ -8,4 +8,6 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="Type">The edge type.</param>
 /// <param name="Properties">The edge's properties.</param>
 /// <param name="Line">The one-based line on which the edge starts.</param>
-internal readonly record struct SourceEdge(string From, string To, string Type, PropertyMap Properties, long Line);
+/// <param name="IsUndirected">Whether the edge stands for one in each direction.</param>
+internal readonly record struct SourceEdge(
+    string From, string To, string Type, PropertyMap Properties, long Line, bool IsUndirected = false);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using SimGraph.Http.Imports;
 using SimGraph.Storage.Graph;
+using SimGraph.Transfer.Importing;
 using Xunit;
 
 namespace SimGraph.Tests.Http;
@@ -12,11 +13,16 @@ public sealed class ImportRecordFilterTests
     {
         ImmutableArray<ElementId> page = [.. Enumerable.Range(1, 10).Select(static index => ElementId.Of((ulong)index, 0))];
         ElementId[] records = [.. page.Where(static (_, place) => place % 2 == 1)];
-        var filter = new ImportRecordFilter(query =>
+        PropertyMap properties = PropertyMap.Of((RecordFormat.HashKey, PropertyValue.From(new string('a', 32))));
+        Task<GraphAnswer> AskAsync(GraphQuery query)
         {
-            ElementId[] rest = [.. records.Where(id => id.Value > ((FindByLabel)query).After.Value)];
-            return Task.FromResult<GraphAnswer>(new ElementsAnswer([.. rest.Take(2)], More: rest.Length > 2));
-        });
-        Assert.Equal(page.Except(records), await filter.RemoveRecordsAsync(new ListElements(ElementKind.Node), page));
+            ElementId[] rest = [.. records.Where(id => id > (query as FindByLabel)?.After)];
+            return Task.FromResult<GraphAnswer>(query is GetNode get
+                ? new NodeAnswer(new GraphNode(get.Node, LabelSet.Of(RecordFormat.Label), properties))
+                : new ElementsAnswer([.. rest.Take(2)], More: rest.Length > 2));
+        }
+
+        Assert.Equal(
+            page.Except(records), await new ImportRecordFilter().RemoveRecordsAsync(new ListElements(ElementKind.Node), page, AskAsync));
     }
 }

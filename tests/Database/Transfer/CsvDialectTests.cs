@@ -16,7 +16,7 @@ public sealed class CsvDialectTests
 
     [Theory]
     [InlineData("Source,Target,Weight\n1,2,1.5\n", "0>1 edge Weight=float64:1.5")]
-    [InlineData("Id,Type,Source,Target,Label\n7,Undirected,1,2,x\n", "0>1 edge Id=7 Label=x Type=Undirected")]
+    [InlineData("Id,Type,Source,Target,Label\n7,Directed,1,2,x\n", "0>1 edge Id=7 Label=x Type=Directed")]
     [InlineData("source;target;type\n1;2;KNOWS\n", "0>1 KNOWS")]
     [InlineData("~id,~from,~to,~label,weight:Double(single)\ne1,1,2,knows,0.5\n", "0>1 knows id=e1 weight=float64:0.5")]
     [InlineData("\"_start\",\"_end\",\"_type\",\"since\"\n\"1\",\"2\",\"KNOWS\",\"\"\n", "0>1 KNOWS")]
@@ -24,26 +24,27 @@ public sealed class CsvDialectTests
     [InlineData(":START_ID{id-type:long},:END_ID{id-type:long}\n1,2\n", "0>1 edge")]
     [InlineData("# Directed graph: a, b\n# Nodes: 2 Edges: 1\n# FromNodeId\tToNodeId\n1\t2\n", "0>1 edge")]
     [InlineData("# FromNodeId ToNodeId\n1 2\n", "0>1 edge")]
-    [InlineData("% sym unweighted\n2 1 3\n", "1>0 edge weight=float64:3")]
+    [InlineData("% asym unweighted\n2 1 3\n", "1>0 edge weight=float64:3")]
+    [InlineData("Source, Target, Type\n1, 2, KNOWS\n", "0>1 KNOWS")]
     [InlineData("node_1,node_2\n1,2\n", "0>1 edge")]
     [InlineData(",src,dst\n0,1,2\n", "0>1 edge")]
     public async Task Edge_files_of_other_programs_become_edges(string edges, string expected) =>
         Assert.Equal(["id=1 name=Ada", "id=2 name=Charles", expected], (await ImportAsync(People, edges)).Elements);
 
     [Theory]
-    [InlineData("id;Preis (EUR, netto)\n1;1,5\n", "Preis (EUR, netto)=1,5 id=1")]
-    [InlineData("Name;Preis (EUR, netto)\na;1,5\n", "Name=a Preis (EUR, netto)=1,5")]
+    [InlineData("id;Preis (EUR, netto)\n1;1,5\n", "Preis (EUR, netto)=float64:1.5 id=1")]
+    [InlineData("Name;Preis (EUR, netto)\na;1,5\n", "Name=a Preis (EUR, netto)=float64:1.5")]
     [InlineData("Name, first;City\nAda;London\n", "City=London Name, first=Ada")]
-    [InlineData("a,b\tc\n1,2\t3\n", "a,b=1,2 c=3")]
-    [InlineData("sep=;\r\na,b;c\r\n1,2;3\r\n", "a,b=1,2 c=3")]
-    [InlineData("a|b\n1|2\n", "a=1 b=2")]
+    [InlineData("a,b\tc\n1,2\t3\n", "a,b=float64:1.2 c=int64:3")]
+    [InlineData("sep=;\r\na,b;c\r\n1,2;3\r\n", "a,b=float64:1.2 c=int64:3")]
+    [InlineData("a|b\n1|2\n", "a=int64:1 b=int64:2")]
     [InlineData("full name\nAda Lovelace\n", "full name=Ada Lovelace")]
     [InlineData("id:ID(People){id-type:long},name\n7,Ada\n", "id=int64:7 name=Ada")]
     [InlineData("id:ID{label:Person, id-type:long},name\n7,Ada\n", ":Person id=int64:7 name=Ada")]
     [InlineData("~id,~label,tags:String(set)[],ok:Bool\nv1,a;b,x\\;y;z,true\n", ":a :b id=v1 ok=boolean:true tags=texts:[\"x;y\",\"z\"]")]
     [InlineData("id, name, note\n1, \"Lovelace, Ada\" , \" x\"\n", "id=1 name=Lovelace, Ada note= x")]
     [InlineData("id,name,note\n1, \"Ada\", x \n", "id=1 name=Ada note= x ")]
-    [InlineData("#,name\n1,Ada\n", "#=1 name=Ada")]
+    [InlineData("#,name\n1,Ada\n", "#=int64:1 name=Ada")]
     [InlineData("# exported, with a 5\" disk\ncolor,name\n#fff,white\n# the end, really\n", "color=#fff name=white")]
     [InlineData("id,name,destination,source\n1,BA1,JFK,LHR\n", "destination=JFK id=1 name=BA1 source=LHR")]
     public async Task Node_files_of_other_programs_are_read(string nodes, string expected) =>
@@ -61,6 +62,56 @@ public sealed class CsvDialectTests
     public async Task Times_are_read_as_databases_write_them(string options, string cell, string expected) =>
         Assert.Equal([$"at=timestamp:\"2026-12-18T{expected}.0000000Z\""], (await ImportAsync($"at:datetime{options}\n{cell}\n")).Elements);
 
+    [Theory]
+    [InlineData(",", "900|12000|-85|0", "int64:900|int64:12000|int64:-85|int64:0")]
+    [InlineData(",", "1||NA| 2 |\"3\"|\"\"", "int64:1|||int64:2|int64:3|")]
+    [InlineData(",", "1|2.5|1e-05|1.250", "float64:1|float64:2.5|float64:1E-05|float64:1.25")]
+    [InlineData(",", "9007199254740993|0.5", "int64:9007199254740993|float64:0.5")]
+    [InlineData(",", "+5|\u22123|\uFF11\uFF12", "int64:5|int64:-3|int64:12")]
+    [InlineData(";", "1,5|-0,25|1,250|7", "float64:1.5|float64:-0.25|float64:1.25|float64:7")]
+    [InlineData(";", "1.5|1.250", "float64:1.5|float64:1.25")]
+    [InlineData(",", "12345|00123", "12345|00123")]
+    [InlineData(",", "+4930123456|110", "+4930123456|110")]
+    [InlineData(",", "9223372036854775808|1", "9223372036854775808|1")]
+    [InlineData(",", "12|12a|NA", "12|12a|NA")]
+    [InlineData(",", "2310009E13|1", "2310009E13|1")]
+    [InlineData(",", "192.168.100.200|NA", "192.168.100.200|NA")]
+    public async Task A_column_without_a_type_holds_numbers_if_all_its_cells_are(string separator, string cells, string expected)
+    {
+        string rows = string.Concat(cells.Split('|').Select((cell, i) => $"{i}{separator}{cell}\n"));
+
+        (string[] elements, _) = await ImportAsync($"id{separator}n\n{rows}");
+
+        Assert.Equal(expected.Split('|').Select(static (value, i) => value.Length == 0 ? $"id={i}" : $"id={i} n={value}"), elements);
+    }
+
+    [Fact]
+    public async Task Cells_that_look_like_numbers_and_are_not_imported_as_such_are_reported() => Assert.Equal(
+        [
+            "0.csv: 1 marks for missing numbers in column 'a', such as 'NA'",
+            "0.csv: 1 number formats in column 'b', which holds texts because line 3 has '8S'",
+        ],
+        (await ImportAsync("a,b,c:string\n1,2,3\nNA,8S,4\n")).Ignored);
+
+    [Theory]
+    [InlineData("Source,Target,Type\n1,2,Undirected\n", 2)]
+    [InlineData("source;target;TYPE\n1;2; UNDIRECTED\n2;1;directed\n1;1;undirected\n", 4)]
+    [InlineData("from,to,type\n1,2,undirected\n", 2)]
+    [InlineData(":START_ID,:END_ID,directed:boolean\n1,2,false\n", 2)]
+    [InlineData("# Undirected graph: a\n# FromNodeId\tToNodeId\n1\t2\n", 2)]
+    [InlineData("% sym unweighted\n1 2\n", 2)]
+    public async Task An_undirected_row_becomes_an_edge_in_each_direction(string edges, int count)
+    {
+        string[] elements = (await ImportAsync(People, edges)).Elements[2..];
+
+        Assert.Equal(["0>1", "1>0"], elements[..2].Select(static edge => edge[..3]));
+        Assert.Equal(count, elements.Length);
+    }
+
+    [Fact]
+    public async Task Directed_is_a_type_among_other_types() => Assert.Equal(
+        ["0>1 DIRECTED", "1>0 ACTED_IN"], (await ImportAsync(People, "source,target,type\n1,2,DIRECTED\n2,1,ACTED_IN\n")).Elements[2..]);
+
     [Fact]
     public async Task A_table_of_APOC_has_nodes_and_edges()
     {
@@ -72,7 +123,7 @@ public sealed class CsvDialectTests
             ,,,"10","11","KNOWS","1833"
             """;
 
-        Assert.Equal([":Admin :User _id=10 name=Ada", ":User _id=11", "0>1 KNOWS since=1833"], (await ImportAsync(Table)).Elements);
+        Assert.Equal([":Admin :User _id=10 name=Ada", ":User _id=11", "0>1 KNOWS since=int64:1833"], (await ImportAsync(Table)).Elements);
     }
 
     [Fact]
@@ -111,6 +162,13 @@ public sealed class CsvDialectTests
 
     [Theory]
     [InlineData("a.csv", "Name;Preis, netto\na;1,5\n", "line 1: the separator may be ',' or ';'")]
+    [InlineData("a.csv", "id;n\n1;5\n2;1,250\n", "line 3: '1,250' in column 'n' may have a decimal comma or a thousands separator")]
+    [InlineData("a.csv", "id;n\n1;5\n2;1.250\n", "line 3: '1.250' in column 'n' may have a decimal point or a thousands separator")]
+    [InlineData("a.csv", "id;n\n1;0,5\n2;1.250\n", "line 2: '0,5' in column 'n' has a comma, and '1.250' a point")]
+    [InlineData("a.csv", "id;n\n1;1.250,5\n", "line 2: '1.250,5' in column 'n' has thousands separators")]
+    [InlineData("a.csv", "id,n\n1,\"12,000\"\n", "line 2: '12,000' in column 'n' has a comma")]
+    [InlineData("a.csv", "n\n4\n(3)\n", "line 3: '(3)' in column 'n' looks like a negative number")]
+    [InlineData("a.csv", "source,target,type\n1,2,Undirected\n2,3,Undirectd\n", "line 3: the cell of column 'type' is no direction")]
     [InlineData("a.csv", "1,Ada\n2,Charles\n", "line 1: the first row begins with a number, so the header seems to be missing")]
     [InlineData("a.csv", "Report\nid;name\n1;Ada\n", "line 2: the row has 2 cells, and the header 1: remove titles")]
     [InlineData("a.csv", "# one\n\n# two\nid,n:int\n1,x\n", "line 5: property 'n'")]
@@ -154,7 +212,7 @@ public sealed class CsvDialectTests
     {
         string widest = new(',', CsvHeader.ColumnsMax - 1);
 
-        Assert.Equal(["a=1"], (await ImportAsync($"a{widest}\n1{widest}\n")).Elements);
+        Assert.Equal(["a=int64:1"], (await ImportAsync($"a{widest}\n1{widest}\n")).Elements);
         Assert.EndsWith(
             "more than 16384 columns, which is the limit", await RefusalAsync("a.csv", Encoding.UTF8.GetBytes($"a{widest},\n1{widest},\n")),
             StringComparison.Ordinal);

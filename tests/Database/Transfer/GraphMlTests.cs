@@ -14,8 +14,6 @@ namespace SimGraph.Tests.Transfer;
 public sealed class GraphMlTests
 {
     private const string Loop = "<node id='a'/><edge source='a' target='a'";
-    private const string Undirected =
-        "reverse directions of undirected edges (each is stored once, from source to target, with directed = false)";
 
     [Theory]
     [InlineData("", "<node id='Ada'/>", "[] id=Ada")]
@@ -110,8 +108,24 @@ public sealed class GraphMlTests
         string export = await ExportAsync(document);
 
         Assert.Equal(isUndirected ? "edge directed:boolean=false" : "edge", elements[^1]);
-        Assert.Equal(isUndirected ? [$"1 {Undirected}"] : [], ignored);
+        Assert.Empty(ignored);
         Assert.Contains($"edgedefault=\"{(isUndirected ? "undirected" : "directed")}\"", export, StringComparison.Ordinal);
+        Assert.Equal(elements, (await ImportAsync(export)).Elements);
+    }
+
+    [Theory]
+    [InlineData("", 2)]
+    [InlineData("xmlns:simgraph='urn:simgraph:graphml'", 1)]
+    public async Task An_undirected_edge_is_exported_as_one_and_keeps_its_directions(string space, int edges)
+    {
+        string document = $"<graphml {space}><graph edgedefault='undirected'><node id='a'/><node id='b'/><edge source='a' target='b'/>"
+            + "</graph></graphml>";
+
+        string[] elements = (await ImportAsync(document)).Elements;
+        string export = await ExportAsync(document);
+
+        Assert.Equal(2 + edges, elements.Length);
+        Assert.Equal(1, export.AsSpan().Count("<edge "));
         Assert.Equal(elements, (await ImportAsync(export)).Elements);
     }
 

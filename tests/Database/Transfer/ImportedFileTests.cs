@@ -107,10 +107,11 @@ public sealed class ImportedFileTests
 
         Assert.Equal(
             [
-                Header,
+                Header.Replace("\"edges\":1", "\"edges\":2", StringComparison.Ordinal),
                 """node 0,"labels":[],"properties":{"color":{"text":"green"},"id":{"text":"n0"}}}""",
                 """node 1,"labels":["Person"],"properties":{"color":{"text":"yellow"},"id":{"text":"n1"}}}""",
                 """edge 2 1 0,"type":"edge","properties":{"directed":{"boolean":false},"weight":{"float64":1.5}}}""",
+                """edge 3 0 1,"type":"edge","properties":{"directed":{"boolean":false},"weight":{"float64":1.5}}}""",
             ],
             await TransferFiles.ContentAsync(store));
     }
@@ -135,7 +136,6 @@ public sealed class ImportedFileTests
     [InlineData("a.csv", "from,to,:TYPE\n5,5,KNOWS\n", "a.csv, line 1: the header has :TYPE, but no :START_ID")]
     [InlineData("a.csv", ",born\nAda,1815\n", "a.csv, line 2: column 1 has a value but no name")]
     [InlineData("a.csv", "a\0,\0b\0\n\01\0,\02\0", "a.csv, line 1: the header has NUL characters")]
-    [InlineData("a.csv", ":LABEL\nsimgraph-import\n", "a.csv, line 2: the label simgraph-import is reserved")]
     [InlineData("a.csv", "id,name,n:int\n1,a,2\n2,b,3\nTotal,,5\n,,\n", "a.csv, line 4: the last row looks like a total")]
     [InlineData("a.csv", "a;b;c\n1;x;2 €\n2;y;3 €\n;\"Grand total:\";5 €", "a.csv, line 4: the last row looks like a total")]
     [InlineData("a.e", "5 5 1e400\n", "a.e, line 1: property 'weight': '1e400' does not fit")]

@@ -91,26 +91,6 @@ public sealed class InterruptedImportTests
         await AssertCompleteAsync(store);
     }
 
-    [Theory]
-    [InlineData("a.csv", "id\n1\n", true)]
-    [InlineData("a.csv", "source,target\n1,2\n", false)]
-    [InlineData("a.graphml", "<graphml><graph><node id='1'/></graph></graphml>", false)]
-    public async Task An_import_of_an_earlier_release_continues_only_if_the_file_is_read_the_same(string name, string text, bool continues)
-    {
-        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
-        StoreConnection connection = new(store) { BreaksAt = 2 };
-        Task Import() => new GraphImporter([connection]).ImportAsync([TransferFiles.Of(name, text)], null, CancellationToken.None);
-        await Assert.ThrowsAsync<IOException>(Import);
-        connection.Reconnect(lateAfter: 0);
-        var records = (ElementsAnswer)await store.AskAsync(new FindByLabel(ImportRecord.Label));
-        await connection.WriteAsync(new GraphCommand(new RemoveNodeProperty(records.Elements[0], "import-reader")), CancellationToken.None);
-
-        Exception? refusal = await Record.ExceptionAsync(Import);
-
-        Assert.Equal(continues ? null : "an earlier release", refusal?.Message.Substring($"{name}, line 1: ".Length, 18));
-        Assert.Equal(continues ? 2 : 1, store.Store.NodeCount);
-    }
-
     [Fact]
     public async Task Two_importers_of_the_same_files_import_them_once()
     {

@@ -72,7 +72,8 @@ internal sealed class CommittedGraph(ClusterUnderTest cluster)
     {
         return operation switch
         {
-            CreateNode create when !create.Labels.Contains(RecordLabel) => SetLabels(result.Element.Value, [.. create.Labels]),
+            CreateNode create when !create.Labels.Contains(RecordLabel) || !create.Properties.TryGet("import", out _) =>
+                SetLabels(result.Element.Value, [.. create.Labels]),
             UpsertNode upsert when result.Kind == OperationResultKind.Element => Apply(state, upsert.ToCreateNode(), result, results),
             AddLabel add => SetLabels(Id(add.Node), state.Nodes[Id(add.Node)].Add(add.Label)),
             RemoveLabel remove => SetLabels(Id(remove.Node), state.Nodes[Id(remove.Node)].Remove(remove.Label)),

@@ -37,6 +37,7 @@ internal sealed record FaultyFile(HttpRequest Request, int Status, string Reason
         Csv("id:ID,ok:boolean,x:double\n1,true,1.5\n2,true,1e400\n", "line 3"),
         Of("jsonl", $"{Header}\n{Node}\n{{\"node\":\n", "line 3"),
         Csv("# a comment\nid:ID{id-type:long},x:IGNORE\n1,a\nb,c\n", "line 4"),
+        Csv("id;n\n1;5\n2;1,250\n", "line 3"),
         Csv("Name;Price, net\na;1,5\n", "separator"),
         Csv("~id,tags:String[]\n1,a\\;b\n1,c\n", "line 3"),
         Csv("_id,_labels,_start,_end\n1,:A,,\n,,1,2\n", "line 3"),

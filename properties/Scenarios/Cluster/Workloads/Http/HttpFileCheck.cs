@@ -39,7 +39,8 @@ internal sealed class HttpFileCheck
         // Five of the largest texts exceed one import batch.
         IEnumerable<string> values = Values.Where(_ => random.Next(4) > 0)
             .Concat(Enumerable.Repeat($$"""{"text":"{{new string('x', 60_000)}}"}""", isLarge ? 5 : 0));
-        _properties = """{"indexed":{"int64":1}""" + string.Concat(values.Select(static (value, i) => $",\"p{i}\":{value}")) + "}";
+        _properties = $$"""{"indexed":{"int64":1},"client":{"text":"{{client}}"}"""
+            + string.Concat(values.Select(static (value, i) => $",\"p{i}\":{value}")) + "}";
         string[] lines =
         [
             """{"format":"simgraph-graph","version":1,"nodes":1,"edges":1,"indexes":1}""",

@@ -40,7 +40,7 @@ internal sealed class HttpResumeCheck(
         [
             $$"""{"format":"simgraph-graph","version":1,"nodes":{{nodes}},"edges":0,"indexes":1}""",
             $$"""{"index":"node","key":"{{key}}"}""",
-            .. Enumerable.Range(1, nodes).Select(i => $$$"""{"node":"{{{i}}}","labels":[],"properties":{"{{{key}}}":1}}"""),
+            .. Enumerable.Range(1, nodes).Select(i => $$$"""{"node":"{{{i}}}","labels":["{{{key}}}"],"properties":{"{{{key}}}":1}}"""),
         ];
         var request = new HttpRequest("POST", $"/import?name={key}", $"{string.Join('\n', lines)}\n");
         if (random.Next(3) == 0)

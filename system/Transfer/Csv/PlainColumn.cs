@@ -1,0 +1,198 @@
+// A column without a type holds numbers if all of its cells are numbers, so one property never mixes numbers and texts. A file in which a
+// number has two readings, such as 1,250, is refused.
+
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using SimGraph.Storage.Graph;
+using SimGraph.Transfer.Cells;
+using SimGraph.Transfer.Importing;
+
+namespace SimGraph.Transfer.Csv;
+
+/// <summary>Finds out whether a column without a type holds numbers, and reads them.</summary>
+internal sealed partial class PlainColumn(CsvColumn column, char separator)
+{
+    /// <summary>The memory of an instance.</summary>
+    public const int Bytes = 512;
+
+    /// <summary>A longer cell is a text.</summary>
+    private const int LengthMax = 64;
+
+    /// <summary>The integers up to this one are exact as floating-point numbers.</summary>
+    private const long ExactMax = 1L << 53;
+
+    /// <summary>The first cell of each form.</summary>
+    private readonly (string Cell, long Line)?[] _first = new (string, long)?[(int)Form.Text + 1];
+    private long _numbers;
+    private long _gaps;
+
+    private enum Form
+    {
+        Integer,
+        Negative,
+
+        /// <summary>Digits after a plus, which may be a phone number.</summary>
+        Plus,
+        Exponent,
+        Infinite,
+        Point,
+        Comma,
+
+        /// <summary>Such as 1.250, where the point may separate thousands.</summary>
+        PointOrGroup,
+        CommaOrGroup,
+
+        /// <summary>Has thousands separators.</summary>
+        Grouped,
+
+        /// <summary>A negative number as accountants write it: (3) or 3-.</summary>
+        Accounting,
+
+        /// <summary>Stands for a missing value among numbers.</summary>
+        Gap,
+        Text,
+    }
+
+    /// <summary>Whether the cells are numbers. Known after <see cref="Decide"/>.</summary>
+    public bool HasNumbers { get; private set; }
+
+    /// <summary>The weight of an edge list has a kind although it has no type.</summary>
+    private bool HasFractions =>
+        column.Kind == CellKind.Number || Has(Form.Exponent) || Has(Form.Infinite) || (Points ?? Commas) is not null;
+
+    private (string Cell, long Line)? Points => _first[(int)Form.Point] ?? _first[(int)Form.PointOrGroup];
+
+    private (string Cell, long Line)? Commas => _first[(int)Form.Comma] ?? _first[(int)Form.CommaOrGroup];
+
+    /// <summary>The cell that makes the column one of texts.</summary>
+    private (string Cell, long Line)? FirstText =>
+        _first[(int)Form.Text] ?? (HasFractions || Has(Form.Negative) ? null : _first[(int)Form.Plus]);
+
+    /// <summary>Returns null for a column whose kind is known. Ids are texts, whatever they look like.</summary>
+    public static PlainColumn? Of(CsvColumn column, char separator) =>
+        column is { Role: CsvRole.Property, IsTyped: false } && column.Key.ToUpperInvariant() is not ("ID" or "~ID")
+            ? new PlainColumn(column, separator)
+            : null;
+
+    /// <summary>Decides on all columns of a file together, because one may show the decimal separator of the others.</summary>
+    /// <exception cref="ImportException">A number has two readings.</exception>
+    public static void Decide(string file, PlainColumn[] columns)
+    {
+        PlainColumn[] numeric = Array.FindAll(columns, static one => one._numbers > 0 && one.FirstText is null);
+        bool hasPoints = Array.Exists(numeric, static one => one.Has(Form.Point));
+        bool hasCommas = Array.Exists(numeric, static one => one.Has(Form.Comma));
+        foreach (PlainColumn one in numeric)
+        {
+            one.Check(file, hasPoints && !hasCommas, hasCommas && !hasPoints);
+            one.HasNumbers = true;
+        }
+    }
+
+    public void Survey(string cell, long line)
+    {
+        if (cell.AsSpan().IsWhiteSpace())
+        {
+            return;
+        }
+
+        Form form = cell.Length > LengthMax ? Form.Text : FormOf(Normalized(cell));
+        _first[(int)form] ??= (cell[..Math.Min(cell.Length, LengthMax)], line);
+        _gaps += form == Form.Gap ? 1 : 0;
+        _numbers += form is Form.Gap or Form.Text or Form.Plus or Form.Infinite or Form.Accounting ? 0 : 1;
+    }
+
+    /// <summary>Reads a cell of a column that has numbers; null if it stands for no value.</summary>
+    /// <exception cref="FormatException">The number is too large.</exception>
+    public PropertyValue? Read(string cell)
+    {
+        string text = Normalized(cell);
+        return text.Length == 0 || IsGap(text) ? null
+            : IsInteger(text, out long integer) && (!HasFractions || integer is > ExactMax or < -ExactMax) ? PropertyValue.From(integer)
+            : CellValue.Read(column.Key, CellKind.Number, text.Replace(',', '.'));
+    }
+
+    /// <summary>Reports the cells that are not imported as they look.</summary>
+    public void Report(Action<string, long> ignore)
+    {
+        if (HasNumbers)
+        {
+            ignore($"marks for missing numbers in column '{column.Key}', such as '{_first[(int)Form.Gap]?.Cell}'", _gaps);
+        }
+        else if (FirstText is { } text)
+        {
+            ignore($"number formats in column '{column.Key}', which holds texts because line {text.Line} has '{text.Cell}'", _numbers);
+        }
+    }
+
+    /// <summary>Replaces the minus sign and the full-width characters of East Asian keyboards.</summary>
+    private static string Normalized(string cell) => Ascii.IsValid(cell) ? cell.Trim() : string.Concat(
+        cell.Trim().Select(static one => one switch { '\u2212' => '-', >= '\uFF01' and <= '\uFF5E' => (char)(one - 0xFEE0), _ => one }));
+
+    private static bool IsGap(string text) =>
+        text is "NA" or "N/A" or "n/a" or "NULL" or "null" or "None" or "NaN" or "nan" or "\\N" or "-"
+            or "#N/A" or "#DIV/0!" or "#VALUE!" or "#NUM!" or "#REF!";
+
+    private static bool IsInteger(string text, out long value) =>
+        long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out value);
+
+    private static Form FormOf(string text)
+    {
+        if (!Number().IsMatch(text))
+        {
+            return IsGap(text) ? Form.Gap
+                : text.ToUpperInvariant() is "INF" or "-INF" or "INFINITY" or "-INFINITY" ? Form.Infinite
+                : Grouped().IsMatch(text) ? Form.Grouped
+                : Accounting().IsMatch(text) ? Form.Accounting
+                : Form.Text;
+        }
+
+        // An integer beyond 64 bits would lose digits.
+        return text.Contains('.', StringComparison.Ordinal) ? (Grouped().IsMatch(text) ? Form.PointOrGroup : Form.Point)
+            : text.Contains(',', StringComparison.Ordinal) ? (Grouped().IsMatch(text) ? Form.CommaOrGroup : Form.Comma)
+            : text.AsSpan().ContainsAny('e', 'E') ? Form.Exponent
+            : !IsInteger(text, out _) ? Form.Text
+            : text[0] switch { '+' => Form.Plus, '-' => Form.Negative, _ => Form.Integer };
+    }
+
+    private bool Has(Form form) => _first[(int)form] is not null;
+
+    private void Check(string file, bool othersHavePoints, bool othersHaveCommas)
+    {
+        void Refuse((string Cell, long Line)? first, string problem)
+        {
+            if (first is var (cell, line))
+            {
+                throw new ImportException(
+                    file, line, $"'{cell}' in column '{column.Key}' {problem}; if the column holds texts, name it {column.Key}:string");
+            }
+        }
+
+        Refuse(_first[(int)Form.Grouped], "has thousands separators: remove them");
+        Refuse(_first[(int)Form.Accounting], "looks like a negative number: write it with a leading minus");
+        Refuse(separator == ',' ? Commas : null, "has a comma: write numbers with a decimal point, and without thousands separators");
+        Refuse(Points is null ? null : Commas, $"has a comma, and '{Points?.Cell}' a point: write numbers without thousands separators");
+        Refuse(
+            Has(Form.Comma) || othersHaveCommas ? null : Commas,
+            "may have a decimal comma or a thousands separator: add a fourth decimal place, or remove the separators");
+        Refuse(
+            Has(Form.Point) || othersHavePoints || (separator != ';' && !othersHaveCommas) ? null : Points,
+            $"may have a decimal point or a thousands separator: name the column {column.Key}:double, or remove the separators");
+    }
+
+    /// <summary>Matches neither leading zeros nor codes such as 2310009E13.</summary>
+    [GeneratedRegex(
+        @"^[-+]?((0|[1-9][0-9]*)([eE][-+][0-9]{1,3})?|[1-9][eE][0-9]{1,3}|((0|[1-9][0-9]*)[.,]|\.)[0-9]+([eE][-+]?[0-9]{1,3})?)\z",
+        RegexOptions.ExplicitCapture)]
+    private static partial Regex Number();
+
+    [GeneratedRegex(@"^(\([0-9][0-9.,]*\)|[0-9][0-9.,]*-)\z", RegexOptions.ExplicitCapture)]
+    private static partial Regex Accounting();
+
+    /// <summary>Matches groups of three digits, and the Indian groups of two, but no IPv4 address.</summary>
+    [GeneratedRegex(
+        @"^(?!([0-9]{3}\.){3}[0-9]{3}\z)-?([1-9][0-9]{0,2}(?<mark>[.,'\u2019 \u00A0\u202F])[0-9]{3}(\k<mark>[0-9]{3})*"
+            + @"|[1-9][0-9]?(?<mark>,)([0-9]{2},)+[0-9]{3})((?!\k<mark>)[.,][0-9]+)?\z",
+        RegexOptions.ExplicitCapture)]
+    private static partial Regex Grouped();
+}

@@ -1,0 +1,171 @@
+using SimGraph.Replication.Client;
+using SimGraph.Storage.Graph;
+using SimGraph.Storage.Lsm;
+using SimGraph.Tests.Storage.Graph;
+using SimGraph.Transfer.Importing;
+using Xunit;
+
+namespace SimGraph.Tests.Transfer;
+
+/// <summary>An import that is corrected, or repeated after a delete, gives the graph of its files once, or is refused.</summary>
+public sealed class CorrectedImportTests
+{
+    private const string Towns = "id,name\n1,Aton\n2,Bury\n3,Cole\n";
+    private const string Roads = "from,to\n1,2\n2,3\n";
+
+    /// <summary>The record and two batches of one node are applied before this command.</summary>
+    private const int Interruption = 4;
+
+    [Theory]
+    [InlineData(Towns, "Town", "id,name\n1,Aton\n2,Bury\n3,Coal\n", "Town", null)]
+    [InlineData(Towns, "Town", "id,title\n1,Aton\n2,Bury\n3,Cole\n", "Town", "second")]
+    [InlineData(Towns, "Twon", Towns, "Town", null)]
+    [InlineData(Towns, null, "id\n1\n2\n3\n", null, null)]
+    [InlineData("name\nAton\nBury\nCole\n", "Town", "name\nATON\nBURY\nCOLE\n", "Town", null)]
+    public async Task A_corrected_file_is_refused_until_the_interrupted_import_is_replaced(
+        string first, string? firstLabel, string second, string? label, string? name)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store) { BreaksAt = Interruption, Fate = Fate.Late };
+        await Assert.ThrowsAsync<IOException>(() => ImportAsync(connection, [TransferFiles.Of("a.csv", first, firstLabel)]));
+        connection.Reconnect(lateAfter: 2);
+        ImportFile[] corrected = [TransferFiles.Of("b.csv", second, label)];
+
+        var refusal = await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, corrected, name: name));
+        Assert.Contains("2 nodes and 0 edges of that import", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(0, connection.Sent);
+        await ImportAsync(connection, corrected, EarlierElements.Delete, name);
+
+        Assert.True(connection.WasLate);
+        Assert.Equal(await AloneAsync(corrected), await TransferFiles.ContentAsync(store));
+    }
+
+    [Fact]
+    public async Task A_late_batch_of_an_import_without_elements_is_not_applied_after_its_correction()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store) { BreaksAt = 2, Fate = Fate.Late };
+        await Assert.ThrowsAsync<IOException>(() => ImportAsync(connection, Files(Towns + "4,Typo\n")));
+        connection.Reconnect(lateAfter: 3);
+
+        await ImportAsync(connection, Files(Towns));
+
+        Assert.True(connection.WasLate);
+        Assert.Equal(await AloneAsync(Files(Towns)), await TransferFiles.ContentAsync(store));
+    }
+
+    [Theory]
+    [InlineData("id,name\n1,Aton\n2,Bury\n3,Coal\n", "Town", false)]
+    [InlineData("id,size\n3,5\n", "Town", false)]
+    [InlineData("id,name\n4,Dale\n", "Town", true)]
+    [InlineData("id,name\n1,Ada\n", "Person", true)]
+    public async Task A_file_that_repeats_nodes_of_a_complete_import_is_refused(string text, string label, bool isNew)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await ImportAsync(connection, Files(Towns));
+        ImportFile[] second = [TransferFiles.Of("b.csv", text, label)];
+
+        Exception? refusal = await Record.ExceptionAsync(() => ImportAsync(connection, second));
+
+        Assert.Equal(isNew ? null : typeof(RequestRefusedException), refusal?.GetType());
+        Assert.Equal(isNew, (await ImportAsync(connection, second, EarlierElements.Keep)).WasDone);
+    }
+
+    [Theory]
+    [InlineData(0, ElementKind.Node, 3, true)]
+    [InlineData(0, ElementKind.Node, 1, false)]
+    [InlineData(0, ElementKind.Edge, 1, false)]
+    [InlineData(Interruption, ElementKind.Node, 2, true)]
+    [InlineData(Interruption, ElementKind.Node, 1, false)]
+    public async Task An_import_after_a_delete_starts_again_or_is_refused(int breaksAt, ElementKind kind, int deleted, bool isAll)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store) { BreaksAt = breaksAt };
+        await Record.ExceptionAsync(() => ImportAsync(connection, Files(Towns)));
+        connection.Reconnect(lateAfter: 0);
+        var ids = (ElementsAnswer)await store.AskAsync(kind == ElementKind.Node ? new FindByLabel("Town") : new FindEdgesByType("edge"));
+        await ImportedElements.DeleteAsync(connection, kind, ids.Elements[..deleted], CancellationToken.None);
+
+        if (!isAll)
+        {
+            await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, Files(Towns)));
+        }
+
+        Assert.False((await ImportAsync(connection, Files(Towns), isAll ? null : EarlierElements.Delete)).WasDone);
+        Assert.Equal(await AloneAsync(Files(Towns)), await TransferFiles.ContentAsync(store));
+    }
+
+    [Fact]
+    public async Task A_replacement_that_is_interrupted_anywhere_can_be_repeated()
+    {
+        ImportFile[] corrected = Files(Towns + "4,Dale\n");
+        bool isInterrupted = true;
+        for (int at = 1; isInterrupted; at++)
+        {
+            await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+            StoreConnection connection = new(store);
+            await ImportAsync(connection, Files(Towns));
+            connection.Reconnect(lateAfter: 0);
+            connection.BreaksAt = at;
+            isInterrupted = await Record.ExceptionAsync(() => ImportAsync(connection, corrected, EarlierElements.Delete)) is IOException;
+            connection.Reconnect(lateAfter: 0);
+
+            await ImportAsync(connection, corrected, EarlierElements.Delete);
+
+            Assert.Equal(await AloneAsync(corrected), await TransferFiles.ContentAsync(store));
+        }
+    }
+
+    [Fact]
+    public async Task A_value_that_an_index_cannot_hold_is_refused_before_anything_is_written()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await connection.WriteAsync(new GraphCommand(new DefineIndex(ElementKind.Node, "name")), CancellationToken.None);
+
+        var refusal = await Assert.ThrowsAsync<ImportException>(
+            () => ImportAsync(connection, Files($"{Towns}4,{new string('x', 5000)}\n")));
+
+        Assert.StartsWith("towns.csv, line 5: the value of 'name' is too long", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(0, store.Store.NodeCount);
+    }
+
+    [Fact]
+    public async Task An_export_has_the_elements_of_clients_whatever_their_names()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await ImportAsync(connection, Files(Towns));
+        ElementId id = ((ElementsAnswer)await store.AskAsync(new FindByLabel(RecordFormat.Label))).Elements[0];
+        GraphNode record = ((NodeAnswer)await store.AskAsync(new GetNode(id))).Node!;
+        foreach (GraphOperation operation in (GraphOperation[])
+        [
+            new CreateNode(record.Labels, record.Properties), new CreateNode(record.Labels, PropertyMap.Empty),
+            new CreateEdge(id, id, RecordFormat.MarkerOf(0), PropertyMap.Empty),
+        ])
+        {
+            await connection.WriteAsync(new GraphCommand(operation), CancellationToken.None);
+        }
+
+        Assert.True((await ImportAsync(connection, Files(Towns))).WasDone);
+
+        string[] content = await TransferFiles.ContentAsync(store);
+        Assert.Contains("\"nodes\":6,\"edges\":3,", content[0], StringComparison.Ordinal);
+        Assert.Equal(content, await AloneAsync(await TransferFiles.ExportAsync(store, SimGraph.Transfer.FileFormat.JsonLines)));
+    }
+
+    private static ImportFile[] Files(string towns) => [TransferFiles.Of("towns.csv", towns, "Town"), TransferFiles.Of("roads.csv", Roads)];
+
+    private static Task<ImportSummary> ImportAsync(
+        StoreConnection connection, ImportFile[] files, EarlierElements? earlier = null, string? name = null) =>
+        new GraphImporter([connection], batchOperations: 1) { Earlier = earlier }.ImportAsync(files, name, CancellationToken.None);
+
+    /// <summary>The content of a graph into which only these files are imported.</summary>
+    private static async Task<string[]> AloneAsync(ImportFile[] files)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        await TransferFiles.ImportAsync(store, files);
+        return await TransferFiles.ContentAsync(store);
+    }
+}
