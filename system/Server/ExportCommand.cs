@@ -39,10 +39,11 @@ internal sealed class ExportCommand : Command
     private async Task RunAsync(ParseResult parsed, CancellationToken cancellationToken)
     {
         string[] files = parsed.GetValue(_files) ?? [];
+        using var folder = new TemporaryFolder();
         if (files.Length == 0)
         {
             await using Stream output = new NamedOutput(Console.OpenStandardOutput(), "standard output");
-            await ExportAsync(parsed, FileFormat.JsonLines, [output], cancellationToken);
+            await ExportAsync(parsed, folder, FileFormat.JsonLines, [output], cancellationToken);
             return;
         }
 
@@ -56,8 +57,8 @@ internal sealed class ExportCommand : Command
         List<Stream> targets = [];
         try
         {
-            targets.AddRange(files.Select(static file => new NamedOutput(File.Create(file + Unfinished), file + Unfinished)));
-            await ExportAsync(parsed, formats[0], targets, cancellationToken);
+            targets.AddRange(files.Select(file => new NamedOutput(folder.CreateUnfinished(file + Unfinished), file + Unfinished)));
+            await ExportAsync(parsed, folder, formats[0], targets, cancellationToken);
             await EndAsync(targets);
             foreach (string file in files)
             {
@@ -73,7 +74,7 @@ internal sealed class ExportCommand : Command
             }
             finally
             {
-                Array.ForEach(files, static file => File.Delete(file + Unfinished));
+                Array.ForEach(files[..targets.Count], static file => File.Delete(file + Unfinished));
             }
 
             throw;
@@ -99,23 +100,16 @@ internal sealed class ExportCommand : Command
     }
 
     private async Task ExportAsync(
-        ParseResult parsed, FileFormat format, IReadOnlyList<Stream> targets, CancellationToken cancellationToken)
+        ParseResult parsed, TemporaryFolder folder, FileFormat format, IReadOnlyList<Stream> targets, CancellationToken cancellationToken)
     {
         var writer = GraphFileWriter.Of(format, targets, parsed.GetValue(_files));
-        DirectoryInfo folder = Directory.CreateTempSubdirectory("simgraph-export-");
-        try
-        {
-            // The logs of backup and restore would clutter the output.
-            IPlatform platform = await _cluster.OpenAsync(parsed, folder.FullName, NullLoggerFactory.Instance, cancellationToken);
-            GraphContent content = await new GraphExporter(platform).ExportAsync(
-                await LeaderFirstAsync(platform, parsed, cancellationToken), _cluster.Cluster(parsed), writer, cancellationToken);
-            await Console.Error.WriteLineAsync(string.Create(
-                CultureInfo.InvariantCulture, $"exported {content.Nodes} nodes and {content.Edges} edges"));
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
+
+        // The logs of backup and restore would clutter the output.
+        IPlatform platform = await _cluster.OpenAsync(parsed, folder.Path, NullLoggerFactory.Instance, cancellationToken);
+        GraphContent content = await new GraphExporter(platform).ExportAsync(
+            await LeaderFirstAsync(platform, parsed, cancellationToken), _cluster.Cluster(parsed), writer, cancellationToken);
+        await Console.Error.WriteLineAsync(string.Create(
+            CultureInfo.InvariantCulture, $"exported {content.Nodes} nodes and {content.Edges} edges"));
     }
 
     /// <summary>Puts the leader first, because it has every acknowledged write and other members may lag.</summary>

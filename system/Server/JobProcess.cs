@@ -18,8 +18,11 @@ internal static class JobProcess
         using var interrupted = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using PosixSignalRegistration interrupt = Register(PosixSignal.SIGINT, interrupted);
         using PosixSignalRegistration terminate = Register(PosixSignal.SIGTERM, interrupted);
+        using PosixSignalRegistration hangUp = Register(PosixSignal.SIGHUP, interrupted);
+        using PosixSignalRegistration quit = Register(PosixSignal.SIGQUIT, interrupted);
         try
         {
+            TemporaryFolder.DeleteAbandoned(TimeProvider.System);
             await job(logging, interrupted.Token);
             return ExitCodes.Stopped;
         }

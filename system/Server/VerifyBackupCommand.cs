@@ -21,30 +21,10 @@ internal sealed class VerifyBackupCommand : Command
 
     private static async Task RunAsync(string folder, CancellationToken cancellationToken)
     {
-        DirectoryInfo temporary = CreateTemporaryFolder();
-        try
-        {
-            BackupSummary backup = await BackupVerification.VerifyRestoreAsync(
-                BackupJob.Platform(temporary.FullName, NullLoggerFactory.Instance), new FileSystemDisk(folder), string.Empty,
-                new StateMachineOptions(), cancellationToken);
-            Console.WriteLine($"whole: {BackupJob.Describe(backup)}");
-        }
-        finally
-        {
-            temporary.Delete(recursive: true);
-        }
-    }
-
-    private static DirectoryInfo CreateTemporaryFolder()
-    {
-        try
-        {
-            return Directory.CreateTempSubdirectory("simgraph-verify-");
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            throw new BackupException(
-                $"the test restore cannot create a folder in '{Path.GetTempPath()}': set TMPDIR to a writable folder", exception);
-        }
+        using var temporary = new TemporaryFolder();
+        BackupSummary backup = await BackupVerification.VerifyRestoreAsync(
+            BackupJob.Platform(temporary.Path, NullLoggerFactory.Instance), new FileSystemDisk(folder), string.Empty,
+            new StateMachineOptions(), cancellationToken);
+        Console.WriteLine($"whole: {BackupJob.Describe(backup)}");
     }
 }

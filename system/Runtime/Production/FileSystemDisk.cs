@@ -10,7 +10,7 @@ using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Runtime.Production;
 
-/// <summary>Files below a folder of the operating system.</summary>
+/// <summary>Files below a folder of the operating system. On Unix, only their owner can use the files and folders it creates.</summary>
 public sealed class FileSystemDisk : IDisk
 {
     private readonly string _root;
@@ -133,6 +133,7 @@ public sealed class FileSystemDisk : IDisk
         try
         {
             held.Take(path);
+            CloseFolderOf(path);
 
             // Flush even if the file existed, because its creator may have crashed before the name was durable.
             FlushDirectory(DiskPath.DirectoryOf(path));
@@ -142,6 +143,18 @@ public sealed class FileSystemDisk : IDisk
         {
             held.Release();
             throw;
+        }
+    }
+
+    private void CloseFolderOf(string lockPath)
+    {
+        try
+        {
+            OwnerOnly.CloseFolderOf(FullPath(lockPath));
+        }
+        catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
+        {
+            throw FileSystemFailure.Translate(failure, lockPath, "the permissions of the folder could not be read");
         }
     }
 
@@ -157,7 +170,7 @@ public sealed class FileSystemDisk : IDisk
         };
         try
         {
-            return File.OpenHandle(full, systemMode, FileAccess.ReadWrite, share, options);
+            return OwnerOnly.Open(full, systemMode, share, options);
         }
         catch (Exception failure) when (FileSystemFailure.IsExpected(failure))
         {
@@ -252,7 +265,7 @@ public sealed class FileSystemDisk : IDisk
                 string parent = full;
                 full = Path.Join(full, name);
                 path = DiskPath.Join(path, name);
-                Directory.CreateDirectory(full);
+                OwnerOnly.CreateFolder(full);
 
                 // Flush even if the folder existed, because its creator may have crashed before the name was durable.
                 FileSystemFlush.OfDirectory(parent);
@@ -282,7 +295,7 @@ public sealed class FileSystemDisk : IDisk
         }
     }
 
-    private static void CreateDurably(string full)
+    private static void CreateDurably(string full, bool isRoot = true)
     {
         if (FileSystemEntry.IsDirectory(full))
         {
@@ -292,10 +305,19 @@ public sealed class FileSystemDisk : IDisk
         string? parent = Path.GetDirectoryName(full);
         if (parent is not null)
         {
-            CreateDurably(parent);
+            CreateDurably(parent, isRoot: false);
         }
 
-        Directory.CreateDirectory(full);
+        if (isRoot)
+        {
+            OwnerOnly.CreateFolder(full);
+        }
+        else
+        {
+            // Other accounts may keep their own folders beside the root.
+            Directory.CreateDirectory(full);
+        }
+
         if (parent is not null)
         {
             FileSystemFlush.OfDirectory(parent);

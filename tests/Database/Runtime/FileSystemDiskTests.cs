@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Production;
 using SimGraph.Tests.Conformance;
@@ -19,6 +20,33 @@ public sealed class FileSystemDiskTests : IDisposable
         Assert.Equal(root, disk.RootDirectory);
         await disk.PutAsync("file", 1, 2);
         Assert.Equal([1, 2], await File.ReadAllBytesAsync(Path.Combine(root, "file"), TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData(null, true)]
+    [InlineData("lock", true)]
+    [InlineData("foreign", false)]
+    [LinuxOnly("the test uses the modes of Unix")]
+    [UnsupportedOSPlatform("windows")]
+    public async Task New_entries_are_private_and_so_is_a_locked_folder_unless_it_is_shared(string? existing, bool isClosed)
+    {
+        const UnixFileMode Open = (UnixFileMode)0b111_101_101;
+        const UnixFileMode Private = (UnixFileMode)0b111_000_000;
+        File.SetUnixFileMode(_folder, Open);
+        if (existing is not null)
+        {
+            await File.WriteAllBytesAsync(Path.Join(_folder, existing), [], CancellationToken.None);
+            File.SetUnixFileMode(Path.Join(_folder, existing), Open);
+        }
+
+        var disk = new FileSystemDisk(_folder);
+        await using IAsyncDisposable held = await disk.LockAsync("lock", CancellationToken.None);
+        await disk.CreateDirectoryAsync("log", CancellationToken.None);
+        await disk.PutAsync("file", 1);
+
+        Assert.Equal(isClosed ? Private : Open, File.GetUnixFileMode(_folder));
+        Assert.Equal(Private, File.GetUnixFileMode(Path.Join(_folder, "log")));
+        Assert.Equal(Private & ~UnixFileMode.UserExecute, File.GetUnixFileMode(Path.Join(_folder, "file")));
     }
 
     [Fact]
