@@ -1,5 +1,5 @@
 // Flips one bit at a time in the files that a workload leaves, and reopens the component: it must detect the damage, or the bit must not
-// matter. Deleted files are checked the same way.
+// matter. Deleted files are checked the same way. Some components must also notice a bit that flips after a crash.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
@@ -25,29 +25,49 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
 
         CrashPoint end = recording.Points[^1];
         DiskSnapshot disk = end.Disk.After(losesPower: true, static (_, _) => 0);
-        (string Path, long Bytes)[] files =
-            [.. disk.Files.Select(path => (path, disk.DurableBytesOf(path))).Where(static file => file.Item2 > 0)];
-        if (workload is IFileLossCheck loss && !files.All(file => Delete(workload, loss, end.Expectation, disk, file.Path)))
+        if (workload is IFileLossCheck loss && !FilesOf(disk).All(file => Delete(workload, loss, end.Expectation, disk, file.Path)))
         {
             return;
         }
 
-        long bytes = files.Sum(static file => file.Bytes);
-        foreach (int flip in worlds.Sample([.. Enumerable.Range(0, bytes > 0 ? limits.FlipsMax : 0)], limits))
+        foreach (int flip in worlds.Sample([.. Enumerable.Range(0, FilesOf(disk).Length > 0 ? limits.FlipsMax : 0)], limits))
         {
             ulong drawn = Seeds.Derive(seed, (ulong)flip);
-            long place = (long)(drawn % (ulong)bytes);
-            int index = 0;
-            while (place >= files[index].Bytes)
-            {
-                place -= files[index++].Bytes;
-            }
-
-            if (!Flip(workload, end.Expectation, disk, files[index].Path, place, (int)(drawn >> 61)))
+            (DiskSnapshot left, object expectation) = flip % 2 == 1 && workload is IRotAfterCrashCheck check
+                ? Interrupt(recording, check, Seeds.Derive(drawn, 1)) : (disk, end.Expectation);
+            if (PlaceIn(left, drawn) is (string path, long offset) && !Flip(workload, expectation, left, path, offset, (int)(drawn >> 61)))
             {
                 return;
             }
         }
+    }
+
+    private static (string Path, long Bytes)[] FilesOf(DiskSnapshot disk) =>
+        [.. disk.Files.Select(path => (path, disk.DurableBytesOf(path))).Where(static file => file.Item2 > 0)];
+
+    private static (string Path, long Offset)? PlaceIn(DiskSnapshot disk, ulong drawn)
+    {
+        (string Path, long Bytes)[] files = FilesOf(disk);
+        if (files.Length == 0)
+        {
+            return null;
+        }
+
+        long place = (long)(drawn % (ulong)files.Sum(static file => file.Bytes));
+        int index = 0;
+        while (place >= files[index].Bytes)
+        {
+            place -= files[index++].Bytes;
+        }
+
+        return (files[index].Path, place);
+    }
+
+    /// <summary>Ends the process at a random moment, and cuts the power too if the component promises to notice rot even then.</summary>
+    private static (DiskSnapshot Disk, object Expectation) Interrupt(Recording recording, IRotAfterCrashCheck check, ulong drawn)
+    {
+        CrashPoint point = recording.Points[(int)(drawn % (ulong)recording.Points.Count)];
+        return (point.Disk.After(check.NoticesRotAfterPowerLoss(point.Expectation), static (_, _) => 0), point.Expectation);
     }
 
     private bool Delete(IStorageWorkload workload, IFileLossCheck loss, object expectation, DiskSnapshot disk, string path)

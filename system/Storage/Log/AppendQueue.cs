@@ -21,6 +21,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
     private readonly LinkedList<PendingAppend> _waiting = new();
     private long _acceptedBytes;
     private bool _closed;
+    private bool _isWoken;
     private Exception? _cause;
 
     /// <summary>Number of appends that are accepted but not yet taken.</summary>
@@ -91,7 +92,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
 
     /// <summary>
     /// Waits until an append is accepted, then moves at most <paramref name="countMax"/> appends into the empty <paramref name="target"/>.
-    /// Returns false when the queue is closed and empty. One caller at a time.
+    /// After <see cref="Wake"/>, it does not wait. Returns false when the queue is closed and empty. One caller at a time.
     /// </summary>
     [AsyncMethodBuilder(typeof(PooledBuilder<>))]
     public async ValueTask<bool> TakeAsync(List<PendingAppend> target, int countMax)
@@ -100,6 +101,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
         {
             List<(PendingAppend Append, Exception Reason)>? refused = null;
             bool closed;
+            bool isWoken;
             lock (_gate)
             {
                 while (target.Count < countMax && _accepted.TryDequeue(out PendingAppend? append))
@@ -118,6 +120,7 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
                 }
 
                 closed = _closed;
+                (isWoken, _isWoken) = (_isWoken, false);
             }
 
             for (int i = 0; i < (refused?.Count ?? 0); i++)
@@ -125,13 +128,24 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
                 refused![i].Append.Fail(refused[i].Reason);
             }
 
-            if (target.Count > 0 || closed)
+            if (target.Count > 0 || closed || isWoken)
             {
-                return target.Count > 0;
+                return target.Count > 0 || !closed;
             }
 
             await _work.WaitAsync(Uninterrupted.Token);
         }
+    }
+
+    /// <summary>Gives the reader a turn, even if there are no appends.</summary>
+    public void Wake()
+    {
+        lock (_gate)
+        {
+            _isWoken = true;
+        }
+
+        _work.Set();
     }
 
     /// <summary>Refuses new appends and those that wait for room; accepted appends can still be taken. Idempotent.</summary>

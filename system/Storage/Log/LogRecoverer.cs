@@ -6,8 +6,8 @@
 //   - damage in the last segment is corruption if a later batch or the DurableMark follows it, and otherwise a tail that is cut;
 //   - a last segment whose head is damaged was never appended to and is removed, unless earlier segments were deleted: that happens only
 //     after its head was durable.
-// After a crash, commands that were acknowledged after the mark and then damaged look exactly like a torn write. So every cut is recorded
-// in the mark and reported to the owner (TailCut).
+// After a power loss, commands that were acknowledged after the mark and then damaged look exactly like a torn write. So every cut is
+// recorded in the mark and reported to the owner (TailCut).
 //
 // The data read may exist only in the page cache: the previous process may have died between a write and its flush, or because the flush
 // failed, and after a failed flush a later one proves nothing. Recovery therefore rewrites the last batch byte for byte and then flushes.
@@ -87,7 +87,7 @@ internal sealed class LogRecoverer(IDisk disk, IProbes probes, WriteAheadLogOpti
 
     private void RequireMarkedRecords()
     {
-        DurableMark mark = marks.Mark;
+        DurableMark mark = marks.Furthest;
         if (!mark.IsAfter(_last?.Sequence ?? 0, _last?.Scan.GoodBytes ?? 0))
         {
             return;

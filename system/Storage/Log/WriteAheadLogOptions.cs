@@ -50,6 +50,9 @@ public sealed record WriteAheadLogOptions
     /// </summary>
     public TimeSpan StopLimit { get; init; } = TimeSpan.FromSeconds(4);
 
+    /// <summary>The mark reaches a batch of commands after this time, so it costs one flush per interval under any load.</summary>
+    internal TimeSpan MarkDelay { get; init; } = TimeSpan.FromSeconds(1);
+
     public void Validate()
     {
         ArgumentException.ThrowIfNullOrEmpty(Directory);

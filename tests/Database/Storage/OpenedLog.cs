@@ -30,7 +30,9 @@ internal sealed class OpenedLog : IAsyncDisposable
         var owner = new TaskScope(platform.Tasks, "test");
         try
         {
-            WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, owner, options ?? LogSample.NoZeros, CancellationToken.None);
+            // The clock is the real one, and no verdict may depend on when the mark moves.
+            options = (options ?? LogSample.NoZeros) with { MarkDelay = RealTime.NoTimeout };
+            WriteAheadLog log = await WriteAheadLog.OpenAsync(platform, owner, options, CancellationToken.None);
             return new OpenedLog(platform, owner, log);
         }
         catch

@@ -178,7 +178,9 @@ public sealed class WriteAheadLogTests
             gate.SetResult();
             await first;
             await Task.WhenAll(rest);
-            Assert.Equal((writes + 2, flushes + 2), (disk.Writes, disk.Flushes));
+
+            // Each batch also moves the copy of the mark, without a flush.
+            Assert.Equal((writes + 2 + 2, flushes + 2), (disk.Writes, disk.Flushes));
             Assert.True(log.Platform.WasReached("wal.batch-of-many"));
         }
 

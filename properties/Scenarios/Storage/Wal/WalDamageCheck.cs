@@ -5,7 +5,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
 
-/// <summary>A log that was damaged after its stop must refuse to open, or hold everything.</summary>
+/// <summary>A log that was damaged after its stop or crash must refuse to open, or hold everything.</summary>
 internal sealed class WalDamageCheck(IPlatform platform, WriteAheadLogOptions options, WalExpectation expected)
 {
     /// <summary>Returns true if the log has noticed the damage.</summary>
@@ -17,7 +17,7 @@ internal sealed class WalDamageCheck(IPlatform platform, WriteAheadLogOptions op
             return false;
         }
 
-        // A folder of an older program has no mark, and after a crash the mark lags. The log may then cut its tail, but must say so.
+        // A folder of an older program has no mark, and after a power loss the mark lags. The log may then cut its tail, but must say so.
         await platform.Disk.DeleteAsync(DiskPath.Join(options.Directory, "wal.mark"), stop);
         if (await TryRecoverAsync(stop) is { } unmarked && !IsReportedCut(unmarked))
         {
@@ -41,11 +41,13 @@ internal sealed class WalDamageCheck(IPlatform platform, WriteAheadLogOptions op
     private void RequireEverything(LogRecovery recovered)
     {
         WalModel found = WalModel.Of(recovered);
-        if (!found.Holds(expected.Certain))
+        if (!found.Holds(expected.Certain) && (expected.Pending.IsEmpty || expected.Past.Exists(found.Holds)))
         {
             throw new StorageViolationException(
                 "wal.rot-unnoticed", $"the log opens with\n  {found.Describe()}\nalthough it ended as\n  {expected.Certain.Describe()}");
         }
+
+        expected.Find(recovered);
     }
 
     /// <summary>Returns null if the log refuses to open.</summary>

@@ -16,6 +16,9 @@ internal sealed record WalExpectation(WalModel Certain, ImmutableList<LogBatch> 
     /// <summary>If only a full disk has ended the log, the cut that it had before. No tail may be cut then.</summary>
     public TailCut? CutBeforeFullDisk { get; init; }
 
+    /// <summary>Whether the log has been idle for a while since its last acknowledgement.</summary>
+    public bool HasRested { get; init; }
+
     public IEnumerable<string> Unacknowledged() =>
         Pending.Select(static batch => batch.Entries is [.., var last] ? $"a batch up to entry {last.Index}" : "a batch without entries");
 

@@ -30,6 +30,6 @@ internal enum WalOperationKind
     /// <summary>Deletes segments before the start.</summary>
     Truncate,
 
-    /// <summary>Waits until everything appended so far is acknowledged.</summary>
+    /// <summary>Waits until everything appended so far is acknowledged. After half of these, the log is idle for a while.</summary>
     Settle,
 }

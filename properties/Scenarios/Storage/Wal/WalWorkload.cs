@@ -4,13 +4,14 @@
 using System.Globalization;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Properties.Storage.Wal;
 
 /// <summary>Runs appends, overwrites, moves of the start and truncations, several at a time.</summary>
-internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck, IFileLossCheck
+internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotAfterCrashCheck, IFileLossCheck
 {
     private const int EntriesAfterCheck = 2;
     private readonly List<Task> _appends = [];
@@ -57,6 +58,11 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck, I
             }
 
             await PerformAsync(log, operation);
+            if (operation is { Kind: WalOperationKind.Settle, Distance: < 3 }
+                && await platform.Clock.TryDelayAsync(2 * plan.Options.MarkDelay, stop))
+            {
+                _expectation = _expectation with { HasRested = true };
+            }
         }
 
         if (!plan.StopsBusy)
@@ -123,6 +129,8 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotCheck, I
 
     public Task<bool> CheckRottenAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
         new WalDamageCheck(platform, plan.Options, (WalExpectation)expectation).CheckFlippedBitAsync(stop);
+
+    public bool NoticesRotAfterPowerLoss(object expectation) => ((WalExpectation)expectation).HasRested;
 
     public Task CheckWithoutAsync(IPlatform platform, object expectation, string path, CancellationToken stop) =>
         new WalDamageCheck(platform, plan.Options, (WalExpectation)expectation).CheckWithoutAsync(path, stop);

@@ -151,7 +151,9 @@ public sealed class BackupRestoreTests
         using SampleBackup sample = await SampleBackup.CreateAsync(before: 6, after: 8);
         int failed = 0;
         long calls = await CountCallsAsync(sample);
-        for (long at = 1; at <= calls; at += 5)
+
+        // The last call flushes the name of the mark, when the restore is no longer partial.
+        for (long at = 1; at < calls; at += 5)
         {
             var disk = new MemoryDisk { FailAt = at };
             Exception? failure = await Record.ExceptionAsync(

@@ -39,6 +39,24 @@ public sealed class LogMarkTests
     }
 
     [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task After_a_crash_of_the_process_a_vanished_last_batch_is_refused(bool isMarkDamaged)
+    {
+        var disk = new MemoryDisk();
+        await using OpenedLog log = await OpenedLog.OpenAsync(disk);
+        await log.AppendAsync(LogSample.Entry(1));
+        byte[] before = disk.Get(First);
+        await log.AppendAsync(LogSample.Entry(2));
+        MemoryDisk left = disk.Copy();
+        left.Put(First, before);
+        byte[] marks = left.Get(LogSample.Mark);
+        marks[20] ^= isMarkDamaged ? (byte)1 : (byte)0;
+        left.Put(LogSample.Mark, marks);
+        await Assert.ThrowsAsync<LogCorruptException>(() => OpenedLog.OpenAsync(left));
+    }
+
+    [Theory]
     [InlineData("state")]
     [InlineData("start")]
     [InlineData(nameof(LogEntryKind.NoOperation))]

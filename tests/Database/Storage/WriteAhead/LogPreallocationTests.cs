@@ -27,9 +27,9 @@ public sealed class LogPreallocationTests
             lengths.Add(disk.Get(First).Length);
         }
 
-        // 12,000 bytes: three more steps, each one more write.
+        // 12,000 bytes: three more steps, each one more write. Each batch also moves the copy of the mark.
         Assert.Equal(3, lengths.Count);
-        Assert.Equal(writes + 120 + 2, disk.Writes);
+        Assert.Equal(writes + (2 * 120) + 2, disk.Writes);
     }
 
     [Fact]
