@@ -9,6 +9,8 @@ internal sealed partial class FollowLoop
     private readonly HistoryCheck _history = new(store.Machine);
     private ulong _firstEntryRequest;
     private FanoutSource? _refused;
+    private TimeSpan? _behindSince;
+    private int _membersBehind;
 
     /// <summary>Returns whether a publication may be used.</summary>
     private bool CheckPublication(int publisher, LogPosition position)
@@ -47,8 +49,8 @@ internal sealed partial class FollowLoop
         {
             _obstacles = 0;
             _refused = _link!.Source == _refused ? null : _refused;
-            published.ShowFollowed();
-            return true;
+            published.ShowFollowed(_history.IsConfirmed);
+            return !await LeaveIfBehindAsync(cancellationToken);
         }
 
         if (_call.Number != _firstEntryRequest)
@@ -59,6 +61,34 @@ internal sealed partial class FollowLoop
         }
 
         return false;
+    }
+
+    /// <summary>
+    /// A member of a cluster that was rolled back looks like one that lags, until its log is as long as the copy. But a member that lags
+    /// soon catches up if it has a leader. If none does, the copy is not served until a member confirms it.
+    /// </summary>
+    /// <returns>Whether the replica has left the member.</returns>
+    private async Task<bool> LeaveIfBehindAsync(CancellationToken cancellationToken)
+    {
+        _membersBehind = _history.IsConfirmed ? 0 : _membersBehind;
+        _behindSince = _history.IsBehind ? _behindSince ?? Now : null;
+        if (_behindSince is not { } since || Now - since < options.SilenceLimit)
+        {
+            return false;
+        }
+
+        platform.Probes.Reachable("fanout.source-behind");
+        FeedLink link = _link!;
+        if (++_membersBehind >= options.Sources.Length)
+        {
+            await TakeConflictAsync(link, $"it has a leader, but does not reach entry {Machine.Applied}", cancellationToken);
+            return true;
+        }
+
+        _link = null;
+        await link.CloseAsync();
+        await FollowNextAsync(keepsHealth: true, cancellationToken);
+        return true;
     }
 
     /// <summary>Returns whether the payload was an older member's final answer to the request for its first entry.</summary>

@@ -53,6 +53,7 @@ internal sealed partial class FollowLoop
     private void ForgetSource()
     {
         _history.Reset();
+        _behindSince = null;
         _pending.Clear();
         _known = Math.Min(_known, Machine.AppliedIndex);
         _standing = 0;
@@ -85,6 +86,7 @@ internal sealed partial class FollowLoop
     /// </summary>
     private async Task TakeNoLeaderAsync(CancellationToken cancellationToken)
     {
+        _behindSince = null;
         if (_withoutLeader.Link != _links || _withoutLeader.Known != _known || _known >= store.Next)
         {
             _withoutLeader = (_links, _known, Now);

@@ -33,6 +33,12 @@ internal sealed class HistoryCheck(ReplicatedStateMachine machine)
     /// <summary>Whether the member is an older one whose first entry has not been checked yet.</summary>
     public bool NeedsFirstEntry => _evidence == Evidence.FirstEntryNeeded;
 
+    /// <summary>Whether the member has had the state of the copy, as far as its release can show that.</summary>
+    public bool IsConfirmed => _evidence is Evidence.SamePosition or Evidence.FirstEntry;
+
+    /// <summary>Whether the member's last answer shows a state, but an older one than the copy had before the request.</summary>
+    public bool IsBehind { get; private set; }
+
     private ClusterUid Cluster => machine.Membership?.Cluster ?? default;
 
     private HistoryPosition Own => new(Cluster, machine.Applied, machine.Digest);
@@ -42,6 +48,7 @@ internal sealed class HistoryCheck(ReplicatedStateMachine machine)
     {
         _evidence = Evidence.None;
         _reported = default;
+        IsBehind = false;
         _lastPublished = null;
     }
 
@@ -92,8 +99,10 @@ internal sealed class HistoryCheck(ReplicatedStateMachine machine)
             throw new HistoryConflictException(conflict);
         }
 
-        bool isAtCopy = own.Index == 0 || member.Index == own.Index || (_reported.Index > 0 && member.Index == _reported.Index);
+        bool isAtCopy = own.Index == 0 || (member.Digest is not null && member.Index > 0
+            && (member.Index == own.Index || member.Index == _reported.Index));
         _evidence = isAtCopy || _evidence == Evidence.SamePosition ? Evidence.SamePosition : Evidence.SameCluster;
+        IsBehind = !IsConfirmed && member.Index > 0 && member.Index < _reported.Index;
         return true;
     }
 

@@ -23,7 +23,7 @@ internal sealed class PublishedFollowStatus
 
     public void ShowHealth(ReplicaHealth health)
     {
-        if (_status.Health != health)
+        if (_status.Health != health && _status.Conflict is null)
         {
             _status = _status with { Health = health };
         }
@@ -39,11 +39,12 @@ internal sealed class PublishedFollowStatus
 
     public void ShowConflict(string conflict) => _status = _status with { Conflict = conflict, Health = ReplicaHealth.None };
 
-    public void ShowFollowed()
+    /// <param name="isConfirmed">Whether the member has had the state of the copy. Nothing less ends a conflict.</param>
+    public void ShowFollowed(bool isConfirmed)
     {
         if (_status is not { Obstacle: null, Conflict: null })
         {
-            _status = _status with { Obstacle = null, Conflict = null };
+            _status = _status with { Obstacle = null, Conflict = isConfirmed ? null : _status.Conflict };
         }
     }
 

@@ -24,9 +24,9 @@ internal sealed class CatchUpInspection(ulong from, int bytesMax, bool mayFreeze
     {
         ulong last = applied.Position.Index;
         IReadOnlyList<LogEntry> entries = core.ReadCommitted(from, last, EntriesMessage.EntriesMax, bytesMax);
-        if (entries.Count > 0 && !NeedsState && core.TryGetCommittedTerm(from - 1, out ulong term))
+        if (entries.Count > 0 && !NeedsState)
         {
-            Answer(new CatchUpResult(RefusalReason.None, entries, null) { PreviousTerm = term });
+            Answer(new CatchUpResult(RefusalReason.None, entries, null));
         }
         else if (from > last || !mayFreeze)
         {

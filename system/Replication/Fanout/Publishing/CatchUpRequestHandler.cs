@@ -78,11 +78,11 @@ internal sealed class CatchUpRequestHandler(
     private async Task CatchUpAsync(CatchUpJob job, CancellationToken cancellationToken)
     {
         int bytesMax = Math.Min(options.CatchUpBytes, job.BytesMax);
-        if (feed.Backlog.Read(job.FromIndex, bytesMax) is [_, ..] kept)
+        HistoryPosition before = feed.Backlog.Before(job.FromIndex);
+        if (MayContinue(job, before) && feed.Backlog.Read(job.FromIndex, bytesMax) is [_, ..] kept)
         {
             KeepBacklog();
-            ulong? term = feed.Backlog.Read(job.FromIndex - 1, payloadBytesMax: 0) is [var previous, ..] ? previous.Term : null;
-            await SendEntriesAsync(job, term, kept, cancellationToken);
+            await SendEntriesAsync(job, before, kept, cancellationToken);
             return;
         }
 
@@ -109,7 +109,7 @@ internal sealed class CatchUpRequestHandler(
         if (result.Entries is { } entries)
         {
             platform.Probes.Reachable("fanout.catch-up-by-entries");
-            await SendEntriesAsync(job, result.PreviousTerm, entries, cancellationToken);
+            await SendEntriesAsync(job, feed.Recall(copyEnd), entries, cancellationToken);
         }
         else if (result.State is { } state)
         {
@@ -125,18 +125,16 @@ internal sealed class CatchUpRequestHandler(
         }
     }
 
-    /// <summary>Sends entries together with the position that they follow.</summary>
-    private Task SendEntriesAsync(CatchUpJob job, ulong? previousTerm, IReadOnlyList<LogEntry> entries, CancellationToken cancellationToken)
-    {
-        ulong previous = job.FromIndex - 1;
-        HistoryPosition history = feed.Recall(previous);
-        if (history.Index != previous && previousTerm is { } term)
-        {
-            history = new HistoryPosition(Cluster: null, new LogPosition(previous, term));
-        }
+    /// <summary>Whether the replica can check that entries continue its copy, or does not ask for that.</summary>
+    private static bool MayContinue(CatchUpJob job, HistoryPosition before) =>
+        !HistoryFrame.IsWantedBy(job.Request) || job.FromIndex == 1 || (before.Index == job.FromIndex - 1 && before.Digest is not null);
 
-        return ReplyAsync(job, history, new EntriesMessage(job.Request, entries).Encode(), cancellationToken);
-    }
+    /// <summary>Sends entries together with the state that they follow. If that was forgotten meanwhile, the replica asks again.</summary>
+    private Task SendEntriesAsync(
+        CatchUpJob job, HistoryPosition before, IReadOnlyList<LogEntry> entries, CancellationToken cancellationToken) =>
+        MayContinue(job, before)
+            ? ReplyAsync(job, before, new EntriesMessage(job.Request, entries).Encode(), cancellationToken)
+            : RefuseAsync(job, RefusalReason.Busy, cancellationToken);
 
     private async Task SendChunkAsync(CatchUpJob job, StateTransfer transfer, CancellationToken cancellationToken)
     {

@@ -7,8 +7,4 @@ namespace SimGraph.Replication.Fanout.Publishing;
 /// <summary>
 /// The result of a <see cref="CatchUpInspection"/>: entries, a state, or a refusal reason. All are empty if the node is stopping.
 /// </summary>
-internal readonly record struct CatchUpResult(RefusalReason Reason, IReadOnlyList<LogEntry>? Entries, FrozenState? State)
-{
-    /// <summary>The term of the entry before the first of <see cref="Entries"/>.</summary>
-    public ulong PreviousTerm { get; init; }
-}
+internal readonly record struct CatchUpResult(RefusalReason Reason, IReadOnlyList<LogEntry>? Entries, FrozenState? State);

@@ -40,7 +40,7 @@ internal sealed class PublishFeed(
 
     public void Add(LogEntry entry, UInt128? digest = null)
     {
-        Backlog.Add(entry);
+        Backlog.Add(entry, Recall(entry.Index - 1));
         var position = new LogPosition(entry.Index, entry.Term);
         LogEntry? published = entry.Payload.Length <= entryBytesMax ? entry : null;
         if (!_items.TryPost(new FeedItem(published, position)) && !_items.IsClosed)

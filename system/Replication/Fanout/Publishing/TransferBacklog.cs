@@ -13,7 +13,7 @@ internal sealed class TransferBacklog(long bytesMax)
     public const int EntryOverheadBytes = 128;
 
     private readonly object _gate = new();
-    private Dictionary<ulong, LogEntry>? _entries;
+    private Dictionary<ulong, (LogEntry Entry, HistoryPosition Before)>? _entries;
     private ulong _first;
     private long _bytes;
 
@@ -36,7 +36,16 @@ internal sealed class TransferBacklog(long bytesMax)
         }
     }
 
-    public void Add(LogEntry entry)
+    /// <summary>The state before an entry; the default value if that entry is not kept.</summary>
+    public HistoryPosition Before(ulong index)
+    {
+        lock (_gate)
+        {
+            return _entries?.GetValueOrDefault(index).Before ?? default;
+        }
+    }
+
+    public void Add(LogEntry entry, HistoryPosition before = default)
     {
         lock (_gate)
         {
@@ -53,11 +62,11 @@ internal sealed class TransferBacklog(long bytesMax)
                 _bytes = 0;
             }
 
-            _entries.Add(entry.Index, entry);
+            _entries.Add(entry.Index, (entry, before));
             _bytes += SizeOf(entry);
             while (_bytes > bytesMax)
             {
-                _bytes -= SizeOf(_entries[_first]);
+                _bytes -= SizeOf(_entries[_first].Entry);
                 _entries.Remove(_first++);
             }
         }
@@ -72,7 +81,7 @@ internal sealed class TransferBacklog(long bytesMax)
         {
             for (ulong index = from; found.Count < EntriesMessage.EntriesMax && _entries?.ContainsKey(index) == true; index++)
             {
-                LogEntry entry = _entries[index];
+                LogEntry entry = _entries[index].Entry;
                 bytes += entry.Payload.Length;
                 if (found.Count > 0 && bytes > payloadBytesMax)
                 {
