@@ -37,6 +37,11 @@ internal sealed class BackupCommand : Command
         Description = "Keep appending until interrupted; takes the backup first if there is none.",
     };
 
+    private readonly Option<bool> _stale = new("--stale")
+    {
+        Description = "Accept a backup that may lack acknowledged writes, as from a cluster without a majority.",
+    };
+
     private readonly TlsArguments _tls = new();
 
     public BackupCommand()
@@ -47,6 +52,7 @@ internal sealed class BackupCommand : Command
         Options.Add(_cluster);
         Options.Add(_continue);
         Options.Add(_follow);
+        Options.Add(_stale);
         _tls.AddTo(this);
         SetAction(
             (parsed, cancellationToken) => JobProcess.RunAsync((logging, token) => RunAsync(parsed, logging, token), cancellationToken));
@@ -60,6 +66,7 @@ internal sealed class BackupCommand : Command
             Addresses = [.. parsed.GetValue(_from)!.Select(NetworkAddress.Parse)],
             ClusterId = parsed.GetValue(_cluster)!,
             Folder = string.Empty,
+            AllowsStale = parsed.GetValue(_stale),
         };
         ProductionPlatform platform = BackupJob.Platform(
             folder, await TlsArguments.OpenAsync(_tls.Read(parsed), logging, cancellationToken), logging);

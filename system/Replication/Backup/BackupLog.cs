@@ -16,7 +16,7 @@ internal static partial class BackupLog
     [LoggerMessage(EventId = 5802, Level = LogLevel.Information, Message = "Backup of {Cluster} extended to {End}")]
     public static partial void Extended(ILogger logger, string cluster, LogPosition end);
 
-    [LoggerMessage(EventId = 5803, Level = LogLevel.Information, Message = "Backup: {Reason}; trying another member")]
+    [LoggerMessage(EventId = 5803, Level = LogLevel.Warning, Message = "Backup: {Reason}; trying another member")]
     public static partial void SourceFailed(ILogger logger, string reason);
 
     [LoggerMessage(

@@ -19,13 +19,19 @@ public sealed record BackupOptions
     /// <summary>Folder of the backup on the platform's disk.</summary>
     public string Folder { get; init; } = "backup";
 
+    /// <summary>
+    /// Whether the backup may lack acknowledged writes, so that a cluster without a majority can be saved. By default, the leader must
+    /// confirm that the member is current.
+    /// </summary>
+    public bool AllowsStale { get; init; }
+
     /// <summary>Timeout for connecting. Default 5 s.</summary>
     public TimeSpan ConnectLimit { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Timeout for the handshake. Default 5 s.</summary>
     public TimeSpan HandshakeLimit { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>Timeout for one request. Default 30 s.</summary>
+    /// <summary>Timeout for one request, and for a member to catch up with the leader. Default 30 s.</summary>
     public TimeSpan RequestLimit { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>Consecutive failed attempts after which the backup fails. Default 20.</summary>
@@ -49,8 +55,8 @@ public sealed record BackupOptions
     public int FramePayloadMax { get; init; } = FrameFormat.DefaultPayloadMax;
 
     /// <summary>
-    /// The state machine for the test restore that checks a member when the backup or the member has no cluster UID. It must remember as
-    /// many sessions as the cluster does. The folder of its tree is ignored.
+    /// The state machine for the test restore that checks a member if the digest at the backup's end is unknown. It must remember as many
+    /// sessions as the cluster does. The folder of its tree is ignored.
     /// </summary>
     public StateMachineOptions State { get; init; } = new();
 

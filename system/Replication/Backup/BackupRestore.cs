@@ -109,7 +109,7 @@ public static class BackupRestore
         try
         {
             platform.Probes.Reachable(StageProbe);
-            (LogPosition position, UInt128 digest, _) = await RestoreStateAsync(
+            (LogPosition position, UInt128 digest) = await RestoreStateAsync(
                 platform, scope, reader, Below(options.State, folder), index, cancellationToken);
             var membership = new LogEntry(position.Index + 1, position.Term + 1, LogEntryKind.Membership, options.NewMembership.Encode());
             await WriteLogAsync(platform, scope, DiskPath.Join(folder, options.LogDirectory), position, membership, cancellationToken);
@@ -145,7 +145,7 @@ public static class BackupRestore
             }
 
             await machine.FlushAsync(cancellationToken);
-            return new RestoredState(machine.Applied, machine.Digest, machine.Membership?.Cluster ?? default);
+            return new RestoredState(machine.Applied, machine.Digest);
         }
         finally
         {

@@ -1,7 +1,6 @@
 // Takes backups of a running cluster through the client protocol, from the member that has applied the most, or else from any that serves
-// them. The base comes from one member over one connection, and restarts if that connection breaks. Entries may come from any member: they
-// are requested after an index and a term, so by log matching no member of the cluster can return entries of another history. SourceCheck
-// refuses members of other clusters.
+// them. The base comes from one member over one connection, and restarts if that connection breaks. Entries may come from any member that
+// SourceCheck has found to have the same history. CommitBarrier makes sure that the member is current.
 //
 // Concurrency model: a call runs on the caller's task and starts none; one call at a time per folder. Fault model: members may refuse,
 // stop, go silent or compact their logs; the disk may fail at any call, or the process may end. The folder then holds the backup that its
@@ -10,6 +9,7 @@
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup.Files;
+using SimGraph.Replication.Backup.Restoring;
 using SimGraph.Replication.Backup.Taking;
 using SimGraph.Replication.Backup.Wire;
 using SimGraph.Replication.StateMachine;
@@ -33,6 +33,7 @@ public sealed class BackupTaker
     private readonly IPlatform _platform;
     private readonly BackupOptions _options;
     private readonly BackupFolder _folder;
+    private readonly CommitBarrier _barrier;
     private readonly ILogger _logger;
 
     /// <param name="platform">Clock, network, disk and randomness.</param>
@@ -46,12 +47,13 @@ public sealed class BackupTaker
         _platform = platform;
         _options = options;
         _folder = new BackupFolder(platform.Disk, options.Folder) { BufferBytes = options.BufferBytes };
+        _barrier = new CommitBarrier(platform, options);
         _logger = platform.Logging.CreateLogger("SimGraph.Replication.Backup");
     }
 
-    /// <summary>Takes a full backup: the current state of one member, plus the entries committed while that state is copied.</summary>
+    /// <summary>Takes a full backup: a state with every committed write, plus the entries committed while that state is copied.</summary>
     /// <exception cref="BackupException">
-    /// The folder already holds a backup, or no member served the request, in which case the folder holds no backup.
+    /// The folder already holds a backup, or no current member served the request, in which case the folder holds no backup.
     /// </exception>
     /// <exception cref="Folder.DataFolderException">Another process writes to the folder.</exception>
     /// <exception cref="DiskException">The disk failed; the folder holds the complete backup, or none.</exception>
@@ -65,7 +67,8 @@ public sealed class BackupTaker
             await _folder.PrepareAsync(cancellationToken);
             try
             {
-                await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(), cancellationToken);
+                await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(0), cancellationToken);
+                await _barrier.PassAsync(source, end: default, cancellationToken);
                 BackupSummary taken = (await CopyAsync(source, cancellationToken)).Summarize();
                 BackupLog.Taken(_logger, taken.ClusterId, source.Address, taken.Base, taken.End, taken.Bytes);
                 return taken;
@@ -77,9 +80,9 @@ public sealed class BackupTaker
         }
     }
 
-    /// <summary>Appends newly committed entries to the backup in the folder.</summary>
+    /// <summary>Appends all entries that were committed before the call to the backup in the folder.</summary>
     /// <exception cref="BackupGapException">The members' logs start after the backup's end, so it cannot be continued.</exception>
-    /// <exception cref="BackupException">There is no backup, it belongs to another cluster, or no member served the request.</exception>
+    /// <exception cref="BackupException">There is no backup, it has another history, or no current member served it.</exception>
     /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
     /// <exception cref="Folder.DataFolderException">Another process writes to the folder.</exception>
     /// <exception cref="DiskException">The disk failed; the folder holds either the previous or the extended backup.</exception>
@@ -90,30 +93,24 @@ public sealed class BackupTaker
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         var rotation = new MemberRotation(_platform, _options);
         await rotation.ChooseNewestAsync(cancellationToken);
-        int cuts = 0;
         while (true)
         {
+            NetworkAddress member = rotation.Next(archive.End.Index);
             try
             {
-                await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(), cancellationToken);
-                EntriesOutcome outcome = await CheckAsync(source, archive, cancellationToken)
-                    ?? await PullAsync(source, archive, int.MaxValue, cancellationToken);
-                if (!rotation.CannotContinue(outcome, archive.End.Index))
+                await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, member, cancellationToken);
+                if (await CatchUpAsync(source, archive, rotation, cancellationToken))
                 {
                     return (await PublishAsync(archive, manifest, cancellationToken)).Summarize();
                 }
+
+                manifest = await PublishAsync(archive, manifest, cancellationToken);
+                RecordCut(rotation, member, archive);
             }
             catch (SourceFailedException exception)
             {
+                RecordFailure(rotation, member, archive, exception);
                 await NextAttemptAsync(rotation, exception, cancellationToken);
-                continue;
-            }
-
-            rotation.Succeeded();
-            if (++cuts >= _options.Addresses.Length)
-            {
-                await PublishAsync(archive, manifest, cancellationToken);
-                throw Gap(archive);
             }
         }
     }
@@ -137,47 +134,86 @@ public sealed class BackupTaker
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         var rotation = new MemberRotation(_platform, _options);
         await rotation.ChooseNewestAsync(cancellationToken);
-        int cuts = 0;
         while (true)
         {
+            NetworkAddress member = rotation.Next(archive.End.Index);
             try
             {
-                await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, rotation.Next(), cancellationToken);
-                EntriesOutcome outcome = await CheckAsync(source, archive, cancellationToken)
-                    ?? await PullAsync(source, archive, AnswersPerChunk, cancellationToken);
-                bool isStale = false;
-                for (int idle = 0; !isStale && !rotation.CannotContinue(outcome, archive.End.Index);)
+                await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, member, cancellationToken);
+                for (int idle = 0; ;)
                 {
-                    cuts = 0;
-                    rotation.Succeeded();
+                    ulong end = archive.End.Index;
+                    EntriesOutcome outcome = await ExtendAsync(source, archive, rotation, AnswersPerChunk, cancellationToken);
                     manifest = await PublishAsync(archive, manifest, cancellationToken);
-                    if (outcome == EntriesOutcome.NothingNewer)
+                    if (outcome == EntriesOutcome.Cut)
                     {
-                        await _platform.Clock.DelayAsync(_options.FollowInterval, cancellationToken);
+                        RecordCut(rotation, member, archive);
+                        break;
                     }
 
-                    ulong end = archive.End.Index;
-                    outcome = await PullAsync(source, archive, AnswersPerChunk, cancellationToken);
+                    rotation.Succeeded();
                     idle = archive.End.Index > end ? 0 : idle + 1;
-                    isStale = idle > 0 && idle % IdlePollsMax == 0 && await rotation.ChooseNewestAsync(cancellationToken) > end;
-                }
+                    if (idle > 0 && idle % IdlePollsMax == 0 && await HasBetterMemberAsync(source, archive, rotation, cancellationToken))
+                    {
+                        break;
+                    }
 
-                if (!isStale && ++cuts >= _options.Addresses.Length)
-                {
-                    throw Gap(archive);
+                    await _platform.Clock.DelayAsync(
+                        outcome == EntriesOutcome.NothingNewer ? _options.FollowInterval : TimeSpan.Zero, cancellationToken);
                 }
             }
             catch (SourceFailedException exception)
             {
-                BackupLog.SourceFailed(_logger, exception.Message);
                 manifest = await PublishAsync(archive, manifest, cancellationToken);
+                RecordFailure(rotation, member, archive, exception);
+                BackupLog.SourceFailed(_logger, exception.Message);
                 await rotation.BackOffAsync(cancellationToken);
             }
         }
     }
 
-    private Task<EntriesOutcome?> CheckAsync(BackupSource source, EntryArchive archive, CancellationToken cancellationToken) =>
-        new SourceCheck(_platform, _folder, _options.State, archive).RunAsync(source, cancellationToken);
+    /// <summary>Reads all entries that are committed by now. Returns false if the member has discarded some of them.</summary>
+    private async Task<bool> CatchUpAsync(
+        BackupSource source, EntryArchive archive, MemberRotation rotation, CancellationToken cancellationToken)
+    {
+        // Even a member that is not current may have entries that the others have discarded.
+        if (await ExtendAsync(source, archive, rotation, int.MaxValue, cancellationToken) == EntriesOutcome.Cut)
+        {
+            return false;
+        }
+
+        await _barrier.PassAsync(source, archive.End, cancellationToken);
+        if (await ExtendAsync(source, archive, rotation, int.MaxValue, cancellationToken) == EntriesOutcome.Cut)
+        {
+            return false;
+        }
+
+        return source.HasSameHistory ? true : throw new SourceFailedException(
+            $"{source.Address} has not applied entry {archive.End}, the end of the backup: it lags, or has another history");
+    }
+
+    /// <summary>Whether another member has newer entries than this idle one. Otherwise this one has to be current.</summary>
+    private async Task<bool> HasBetterMemberAsync(
+        BackupSource source, EntryArchive archive, MemberRotation rotation, CancellationToken cancellationToken)
+    {
+        if (await rotation.ChooseNewestAsync(cancellationToken) > archive.End.Index)
+        {
+            return true;
+        }
+
+        await _barrier.PassAsync(source, archive.End, cancellationToken);
+        return false;
+    }
+
+    /// <summary>Acts as <see cref="PullAsync"/>, once the member has shown that it has the history of the backup.</summary>
+    private async Task<EntriesOutcome> ExtendAsync(
+        BackupSource source, EntryArchive archive, MemberRotation rotation, int answersMax, CancellationToken cancellationToken)
+    {
+        EntriesOutcome outcome = await new SourceCheck(_platform, _folder, _options.State, archive).RunAsync(source, cancellationToken)
+            ?? await PullAsync(source, archive, answersMax, cancellationToken);
+        return outcome == EntriesOutcome.Cut || !rotation.IsCutAfter(archive.End.Index) ? outcome
+            : throw new SourceFailedException($"{source.Address} lags: it has applied nothing after {archive.End}");
+    }
 
     private async Task<BackupManifest> LoadAsync(CancellationToken cancellationToken)
     {
@@ -187,6 +223,9 @@ public sealed class BackupTaker
             throw new BackupException(
                 $"'{_folder.DisplayPath}' holds a backup of cluster '{manifest.ClusterId}', not of '{_options.ClusterId}'");
         }
+
+        // A test restore that was interrupted has left a copy of the state.
+        await TrialRestore.ClearAsync(_platform.Disk, _folder.TrialPath, cancellationToken);
 
         // A manifest that an earlier attempt failed to flush is readable, but a power loss could still revert it. Rewrite it before
         // reporting that the backup extends this far.
@@ -264,22 +303,15 @@ public sealed class BackupTaker
         ulong? target = null;
         for (int answers = 0; answers < answersMax; answers++)
         {
-            EntriesAnswer answer = await source.ReadEntriesAsync(archive.End, cancellationToken);
+            (EntriesAnswer answer, ulong applied) = await source.ReadWithDigestAsync(archive.End, cancellationToken);
             if (answer.Outcome == EntriesOutcome.Cut)
             {
                 return EntriesOutcome.Cut;
             }
 
-            SourceCheck.RequireSameHistory(source, archive, new HistoryPosition(Cluster: null, answer.Applied, answer.Digest));
-            if (answer.Outcome == EntriesOutcome.Found && !source.HasContinued)
-            {
-                SourceCheck.RequireSameHistory(source, archive, await source.RecallAsync(archive.End.Index, cancellationToken));
-                source.HasContinued = true;
-            }
-
             await archive.AddAsync(answer, cancellationToken);
             _platform.Probes.Sometimes(answer.Outcome == EntriesOutcome.Found, "backup.extend.step");
-            target ??= answer.Applied.Index;
+            target ??= applied;
             if (archive.End.Index >= target)
             {
                 // If one answer was not enough, clients write so fast that a pause could cost the backup its place.
@@ -320,11 +352,26 @@ public sealed class BackupTaker
         await rotation.BackOffAsync(cancellationToken);
     }
 
-    private BackupGapException Gap(EntryArchive archive)
+    private void RecordCut(MemberRotation rotation, NetworkAddress member, EntryArchive archive)
+    {
+        if (rotation.RecordCut(member, archive.End.Index))
+        {
+            throw Gap(rotation, archive);
+        }
+    }
+
+    private void RecordFailure(MemberRotation rotation, NetworkAddress member, EntryArchive archive, SourceFailedException failure)
+    {
+        rotation.RecordFailure(member, failure.Message);
+        if (rotation.IsCutAfter(archive.End.Index) && rotation.Failed + 1 >= rotation.AttemptsMax)
+        {
+            throw Gap(rotation, archive);
+        }
+    }
+
+    private BackupGapException Gap(MemberRotation rotation, EntryArchive archive)
     {
         _platform.Probes.Reachable("backup.gap");
-        return new BackupGapException(
-            $"the backup in '{_folder.DisplayPath}' ends at {archive.End}, and no member's log reaches back to there: take a new "
-                + "one into a folder of its own, and continue it more often");
+        return rotation.Gap(_folder.DisplayPath, archive.End);
     }
 }

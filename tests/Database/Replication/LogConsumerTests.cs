@@ -23,6 +23,9 @@ public sealed class LogConsumerTests
     public void A_read_replica_never_mixes_two_clusters_of_one_name() => Run(60, static machine => new ReplacedCluster(machine).RunAsync);
 
     [Fact]
+    public void A_backup_is_continued_only_from_its_own_history() => Run(40, static machine => new RolledBackCluster(machine).RunAsync);
+
+    [Fact]
     public void A_backup_keeps_its_place_while_the_log_is_compacted() => Run(5, static machine => new BusyCluster(machine).RunAsync);
 
     [Fact]

@@ -1,4 +1,3 @@
-using SimGraph.Cluster.Consensus;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup.Restoring;
@@ -6,5 +5,4 @@ namespace SimGraph.Replication.Backup.Restoring;
 /// <summary>The state that results from a backup.</summary>
 /// <param name="Position">The last entry that was applied.</param>
 /// <param name="Digest">The digest of the state.</param>
-/// <param name="Cluster">The UID in its membership; the default value if there is none.</param>
-internal readonly record struct RestoredState(LogPosition Position, UInt128 Digest, ClusterUid Cluster);
+internal readonly record struct RestoredState(LogPosition Position, UInt128 Digest);

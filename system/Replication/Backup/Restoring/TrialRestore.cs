@@ -38,7 +38,7 @@ internal static class TrialRestore
         return restored;
     }
 
-    private static async Task ClearAsync(IDisk disk, string folder, CancellationToken cancellationToken)
+    public static async Task ClearAsync(IDisk disk, string folder, CancellationToken cancellationToken)
     {
         foreach (string name in await disk.ListAsync(folder, cancellationToken))
         {

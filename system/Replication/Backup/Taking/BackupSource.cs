@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup.Wire;
@@ -6,6 +7,7 @@ using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
+using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup.Taking;
@@ -13,6 +15,9 @@ namespace SimGraph.Replication.Backup.Taking;
 /// <summary>A connection to a member that serves a backup. Not thread-safe, and unusable after any exception.</summary>
 internal sealed class BackupSource : IAsyncDisposable
 {
+    /// <summary>A member answers a request for the entries after this position with its applied index alone.</summary>
+    private static readonly LogPosition BeyondEveryLog = new(long.MaxValue, Term: 1);
+
     private readonly IPlatform _platform;
     private readonly BackupOptions _options;
     private readonly ClientConnection _connection;
@@ -27,8 +32,8 @@ internal sealed class BackupSource : IAsyncDisposable
 
     public NetworkAddress Address => _connection.Address;
 
-    /// <summary>Whether the backup has taken entries from this connection, so that its end is in the member's history.</summary>
-    public bool HasContinued { get; set; }
+    /// <summary>Whether <see cref="SourceCheck"/> has shown on this connection that the backup's end is in the member's history.</summary>
+    public bool HasSameHistory { get; set; }
 
     public static async Task<BackupSource> ConnectAsync(
         IPlatform platform, BackupOptions options, NetworkAddress address, CancellationToken cancellationToken)
@@ -70,6 +75,44 @@ internal sealed class BackupSource : IAsyncDisposable
         RequestAsync(
             new BackupRequest(BackupAction.Entries, Previous: previous), body => RequireSameHistory(body, previous), cancellationToken);
 
+    /// <summary>
+    /// Acts as <see cref="ReadEntriesAsync"/>. If the answer leaves out newer entries, it gets the digest of its last one, provided that
+    /// the member knows it. Without a digest at its end, a backup could be continued only after a test restore.
+    /// </summary>
+    public async Task<(EntriesAnswer Answer, ulong Applied)> ReadWithDigestAsync(LogPosition previous, CancellationToken cancellationToken)
+    {
+        EntriesAnswer answer = await ReadEntriesAsync(previous, cancellationToken);
+        if (answer.Entries is not [.., var last] || last.Index == answer.Applied.Index)
+        {
+            return (answer, answer.Applied.Index);
+        }
+
+        HistoryPosition known = await RecallAsync(last.Index, cancellationToken);
+        return (answer with { Applied = known.Position, Digest = known.Digest!.Value }, answer.Applied.Index);
+    }
+
+    /// <summary>The last entry that the member has applied.</summary>
+    /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
+    public async Task<LogPosition> ReadAppliedAsync(CancellationToken cancellationToken) =>
+        (await ReadEntriesAsync(BeyondEveryLog, cancellationToken)).Applied;
+
+    /// <summary>Asks a linearizable query. Only a leader with a majority answers, once it has applied all that is committed.</summary>
+    /// <returns>Null if the member has answered it; otherwise the address of its leader.</returns>
+    /// <exception cref="SourceFailedException">The member knows no leader, refused or did not respond.</exception>
+    public Task<NetworkAddress?> ConfirmLeadershipAsync(CancellationToken cancellationToken)
+    {
+        var query = new ArrayBufferWriter<byte>();
+        new CountNodes().Encode(query);
+        return RequestAsync<NetworkAddress?>(
+            RequestKind.Query, query.WrittenMemory, waitsIfBusy: true,
+            response => response.Status == ResponseStatus.Done ? null
+                : LeaderHint.Decode(response.Body.Span) ?? throw NotCurrent("it knows no leader"),
+            cancellationToken);
+    }
+
+    public SourceFailedException NotCurrent(string reason) =>
+        new($"{Address} may lack acknowledged writes, because {reason} (--stale accepts that)");
+
     /// <summary>The member's position and digest at an index, or its newest ones if it does not know those.</summary>
     /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
     public async Task<HistoryPosition> RecallAsync(ulong index, CancellationToken cancellationToken)
@@ -96,30 +139,32 @@ internal sealed class BackupSource : IAsyncDisposable
                     + "cluster that the backup is from");
     }
 
-    private Task<ClientResponse> AskAsync(BackupRequest request, CancellationToken cancellationToken) =>
-        _connection.AskAsync(new ClientRequest(++_requests, RequestKind.Backup, request.Encode()), cancellationToken);
+    // Any member can begin a new copy. But only this one can continue it, and only this one keeps its log for the backup.
+    private Task<TAnswer> RequestAsync<TAnswer>(
+        BackupRequest request, Func<ReadOnlyMemory<byte>, TAnswer> decode, CancellationToken cancellationToken) => RequestAsync(
+        RequestKind.Backup, request.Encode(), waitsIfBusy: request.Action != BackupAction.Freeze, response => decode(response.Body),
+        cancellationToken);
 
     private async Task<TAnswer> RequestAsync<TAnswer>(
-        BackupRequest request, Func<ReadOnlyMemory<byte>, TAnswer> decode, CancellationToken cancellationToken)
+        RequestKind kind, ReadOnlyMemory<byte> body, bool waitsIfBusy, Func<ClientResponse, TAnswer> decode,
+        CancellationToken cancellationToken)
     {
         using var deadline = Deadline.After(_platform.Clock, _options.RequestLimit, cancellationToken);
         string? busy = null;
         try
         {
-            ClientResponse response = await AskAsync(request, deadline.Token);
-
-            // Any member can begin a new copy. But only this one can continue it, and only this one keeps its log for the backup.
+            ClientResponse response = await _connection.AskAsync(new ClientRequest(++_requests, kind, body), deadline.Token);
             TimeSpan delay = _options.RetryDelayMin;
-            while (response.Status == ResponseStatus.Busy && request.Action != BackupAction.Freeze)
+            while (response.Status == ResponseStatus.Busy && waitsIfBusy)
             {
                 busy = Encoding.UTF8.GetString(response.Body.Span);
                 await _platform.Clock.DelayAsync(delay, deadline.Token);
                 delay = delay * 2 < _options.RetryDelayMax ? delay * 2 : _options.RetryDelayMax;
-                response = await AskAsync(request, deadline.Token);
+                response = await _connection.AskAsync(new ClientRequest(++_requests, kind, body), deadline.Token);
             }
 
-            return response.Status == ResponseStatus.Done
-                ? decode(response.Body)
+            return response.Status == ResponseStatus.Done || (response.Status == ResponseStatus.NotLeader && kind == RequestKind.Query)
+                ? decode(response)
                 : throw new SourceFailedException($"{Address}: {Encoding.UTF8.GetString(response.Body.Span)}");
         }
         catch (OperationCanceledException) when (deadline.Expired)

@@ -1,4 +1,4 @@
-using SimGraph.Replication.Backup.Wire;
+using System.Collections.Immutable;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
@@ -11,33 +11,38 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
 {
     private const int DoublingsMax = 16;
 
-    /// <summary>A member answers a request for the entries after this position with its applied index alone.</summary>
-    private static readonly LogPosition BeyondEveryLog = new(long.MaxValue, Term: 1);
-
     private readonly Random _jitter = platform.Random.Get("backup.backoff");
+    private readonly List<NetworkAddress> _cut = [];
+    private readonly Dictionary<NetworkAddress, string> _failures = [];
     private int _next;
-    private ulong? _cutAfter;
+    private ulong _cutAfter;
 
     /// <summary>Number of consecutive failed attempts.</summary>
     public int Failed { get; private set; }
 
-    /// <summary>
-    /// Consecutive failed attempts that end a call. After a member has reported a cut, they suffice to ask all others and then that member
-    /// again, so that unavailable members cannot hide a gap.
-    /// </summary>
-    public int AttemptsMax => _cutAfter is null ? options.AttemptsMax : Math.Max(options.AttemptsMax, options.Addresses.Length);
+    /// <summary>Consecutive failed attempts that end a call. After a member has reported a cut, they suffice to ask all others.</summary>
+    public int AttemptsMax => _cut.Count == 0 ? options.AttemptsMax : Math.Max(options.AttemptsMax, options.Addresses.Length);
 
-    public NetworkAddress Next()
+    /// <summary>The next member, except for those that have discarded the entry after this index.</summary>
+    public NetworkAddress Next(ulong end)
     {
-        NetworkAddress address = options.Addresses[_next];
-        _next = (_next + 1) % options.Addresses.Length;
-        return address;
+        if (!IsCutAfter(end))
+        {
+            _cut.Clear();
+        }
+
+        while (true)
+        {
+            NetworkAddress address = options.Addresses[_next];
+            _next = (_next + 1) % options.Addresses.Length;
+            if (!_cut.Contains(address))
+            {
+                return address;
+            }
+        }
     }
 
-    /// <summary>
-    /// Makes the member that has applied the most the next one. A member that is cut off from the majority still serves backups, so that a
-    /// cluster without a quorum can be saved, but it lacks the newer writes.
-    /// </summary>
+    /// <summary>Makes the member that has applied the most the next one.</summary>
     /// <returns>That member's applied index; 0 if no member responds, or if there is only one.</returns>
     public async Task<ulong> ChooseNewestAsync(CancellationToken cancellationToken)
     {
@@ -48,7 +53,7 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
             {
                 await using BackupSource source =
                     await BackupSource.ConnectAsync(platform, options, options.Addresses[place], cancellationToken);
-                ulong applied = (await source.ReadEntriesAsync(BeyondEveryLog, cancellationToken)).Applied.Index;
+                ulong applied = (await source.ReadAppliedAsync(cancellationToken)).Index;
                 (newest, _next) = applied > newest ? (applied, place) : (newest, _next);
             }
             catch (SourceFailedException)
@@ -60,14 +65,38 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
         return newest;
     }
 
-    /// <summary>
-    /// Whether a member cannot continue a backup that now ends at this index: it has compacted the next entry, or it has nothing newer
-    /// although another member has compacted that entry.
-    /// </summary>
-    public bool CannotContinue(EntriesOutcome outcome, ulong end)
+    /// <summary>Whether some member has discarded the entry after this index.</summary>
+    public bool IsCutAfter(ulong end) => _cut.Count > 0 && _cutAfter == end;
+
+    /// <summary>Records that a member has discarded the entry after this index. Returns whether all members have.</summary>
+    public bool RecordCut(NetworkAddress member, ulong end)
     {
-        _cutAfter = outcome == EntriesOutcome.Cut ? end : _cutAfter;
-        return _cutAfter == end;
+        if (!IsCutAfter(end))
+        {
+            _cut.Clear();
+        }
+
+        _cut.Add(member);
+        _cutAfter = end;
+        Succeeded();
+        return options.Addresses.All(_cut.Contains);
+    }
+
+    public void RecordFailure(NetworkAddress member, string reason) => _failures[member] = reason;
+
+    /// <summary>Only a member that has reported a cut is known to lack the entries, so the others are named.</summary>
+    public BackupGapException Gap(string folder, LogPosition end)
+    {
+        ImmutableArray<NetworkAddress> unavailable = [.. options.Addresses.Except(_cut)];
+        IEnumerable<string> reasons = unavailable.Select(member => $"{member} ({_failures.GetValueOrDefault(member, "not asked")})");
+        string advice = unavailable.IsEmpty
+            ? "Unless another member's log does, take a new one into a folder of its own, and continue it more often"
+            : $"Repeat the command when these members serve, because they may have the entries: {string.Join(", ", reasons)}";
+        return new BackupGapException(
+            $"the backup in '{folder}' ends at entry {end.Index}, and no log of {string.Join(", ", _cut)} reaches back to there. {advice}")
+        {
+            Unavailable = unavailable,
+        };
     }
 
     public void Succeeded() => Failed = 0;

@@ -1,6 +1,7 @@
-// Index and term identify an entry only within one cluster: a cluster that is founded again under the same name reuses them. So each
-// connection that continues a backup first compares the cluster's UID. If the manifest has none, a test restore finds it in the state. If
-// the UID cannot decide, the member's entries are applied in a test restore, and count only if the result equals the member's state.
+// Index and term identify an entry only within one history. A cluster that is founded again under the same name reuses them, and one whose
+// data folders were rolled back even keeps its UID. So a connection adds nothing to a backup until equal digests have shown that the member
+// has had the backup's last state. If either digest is unknown, as after a restart of the member, its next entries are applied to the
+// backup in a test restore, and count only if the result equals a state of the member.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Backup.Files;
@@ -11,92 +12,76 @@ using SimGraph.Runtime;
 
 namespace SimGraph.Replication.Backup.Taking;
 
-/// <summary>Checks that a member belongs to the cluster that a backup is from.</summary>
+/// <summary>Checks that a member has the history that a backup is from.</summary>
 internal sealed class SourceCheck(IPlatform platform, BackupFolder folder, StateMachineOptions state, EntryArchive archive)
 {
-    /// <summary>Checks the member of a new connection.</summary>
+    /// <summary>Checks a member, unless this connection has passed the check already.</summary>
     /// <returns>
-    /// Null if the UID has confirmed the member. Otherwise the check has read the member's entries: NothingNewer if the archive now has
-    /// all of them, Cut if its log begins too late.
+    /// Null if the member has passed. Otherwise it cannot be checked: NothingNewer if it has not applied the backup's end, Cut if its log
+    /// begins too late.
     /// </returns>
-    /// <exception cref="BackupException">The member belongs to another cluster.</exception>
-    /// <exception cref="SourceFailedException">The member fails, or cannot be checked yet.</exception>
+    /// <exception cref="BackupException">The member has another history.</exception>
+    /// <exception cref="SourceFailedException">The member fails.</exception>
     public async Task<EntriesOutcome?> RunAsync(BackupSource source, CancellationToken cancellationToken)
     {
-        ClusterUid cluster = await source.ReleaseAsync(cancellationToken);
-        if (cluster.IsKnown && archive.ClusterUid != 0)
+        if (source.HasSameHistory)
         {
-            if (cluster.Value != archive.ClusterUid)
-            {
-                throw OtherCluster(source, $"its cluster has the id {cluster}, and that of the backup {archive.ClusterUid:x16}");
-            }
-
-            if (!archive.IsUnconfirmed)
-            {
-                return null;
-            }
-        }
-
-        // Every state of such a cluster contains its UID.
-        if (cluster.IsOriginal && archive.End.Index > 0 && !archive.IsUnconfirmed)
-        {
-            if ((await RestoreAsync(await archive.FlushAsync(cancellationToken), cancellationToken)).Cluster != cluster)
-            {
-                throw OtherCluster(source, $"its cluster has the id {cluster}, which the state in the backup does not contain");
-            }
-
-            archive.Confirm(cluster.Value);
             return null;
         }
 
-        return await CompareStatesAsync(source, cluster, cancellationToken);
-    }
-
-    /// <summary>Checks a member's position. A cluster whose data folders were rolled back has kept its UID, but not its history.</summary>
-    /// <exception cref="BackupException">The position cannot be in one history with the end of the backup.</exception>
-    public static void RequireSameHistory(BackupSource source, EntryArchive archive, HistoryPosition member)
-    {
-        var end = new HistoryPosition(Cluster: null, archive.End, archive.EndDigest);
-        if (end.ConflictWith(member) is { } conflict)
+        ClusterUid cluster = await source.ReleaseAsync(cancellationToken);
+        if (cluster.IsKnown && archive.ClusterUid != 0 && cluster.Value != archive.ClusterUid)
         {
-            throw OtherCluster(source, conflict);
+            throw OtherHistory(source, $"its cluster has the id {cluster}, and that of the backup {archive.ClusterUid:x16}");
         }
+
+        HistoryPosition member = await source.RecallAsync(archive.End.Index, cancellationToken);
+        if (new HistoryPosition(Cluster: null, archive.End, archive.EndDigest).ConflictWith(member) is { } conflict)
+        {
+            throw OtherHistory(source, conflict);
+        }
+
+        if (member.Index < archive.End.Index)
+        {
+            return EntriesOutcome.NothingNewer;
+        }
+
+        bool areDigestsEqual = member.Index == archive.End.Index && archive.EndDigest is not null && !archive.IsUnconfirmed;
+        if (!areDigestsEqual && !await TryCompareStatesAsync(source, member, cancellationToken))
+        {
+            return EntriesOutcome.Cut;
+        }
+
+        archive.Confirm(cluster.Value);
+        source.HasSameHistory = true;
+        return null;
     }
 
-    private async Task<EntriesOutcome> CompareStatesAsync(BackupSource source, ClusterUid cluster, CancellationToken cancellationToken)
-    {
-        EntriesAnswer answer = await source.ReadEntriesAsync(archive.End, cancellationToken);
-        UInt128? digest = answer.Applied == archive.End && !archive.IsUnconfirmed ? archive.EndDigest : null;
-        while (answer.Outcome == EntriesOutcome.Found || answer.Applied == archive.End)
-        {
-            archive.Suspect();
-            await archive.AddAsync(answer, cancellationToken);
-            if (answer.Applied == archive.End)
-            {
-                BackupManifest extended = await archive.FlushAsync(cancellationToken) with { EndDigest = null };
-                if (answer.Digest != (digest ?? (await RestoreAsync(extended, cancellationToken)).Digest))
-                {
-                    throw OtherCluster(source, $"its state at {answer.Applied} does not follow from the backup");
-                }
+    public static BackupException OtherHistory(BackupSource source, string evidence) => new(
+        $"{source.Address} belongs to another cluster than the backup, although the name is the same, or its data was rolled back: "
+            + $"{evidence}. The backup was not continued from it; back up that cluster into a new folder");
 
-                archive.Confirm(cluster.Value);
-                return EntriesOutcome.NothingNewer;
+    /// <summary>Returns false if the member has discarded the entries between the backup and the first digest that it knows.</summary>
+    private async Task<bool> TryCompareStatesAsync(BackupSource source, HistoryPosition member, CancellationToken cancellationToken)
+    {
+        UInt128? digest = member.Index == archive.End.Index ? member.Digest : null;
+        while (digest is null)
+        {
+            (EntriesAnswer answer, _) = await source.ReadWithDigestAsync(archive.End, cancellationToken);
+            if (answer.Outcome != EntriesOutcome.Found)
+            {
+                return false;
             }
 
-            answer = await source.ReadEntriesAsync(archive.End, cancellationToken);
+            archive.Suspect();
+            await archive.AddAsync(answer, cancellationToken);
+            digest = archive.EndDigest;
         }
 
-        return answer.Outcome == EntriesOutcome.Cut ? EntriesOutcome.Cut
-            : throw new SourceFailedException(
-                $"{source.Address} has applied only {answer.Applied}, and the backup ends at {archive.End}: the member lags, or belongs to "
-                    + "another cluster with the same name");
+        var reader = new BackupReader(folder, await archive.FlushAsync(cancellationToken) with { EndDigest = null });
+        RestoredState restored = await TrialRestore.RunAsync(
+            platform, reader, state with { Tree = state.Tree with { Folder = folder.TrialPath } }, cancellationToken);
+        platform.Probes.Reachable("backup.states-compared");
+        return restored.Digest == digest ? true : throw OtherHistory(source, $"its state at {archive.End} does not follow from the backup");
     }
-
-    private Task<RestoredState> RestoreAsync(BackupManifest manifest, CancellationToken cancellationToken) => TrialRestore.RunAsync(
-        platform, new BackupReader(folder, manifest), state with { Tree = state.Tree with { Folder = folder.TrialPath } },
-        cancellationToken);
-
-    private static BackupException OtherCluster(BackupSource source, string evidence) => new(
-        $"{source.Address} belongs to another cluster than the backup, although the name is the same: {evidence}. The backup was not "
-            + "continued from it; back up that cluster into a new folder");
 }

@@ -105,7 +105,8 @@ public sealed class BackupIdentityTests
     {
         var node = new ReplicaNode(lab.Platform, ClusterAround.Options(1, founders: 3));
         await node.StartAsync(None);
-        BackupException refused = await Assert.ThrowsAsync<BackupException>(() => lab.Taker.TakeAsync(None));
+        var taker = new BackupTaker(lab.Platform, Lab.Options with { AllowsStale = true });
+        BackupException refused = await Assert.ThrowsAsync<BackupException>(() => taker.TakeAsync(None));
         Assert.Contains("applied nothing", refused.Message, StringComparison.Ordinal);
         await node.StopAsync();
     });

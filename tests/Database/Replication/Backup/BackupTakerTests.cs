@@ -35,7 +35,8 @@ public sealed class BackupTakerTests : IAsyncDisposable
             await WriteAsync(client, 5);
             BackupSummary taken = await Taker(folder, source).TakeAsync(Cancellation);
             await WriteAsync(client, 5);
-            BackupSummary continued = await UntilNewAsync(() => Taker(folder, source).ContinueAsync(Cancellation), taken);
+            BackupSummary continued = await Taker(folder, source).ContinueAsync(Cancellation);
+            Assert.InRange(continued.End.Index, taken.End.Index + 5, ulong.MaxValue);
             Assert.Equal((taken.Id, taken.Base), (continued.Id, continued.Base));
             Assert.Equal(continued, await BackupVerification.VerifyAsync(Disk.Disk, folder, Cancellation));
         }
@@ -161,7 +162,9 @@ public sealed class BackupTakerTests : IAsyncDisposable
     {
         Addresses = [.. sources.Select(source => _cluster.Members[source])],
         Folder = folder,
-        AttemptsMax = 3,
+
+        // Enough to outlast an election, which a slow machine may cause at any time.
+        AttemptsMax = sources.Any(source => _cluster.Nodes.ContainsKey(source.Value)) ? int.MaxValue : 3,
         RetryDelayMax = TimeSpan.FromMilliseconds(100),
     });
 
@@ -180,19 +183,6 @@ public sealed class BackupTakerTests : IAsyncDisposable
         }
 
         return _cluster.Client();
-    }
-
-    // A follower may not learn that an acknowledged write is committed until the next heartbeat.
-    private static async Task<BackupSummary> UntilNewAsync(Func<Task<BackupSummary>> work, BackupSummary before)
-    {
-        BackupSummary after;
-        do
-        {
-            after = await work();
-        }
-        while (after.End == before.End);
-
-        return after;
     }
 
     private static async Task WriteAsync(GraphClient client, int count)

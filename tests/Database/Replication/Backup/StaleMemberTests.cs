@@ -39,6 +39,20 @@ public sealed class StaleMemberTests
     });
 
     [Fact]
+    public void A_backup_from_that_member_alone_fails_unless_it_may_be_stale() => Run(flushEntries: 1_000, async (harness, _, isolate) =>
+    {
+        await isolate();
+        var options = new BackupOptions { Addresses = [new FixedCluster(3, 1_000).Client().Addresses[0]], ClusterId = FixedCluster.Id };
+        var (current, stale) = (new BackupTaker(harness, options), new BackupTaker(harness, options with { AllowsStale = true }));
+
+        BackupException refused = await Assert.ThrowsAsync<BackupException>(() => current.TakeAsync(None));
+        Assert.Contains("may lack acknowledged writes", refused.Message, StringComparison.Ordinal);
+        Assert.InRange((await stale.TakeAsync(None)).End.Index, 1ul, Writes - 1ul);
+        await Assert.ThrowsAsync<BackupException>(() => current.ContinueAsync(None));
+        await stale.ContinueAsync(None);
+    });
+
+    [Fact]
     public void A_following_backup_leaves_the_member() => FollowAndIsolate(idleSeconds: 1);
 
     [Fact]
@@ -56,7 +70,7 @@ public sealed class StaleMemberTests
     });
 
     [Fact]
-    public void Unavailable_members_do_not_hide_a_gap() => Run(flushEntries: 5, async (harness, taker, isolate) =>
+    public void Unavailable_members_do_not_hide_a_gap_and_are_named() => Run(flushEntries: 5, async (harness, taker, isolate) =>
     {
         await taker.TakeAsync(None);
         await harness.Clock.DelayAsync(TimeSpan.FromMinutes(1), None);
@@ -70,7 +84,8 @@ public sealed class StaleMemberTests
             AttemptsMax = 2,
         };
 
-        await Assert.ThrowsAsync<BackupGapException>(() => new BackupTaker(harness, options).ContinueAsync(None));
+        BackupGapException gap = await Assert.ThrowsAsync<BackupGapException>(() => new BackupTaker(harness, options).ContinueAsync(None));
+        Assert.Equal([members[0], .. options.Addresses[members.Length..]], gap.Unavailable.ToList());
     });
 
     [Fact]

@@ -119,6 +119,8 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         Random random = platform.Random.Get("backup.workload");
         while (!stop.IsCancellationRequested)
         {
+            (ClusterNode Node, int Boots)[] down =
+                [.. cluster.Nodes.Where(static node => node is { Boots: > 0, Machine.IsOn: false }).Select(node => (node, node.Boots))];
             try
             {
                 await platform.Clock.DelayAsync(plan.PauseMax * random.NextDouble(), stop);
@@ -141,8 +143,11 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
             {
                 return;
             }
-            catch (BackupGapException)
+            catch (BackupGapException gap)
             {
+                RequireNamed(
+                    gap,
+                    down.Where(static one => one.Node.Boots == one.Boots && !one.Node.Machine.IsOn).Select(static one => one.Node));
                 world.Count("backup.gaps");
                 _acknowledged.Add(0);
             }
@@ -165,13 +170,18 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     private async Task WorkAsync(IPlatform platform, Random random, CancellationToken stop)
     {
         string folder = Folders[^1];
-        var taker = new BackupTaker(
-            platform, OptionsFor(folder) with { FollowInterval = plan.PauseMax * (0.05 + (0.5 * random.NextDouble())) });
+        BackupOptions options = OptionsFor(folder) with
+        {
+            FollowInterval = plan.PauseMax * (0.05 + (0.5 * random.NextDouble())),
+            AllowsStale = random.Next(4) == 0,
+        };
+        var taker = new BackupTaker(platform, options);
+        ulong required = options.AllowsStale ? 0 : cluster.Commits.Newest;
         if (!await platform.Disk.ExistsAsync($"{folder}/backup.manifest", stop))
         {
             BackupSummary taken = await taker.TakeAsync(stop);
             world.Count("backup.taken");
-            Acknowledge(taken);
+            Acknowledge(taken, required);
             return;
         }
 
@@ -184,7 +194,7 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         {
             BackupSummary continued = await taker.ContinueAsync(stop);
             world.Count("backup.continued");
-            Acknowledge(continued);
+            Acknowledge(continued, required);
         }
         else
         {
@@ -220,7 +230,24 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         BufferBytes = plan.BufferBytes,
     };
 
-    private void Acknowledge(BackupSummary backup) => _acknowledged[^1] = Math.Max(_acknowledged[^1], backup.End.Index);
+    private void Acknowledge(BackupSummary backup, ulong required)
+    {
+        if (backup.End.Index < required)
+        {
+            Fail("backup.stale", $"{Folders[^1]} ends at {backup.End}, but entry {required} was committed before the call");
+        }
+
+        _acknowledged[^1] = Math.Max(_acknowledged[^1], backup.End.Index);
+    }
+
+    /// <summary>Nothing is known about the log of a node that was down during the whole call.</summary>
+    private void RequireNamed(BackupGapException gap, IEnumerable<ClusterNode> down)
+    {
+        if (down.FirstOrDefault(node => !gap.Unavailable.Contains(AddressOf(node))) is { } unasked)
+        {
+            Fail("backup.false-gap", $"n{unasked.Id} was down, and may have the entries, but the backup reports: {gap.Message}");
+        }
+    }
 
     private void Fail(string check, string what) => world.Fail(ViolationClass.Safety, check, what);
 }

@@ -68,6 +68,9 @@ public sealed record BackupPlan
     /// <summary>Whether the run also backs up a <see cref="BusyCluster"/>.</summary>
     public bool HasBusyCluster { get; init; }
 
+    /// <summary>Whether the run also backs up a <see cref="RolledBackCluster"/>.</summary>
+    public bool HasRolledBackCluster { get; init; }
+
     /// <summary>The limit of the members. A restore applies entries, so it must evict the same sessions.</summary>
     internal int SessionsMax { get; init; } = new StateMachineOptions().SessionsMax;
 

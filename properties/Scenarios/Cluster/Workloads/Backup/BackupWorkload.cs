@@ -96,6 +96,12 @@ internal sealed class BackupWorkload : Workload
             await busy.Boot(new BusyCluster(busy).RunAsync).Exited;
         }
 
+        if (_plan.HasRolledBackCluster)
+        {
+            Machine rolledBack = World.AddMachine("rolled-back", StrictMachines.Options);
+            await rolledBack.Boot(new RolledBackCluster(rolledBack).RunAsync).Exited;
+        }
+
         await InterruptRestoreAsync();
         if (_restorer.HasAttempts)
         {

@@ -1,0 +1,195 @@
+// An operator error: a node's data folder is replaced with an older copy, so the cluster keeps its UID, and reuses indexes and terms.
+// Writes, restarts, compactions, copies, rollbacks and backups follow each other in a random order, on a machine without faults.
+
+using System.Collections.Immutable;
+using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Backup;
+using SimGraph.Replication.Backup.Files;
+using SimGraph.Replication.Backup.Restoring;
+using SimGraph.Replication.Client;
+using SimGraph.Replication.Node;
+using SimGraph.Replication.StateMachine;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Storage;
+using SimGraph.Storage.Graph;
+using SimGraph.Storage.Log;
+
+namespace SimGraph.Properties.Backup;
+
+/// <summary>Checks that a backup always stays whole, and is continued exactly if its last state is in the history of the cluster.</summary>
+internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: null)
+{
+    private const string Name = "rolled-back";
+    private const int Lives = 6;
+
+    private readonly NetworkAddress _address = new(machine.Name, 7220);
+    private ImmutableSortedDictionary<ulong, State> _history = ImmutableSortedDictionary<ulong, State>.Empty;
+    private IPlatform _platform = null!;
+    private Random _random = null!;
+    private int _folders;
+    private int _backups;
+
+    private string BackupFolder => $"backup-{_backups}";
+
+    public async Task RunAsync(IPlatform platform, CancellationToken stop)
+    {
+        _platform = platform;
+        _random = platform.Random.Get("backup.rolled-back");
+        string folder = NewFolder();
+        (string Folder, ImmutableSortedDictionary<ulong, State> History)? copy = null;
+        for (int life = 0; life < Lives; life++)
+        {
+            await ServeAsync(folder, stop);
+            if (copy is null)
+            {
+                copy = (await CopyAsync(folder, stop), _history);
+            }
+            else if (_random.Next(2) == 0)
+            {
+                (folder, _history) = (await CopyAsync(copy.Value.Folder, stop), copy.Value.History);
+            }
+        }
+    }
+
+    public override void Applied(LogEntry entry, ReplicatedStateMachine state) =>
+        _history = _history.SetItem(entry.Index, new State(entry.Term, state.Digest));
+
+    private string NewFolder() => $"node-{++_folders}";
+
+    private async Task<string> CopyAsync(string from, CancellationToken stop)
+    {
+        string to = NewFolder();
+        foreach (string part in (string[])["", "/log", "/state"])
+        {
+            await _platform.Disk.CreateDirectoryAsync(to + part, stop);
+            foreach (string name in await _platform.Disk.ListAsync(from + part, stop))
+            {
+                if (await SmallFile.ReadAsync(_platform.Disk, $"{from}{part}/{name}", 1 << 24, stop) is { } content)
+                {
+                    await SmallFile.ReplaceAsync(_platform.Disk, $"{to}{part}/{name}", content, stop);
+                }
+            }
+        }
+
+        return to;
+    }
+
+    private async Task ServeAsync(string folder, CancellationToken stop)
+    {
+        var self = new NodeId(1);
+        var options = new ReplicaOptions
+        {
+            Self = self,
+            Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(self, _address),
+            ClusterId = Name,
+            LogDirectory = $"{folder}/log",
+            FlushEntries = _random.Next(4) == 0 ? 4 : 1000,
+
+            // A small memtable is flushed while the log still has its entries. After a restart, the node then lacks their digests.
+            State = new() { Tree = new() { Folder = $"{folder}/state", MemtableBytes = _random.Next(2) == 0 ? 8 << 10 : 4 << 20 } },
+        };
+        var node = new ReplicaNode(_platform, options, this);
+        var client = new GraphClient(_platform, new ClientOptions { Addresses = [_address], ClusterId = Name });
+        try
+        {
+            await node.StartAsync(stop);
+            await client.ReadAsync(new CountNodes(), stop);
+            for (int steps = 1 + _random.Next(4); steps > 0; steps--)
+            {
+                await (_random.Next(3) == 0 ? BackUpAsync(stop) : WriteAsync(client, 1 + _random.Next(6), stop));
+            }
+        }
+        finally
+        {
+            await client.StopAsync();
+            await node.StopAsync();
+        }
+    }
+
+    private async Task WriteAsync(GraphClient client, int count, CancellationToken stop)
+    {
+        for (int i = 0; i < count; i++)
+        {
+            PropertyMap text = PropertyMap.Of(("text", PropertyValue.From($"{_random.Next()}".PadRight(2_000))));
+            await client.WriteAsync(new GraphCommand(new CreateNode(LabelSet.Of(Name), text)), stop);
+        }
+    }
+
+    private async Task BackUpAsync(CancellationToken stop)
+    {
+        var options = new BackupOptions
+        {
+            Addresses = [_address], ClusterId = Name, Folder = BackupFolder, AllowsStale = _random.Next(4) == 0, AttemptsMax = 2,
+        };
+        var taker = new BackupTaker(_platform, options);
+        if (!await _platform.Disk.ExistsAsync($"{BackupFolder}/backup.manifest", stop))
+        {
+            await taker.TakeAsync(stop);
+            return;
+        }
+
+        bool isSameHistory = await EndsInHistoryAsync(stop);
+        BackupException? refusal = null;
+        try
+        {
+            await (_random.Next(3) == 0 && !options.AllowsStale ? FollowAsync(taker, options, stop) : taker.ContinueAsync(stop));
+        }
+        catch (BackupException exception)
+        {
+            refusal = exception;
+        }
+
+        if (refusal is null && !isSameHistory)
+        {
+            Fail("backup.other-history-accepted", $"{BackupFolder} was continued, although the cluster has never had its last state");
+        }
+        else if (refusal is not (null or BackupGapException) && isSameHistory)
+        {
+            Fail("backup.own-history-refused", refusal.Message);
+        }
+        else if (await EndsInHistoryAsync(stop) != isSameHistory)
+        {
+            Fail("backup.histories-mixed", $"{BackupFolder} has changed from one history to another");
+        }
+
+        machine.World.Count(refusal is null ? "backup.continued" : "backup.other-cluster-refused");
+        _backups += refusal is null ? 0 : 1;
+    }
+
+    private async Task FollowAsync(BackupTaker taker, BackupOptions options, CancellationToken stop)
+    {
+        using var deadline = Deadline.After(_platform.Clock, 10 * options.FollowInterval, stop);
+        try
+        {
+            await taker.FollowAsync(deadline.Token);
+        }
+        catch (OperationCanceledException) when (deadline.Expired)
+        {
+            // Following ends only in this way, or with a refusal.
+        }
+    }
+
+    private async Task<bool> EndsInHistoryAsync(CancellationToken stop)
+    {
+        var files = new BackupFolder(_platform.Disk, BackupFolder);
+        try
+        {
+            var reader = new BackupReader(files, await files.LoadAsync(stop));
+            RestoredState end = await TrialRestore.RunAsync(_platform, reader, new() { Tree = new() { Folder = "checked" } }, stop);
+            return _history.TryGetValue(end.Position.Index, out State had) && had == new State(end.Position.Term, end.Digest);
+        }
+        catch (BackupException exception)
+        {
+            Fail("backup.not-restored", $"{BackupFolder}: {exception.Message}");
+            return false;
+        }
+    }
+
+    private void Fail(string check, string message) => machine.World.Fail(
+        ViolationClass.Safety, check, message, "only equal digests show that a member has the history of a backup.");
+
+    private readonly record struct State(ulong Term, UInt128 Digest);
+}
