@@ -12,6 +12,8 @@ internal sealed class ClusterHeader(Func<ClusterUid> cluster, Func<string?> conf
 {
     private const string Name = "SimGraph-Cluster";
 
+    public Func<ClusterUid> Own => cluster;
+
     public HttpHead AddTo(HttpHead head) =>
         cluster() is { IsKnown: true } own ? head with { Headers = head.Headers.Add(new(Name, own.ToString())) } : head;
 

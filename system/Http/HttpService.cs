@@ -92,7 +92,8 @@ public sealed class HttpService
         _cluster = parts is FollowerParts { Replica: var replica }
             ? new ClusterHeader(() => replica.Status.Cluster, () => replica.Status.Conflict)
             : new ClusterHeader(() => ((HttpParts)parts).Node.Cluster, static () => null);
-        _clients = options.Cluster is { } cluster ? new ClientPool(platform, cluster, options.ClientsMax) : null;
+        _clients = options.Cluster is { } cluster
+            ? new ClientPool(platform, cluster with { OwnCluster = _cluster.Own }, options.ClientsMax) : null;
         _routes = findRoutes(this);
         if (open is not null)
         {

@@ -40,6 +40,12 @@ internal static partial class ReplicationLog
             + "reached it, its vote counts only if all voters agree. If a voter is gone for good, see --accept-cut-log")]
     public static partial void VoteIsUncertain(ILogger logger, NodeId node, ulong term);
 
+    [LoggerMessage(
+        EventId = 5012,
+        Level = LogLevel.Information,
+        Message = "Node {Node} has an empty data folder. If no cluster exists yet, it starts when the nodes {Founders} are running")]
+    public static partial void FolderIsEmpty(ILogger logger, NodeId node, IEnumerable<NodeId> founders);
+
     [LoggerMessage(EventId = 5010, Level = LogLevel.Warning,
         Message = "Node {Node} votes as usual because of --accept-cut-log, although it may have lost its last entries of term {Term}")]
     public static partial void CutAccepted(ILogger logger, NodeId node, ulong term);

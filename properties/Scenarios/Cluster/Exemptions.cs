@@ -23,6 +23,10 @@ internal static class Exemptions
     public static Exemption UncertainVote { get; } = new(
         "uncertain-vote", "A node cannot tell a torn write from damage. Until it is repaired, its vote counts only if all voters agree.");
 
+    public static Exemption AbsentFounder { get; } = new(
+        "absent-founder",
+        "An empty folder may be a wiped one. So a new cluster needs its required founders, and a late one counts once it has joined.");
+
     public static Exemption CutLogAccepted { get; } = new(
         "cut-log-accepted", "If a voter is gone for good, the operator restarts a node with a torn log with --accept-cut-log.");
 
@@ -63,8 +67,8 @@ internal static class Exemptions
 
     public static ImmutableArray<Exemption> All { get; } =
     [
-        DiskErrorEndsServer, DamageEndsNode, FolderTaken, SlowStop, UncertainVote, CutLogAccepted, NoProgressPromised, CutFromLeader,
-        SnapshotLimit, ElectionAfterOtherFault, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions, DigestNotSeen,
-        AuditLogLost, OutcomeNotAudited,
+        DiskErrorEndsServer, DamageEndsNode, FolderTaken, SlowStop, UncertainVote, AbsentFounder, CutLogAccepted, NoProgressPromised,
+        CutFromLeader, SnapshotLimit, ElectionAfterOtherFault, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions,
+        DigestNotSeen, AuditLogLost, OutcomeNotAudited,
     ];
 }

@@ -131,9 +131,12 @@ internal sealed partial class CoreCluster
         }
 
         votes = votes == core.Membership.Voters.Length ? votes : fullVotes;
+        bool foldersAllow = PossibleElections.FoldersAllow(
+            Nodes, core.Membership, isFounded: core.CommitIndex > 0, node => Reaches(candidate, node) && WouldVote(node, core.Last),
+            node => Network.Connects(candidate.Id.Value - 1, node.Id.Value - 1));
 
         // A node campaigns until it knows that its removal is committed.
-        return votes > core.Membership.Voters.Length / 2 && (IsVoterIn(core.Membership)
+        return foldersAllow && votes > core.Membership.Voters.Length / 2 && (IsVoterIn(core.Membership)
             || (core.MembershipIndex > core.CommitIndex && IsVoterIn(Checker.MembershipAt(core.MembershipIndex - 1))));
 
         bool IsVoterIn(Membership? members) => members?.IsVoter(candidate.Id) is true && candidate.Is(members.Find(candidate.Id));

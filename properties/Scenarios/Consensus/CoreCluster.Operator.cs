@@ -2,6 +2,7 @@
 // (docs/database/consensus.md, "Lost disks").
 
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Cluster;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Properties.Consensus;
@@ -15,10 +16,16 @@ internal sealed partial class CoreCluster
     public CoreNode? WithoutDisk(Membership membership) =>
         Array.Find(Nodes, node => membership.Find(node.Id) is { } member && !node.Is(member));
 
-    private static bool RecordsVoters(Membership membership) => membership.Voters.All(static voter => voter.Incarnation != 0);
-
-    private static bool KnowsFolders(CoreNode node) =>
-        node.AppliedMembership is { } applied ? RecordsVoters(applied) : node.Recoverable().Membership.Voters.IsEmpty;
+    /// <summary>Tells a node what its handshakes would show.</summary>
+    private void ShowEmptyFolders(int slot)
+    {
+        for (int other = 0; other < Nodes.Length && _folders > 0; other++)
+        {
+            CoreNode peer = Nodes[other];
+            bool isSeen = peer.Core is not null && Network.Connects(slot, other);
+            Nodes[slot].Core!.ReportEmptyFolder(peer.Id, isSeen && peer.IsWiped ? peer.Folder : 0);
+        }
+    }
 
     private bool Transfer(CoreNode leader, NodeId target)
     {
@@ -78,17 +85,20 @@ internal sealed partial class CoreCluster
         return decision == MembershipDecision.Begun;
     }
 
-    /// <summary>
-    /// The other voters must be a quorum of the only membership that can still decide. Every node must know the data folders of the voters,
-    /// or it mistakes a node with an empty disk for a founder. A sole founder with an empty disk would form a new cluster at once.
-    /// </summary>
+    /// <summary>The other voters must be a quorum of the only membership that can still decide.</summary>
     private bool MayLoseDisk(CoreNode victim) =>
-        Checker.IsNewestTermCommitted
+        _folders > 0 && Checker.IsNewestTermCommitted
         && Checker.NewestLeader?.Core is { Role: ConsensusRole.Leader } leader && leader.MembershipIndex <= leader.CommitIndex
-        && leader.Membership.Find(victim.Id) is { Incarnation: not 0 } && WithoutDisk(leader.Membership) is null
+        && leader.Membership.Find(victim.Id) is { } member && WithoutDisk(leader.Membership) is null
         && (leader.Membership.Voters.Length >= 3 || !leader.Membership.IsVoter(victim.Id))
-        && _options[0].Members.Voters.Length > 1
-        && Array.TrueForAll(Nodes, KnowsFolders);
+        && !Restrictions.UnrecordedFolder.AppliesIf(member.Incarnation == 0, World)
+        && !Restrictions.WipedFounders.AppliesIf(WipesFirstMajority(victim), World);
+
+    /// <summary>Whether most voters would be wiped in a membership that cannot tell wiped folders from new ones.</summary>
+    private bool WipesFirstMajority(CoreNode victim) => Nodes.Select(static node => node.Recoverable().Membership)
+        .Where(static members => members.Voters.Any(static voter => voter.Incarnation == 0)).Append(_options[0].Members)
+        .Select(static members => members.Voters)
+        .Any(voters => voters.Count(voter => voter.Id == victim.Id || Nodes[voter.Id.Value - 1].IsWiped) > voters.Length / 2);
 
     private bool LoseDisk(CoreStep step)
     {

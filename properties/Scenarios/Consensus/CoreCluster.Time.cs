@@ -93,6 +93,7 @@ internal sealed partial class CoreCluster
             _ticks[slot]++;
             _trace?.Acting = node.Id;
             node.ShowClock();
+            ShowEmptyFolders(slot);
             core.Tick();
             Checker.OnStep(node);
         }

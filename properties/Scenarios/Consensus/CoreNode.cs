@@ -25,6 +25,9 @@ internal sealed class CoreNode(NodeId id)
     /// <summary>The server that had this id before its disk was lost.</summary>
     public CoreNode? Predecessor { get; init; }
 
+    /// <summary>Whether its disk was lost, and the new one has received no entry yet.</summary>
+    public bool IsWiped => Predecessor is not null && DurableLastIndex == 0;
+
     public ConsensusCore? Core { get; private set; }
 
     public Ready? Taken { get; private set; }

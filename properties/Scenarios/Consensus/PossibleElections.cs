@@ -32,11 +32,35 @@ internal sealed class PossibleElections
             bool isUnanimous = BitOperations.PopCount(supporters) == membership.Voters.Length;
             supporters &= isUnanimous ? supporters : withFullVote;
             var candidate = new Winner(nodes[i], membership, supporters);
-            if (candidate.WinsWith(supporters))
+            if (candidate.WinsWith(supporters)
+                && FoldersAllow(nodes, membership, last.Index > 0, candidate.IsSupportedBy, static _ => true))
             {
                 _winners.Add(candidate);
             }
         }
+    }
+
+    /// <summary>
+    /// The rules for empty folders: a new cluster needs the majority with the lowest ids, and a voter without a recorded folder counts only
+    /// if all voters agree. A candidate need not wait for a voter that it has seen on a wiped disk.
+    /// </summary>
+    public static bool FoldersAllow(
+        CoreNode[] nodes, Membership membership, bool isFounded, Func<CoreNode, bool> grants, Func<CoreNode, bool> isSeen)
+    {
+        if (nodes[0].Folder == 0)
+        {
+            return true;
+        }
+
+        int quorum = (membership.Voters.Length / 2) + 1;
+        bool hasFounders = isFounded || membership.Voters.Take(quorum).All(IsAccountedFor);
+        bool hasRecordedQuorum = membership.Voters.Count(voter => voter.Incarnation != 0 && grants(NodeOf(voter))) >= quorum;
+        return hasFounders && (!membership.Cluster.IsKnown || hasRecordedQuorum || membership.Voters.All(IsAccountedFor));
+
+        CoreNode NodeOf(Member voter) => nodes[voter.Id.Value - 1];
+
+        bool IsAccountedFor(Member voter) =>
+            NodeOf(voter) is var node && (grants(node) || (node.IsWiped && !node.Is(voter) && isSeen(node)));
     }
 
     /// <summary>Describes a possible winner that lacks the entry; null if there is none.</summary>
@@ -82,6 +106,8 @@ internal sealed class PossibleElections
     private readonly record struct Winner(CoreNode Node, Membership Membership, uint Supporters)
     {
         public int Quorum => (Membership.Voters.Length / 2) + 1;
+
+        public bool IsSupportedBy(CoreNode voter) => (Supporters & Bit(voter)) != 0;
 
         public bool WinsWith(uint voters) => BitOperations.PopCount(voters) >= Quorum;
 

@@ -124,7 +124,7 @@ public sealed partial class ConsensusCore
     /// True if the member's progress is known to describe its current data folder, or if incarnations are not tracked. Only such a member
     /// can be promoted to voter.
     /// </summary>
-    private bool IsIdentified(FollowerProgress member) => member.Incarnation != 0 || _options.Incarnation == 0;
+    private bool IsIdentified(FollowerProgress member) => member.Incarnation != 0 || !TracksFolders;
 
     private bool IsOwnFolder(Member self) => self.Incarnation == 0 || self.Incarnation == _options.Incarnation;
 }

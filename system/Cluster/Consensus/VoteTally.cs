@@ -18,6 +18,7 @@ internal sealed class VoteTally
         None = 0,
         Granted = 1,
         Rejected = 2,
+        Uncertain = 3,
     }
 
     /// <summary>Uncertain votes (see ConsensusCore.CutTail.cs) count only if every voter has granted its vote.</summary>
@@ -38,6 +39,10 @@ internal sealed class VoteTally
         _ballots = new Ballot[slots];
     }
 
+    public bool HasGranted(int slot) => _ballots[slot] is Ballot.Granted or Ballot.Uncertain;
+
+    public bool IsCertain(int slot) => _ballots[slot] == Ballot.Granted;
+
     public void Record(ulong term, bool preVote, int slot, bool granted, bool isUncertain = false)
     {
         if (term != _term || preVote != _preVote || _ballots[slot] != Ballot.None)
@@ -45,7 +50,7 @@ internal sealed class VoteTally
             return;
         }
 
-        _ballots[slot] = granted ? Ballot.Granted : Ballot.Rejected;
+        _ballots[slot] = !granted ? Ballot.Rejected : isUncertain ? Ballot.Uncertain : Ballot.Granted;
         if (granted)
         {
             _granted++;

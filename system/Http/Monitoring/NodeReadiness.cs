@@ -1,5 +1,6 @@
 // The rule: while a node cannot serve, its health names the cause. /health/ready and the metric node.unready both read this one list.
 
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Node;
 using SimGraph.Storage.Audit;
 
@@ -23,6 +24,7 @@ internal sealed class NodeReadiness(ReplicaNode node, AuditLog? audit, RequestGa
             ("ended", hasEnded ? $"the node has ended{Because(node.Completion.Exception?.InnerException)}" : null),
             ("starting", !hasEnded && !runs ? "the node is not running yet" : null),
             ("no-leader", lacksLeader ? "the node knows no leader" : null),
+            ("founding", lacksLeader ? Founding(status) : null),
             ("uncertain-log", lacksLeader && status.UncertainTerm > 0 ? UncertainLog(status.UncertainTerm) : null),
             ("refused", lacksLeader && status.Refusal is { } refusal ? $"another node refuses this one: {refusal}" : null),
             ("not-member", lacksLeader && !status.Membership!.Contains(status.Self)
@@ -38,6 +40,25 @@ internal sealed class NodeReadiness(ReplicaNode node, AuditLog? audit, RequestGa
                 ? $"the audit log has failed: changes are refused until its disk works and has room{Because(failure)}" : null),
             ("stopping", gate is { IsClosed: true } ? "the node is stopping" : null),
         ];
+    }
+
+    private static string? Founding(ReplicaStatus status)
+    {
+        const string Remedy = "If one has lost its disk for good, start it on an empty folder";
+        Membership members = status.Membership!;
+        if (status.ExistingMember is { } existing)
+        {
+            return $"the data folder is empty, and node {existing} belongs to an existing cluster, so this node creates none: start that "
+                + "cluster, and run 'simgraph-server member replace' if it does not take this node in";
+        }
+
+        if (members.Cluster.IsKnown && members.Voters.FirstOrDefault(static voter => voter.Incarnation == 0) is { } late)
+        {
+            return $"node {late.Id} has not joined yet, so its vote counts only if all voters agree: start every voter. {Remedy}";
+        }
+
+        return status.AppliedIndex > 0 || members.Voters.Length < 2 ? null
+            : $"a new cluster starts only when the nodes {string.Join(", ", members.RequiredFounders)} are running. {Remedy}";
     }
 
     private static string UncertainLog(ulong term) =>

@@ -1,3 +1,4 @@
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -20,6 +21,8 @@ internal sealed class ClientConnection(
     private TimeSpan _usedAt = openedAt;
 
     public NetworkAddress Address => address;
+
+    public ClusterUid? Cluster => dialled.Folder?.Cluster;
 
     public int Node => dialled.Node;
 

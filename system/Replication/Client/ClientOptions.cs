@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text;
+using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Network;
@@ -61,6 +62,9 @@ public sealed record ClientOptions
     /// quickly.
     /// </summary>
     public IProgress<string>? Waiting { get; init; }
+
+    /// <summary>For a client inside a member: the member's cluster, or the default value while that is not known.</summary>
+    internal Func<ClusterUid>? OwnCluster { get; init; }
 
     /// <summary>Throws if the options are invalid.</summary>
     /// <exception cref="ArgumentException">The message names the invalid option.</exception>

@@ -26,6 +26,7 @@ internal sealed class ClusterCaller
     private readonly MemberList _members;
     private readonly FrameWriter _writer = new();
     private readonly SharedConnections? _shared;
+    private readonly ClusterBinding _binding;
     private IClientConnection? _connection;
     private NetworkAddress? _hint;
     private NetworkAddress? _reconnectTo;
@@ -33,8 +34,9 @@ internal sealed class ClusterCaller
     private bool _isRoundRobinAttempt;
     private ulong _requests = ClientRequest.IndexWanted;
 
-    public ClusterCaller(IPlatform platform, ClientOptions options, SharedConnections? shared = null)
+    public ClusterCaller(IPlatform platform, ClientOptions options, ClusterBinding? binding = null, SharedConnections? shared = null)
     {
+        _binding = binding ?? new ClusterBinding(options);
         _shared = shared;
         _platform = platform;
         _options = options;
@@ -132,6 +134,11 @@ internal sealed class ClusterCaller
             }
 
             IClientConnection connection = _connection = connected.Value;
+            if (_binding.Refuse(connection) is { } refusal)
+            {
+                return HandleFailure(refusal, attempts, cancellationToken);
+            }
+
             TimeSpan left = TimeLeft(attempts);
             if (left <= TimeSpan.Zero)
             {
@@ -157,7 +164,7 @@ internal sealed class ClusterCaller
             connection.Touch(_platform.Clock.Elapsed());
             _members.Mark(connection.Address, isSilent: false);
             attempts.Refusals = 0;
-            ClientResponse? answer = await HandleResponseAsync(kind, response.Value, connection.Address, attempts);
+            ClientResponse? answer = await HandleResponseAsync(kind, response.Value, connection, attempts);
             isReusable = true;
             return answer;
         }
@@ -242,13 +249,15 @@ internal sealed class ClusterCaller
         kind is RequestKind.Command or (>= RequestKind.DefaultCommand and <= RequestKind.AllCommand);
 
     private async ValueTask<ClientResponse?> HandleResponseAsync(
-        RequestKind kind, ClientResponse response, NetworkAddress address, Attempts attempts)
+        RequestKind kind, ClientResponse response, IClientConnection connection, Attempts attempts)
     {
+        NetworkAddress address = connection.Address;
         switch (response.Status)
         {
             case ResponseStatus.Done:
             case ResponseStatus.Outdated when kind is RequestKind.Administration:
             case ResponseStatus.Accepted when kind is RequestKind.DefaultCommand or RequestKind.AsynchronousCommand:
+                _binding.Served(connection);
                 return response;
             case ResponseStatus.Accepted:
                 attempts.MayBeApplied = true;

@@ -16,7 +16,10 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Replication.Client;
 
 /// <summary>Reads and writes the graph of a cluster. Thread-safe; one operation at a time.</summary>
-/// <remarks>For concurrent writes, create several clients with <see cref="SharedConnections.CreateClient"/>.</remarks>
+/// <remarks>
+/// A client belongs to the first cluster that serves it, and refuses one that is created again under the same name. For concurrent writes,
+/// create several clients with <see cref="SharedConnections.CreateClient"/>.
+/// </remarks>
 public sealed class GraphClient
 {
     private readonly IPlatform _platform;
@@ -40,8 +43,9 @@ public sealed class GraphClient
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         _platform = platform;
-        _caller = new ClusterCaller(platform, options);
-        _smallWrites = shared is null ? _caller : new ClusterCaller(platform, options, shared);
+        var binding = new ClusterBinding(options);
+        _caller = new ClusterCaller(platform, options, binding);
+        _smallWrites = shared is null ? _caller : new ClusterCaller(platform, options, binding, shared);
         _turns = new OperationTurns(platform.Clock, options.OperationLimit, options.OperationsMax, nameof(GraphClient));
         _session = new WriteSession(SubmitAsync);
     }

@@ -1,3 +1,4 @@
+using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -8,6 +9,9 @@ namespace SimGraph.Replication.Client;
 internal interface IClientConnection
 {
     NetworkAddress Address { get; }
+
+    /// <summary>The node's cluster, as of the handshake; null if the node is of an older release, which does not name it.</summary>
+    ClusterUid? Cluster { get; }
 
     /// <summary>Whether the connection should be replaced before the next request.</summary>
     bool IsDue(TimeSpan now, TimeSpan idleTimeout);

@@ -1,10 +1,12 @@
 // Checks whether another node's data folder is the one that the cluster knows. Consensus would not count a refused node anyway
-// (ConsensusCore.Identities.cs); the refusal exists to give the operator a remedy.
+// (ConsensusCore.Identities.cs); the refusal exists to give the operator a remedy. An empty folder also learns here that its cluster exists
+// already (ConsensusCore.Founding.cs).
 //
 // Concurrency model: the event loop reports changes; connections query.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;
+using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Replication.Folder;
 
@@ -12,6 +14,10 @@ namespace SimGraph.Replication.Folder;
 internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnation, ClusterUid cluster)
 {
     private readonly object _gate = new();
+
+    [LongLived(RetentionReason.OnePerMachine)]
+    private readonly SortedSet<NodeId> _existingMembers = [];
+
     private ClusterUid _cluster = cluster;
     private Membership _membership = Membership.Empty;
     private ulong _membershipIndex;
@@ -27,6 +33,34 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
                 bool isRecorded = _membership.Find(self)?.Incarnation == incarnation;
                 return new FolderClaim(
                     _cluster, incarnation, isRecorded ? _membershipIndex : 0, _membershipIndex > 0 && !_membership.Cluster.IsKnown);
+            }
+        }
+    }
+
+    /// <summary>While this node's log is empty: a node whose latest handshake has shown a folder of a cluster. Otherwise null.</summary>
+    public NodeId? ExistingMember
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _membershipIndex == 0 && _existingMembers.Count > 0 ? _existingMembers.Min : null;
+            }
+        }
+    }
+
+    /// <summary>Records the folder of a peer, whether or not its connection is accepted.</summary>
+    public void Meet(NodeId peer, FolderClaim claim)
+    {
+        lock (_gate)
+        {
+            if (!claim.BelongsToCluster)
+            {
+                _existingMembers.Remove(peer);
+            }
+            else if (_existingMembers.Count < Membership.VotersMax)
+            {
+                _existingMembers.Add(peer);
             }
         }
     }

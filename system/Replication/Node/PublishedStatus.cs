@@ -81,7 +81,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
     }
 
     /// <summary>The last published status, with the current queue lengths and lags.</summary>
-    public ReplicaStatus Read(int queuedEvents, long queuedBytes, string? refusal, TimeSpan now)
+    public ReplicaStatus Read(int queuedEvents, long queuedBytes, string? refusal, NodeId? existingMember, TimeSpan now)
     {
         lock (_gate)
         {
@@ -107,6 +107,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
                 QueuedEvents = queuedEvents,
                 QueuedBytes = queuedBytes,
                 Refusal = refusal,
+                ExistingMember = existingMember,
                 Followers = _lags.Read(now),
             };
         }

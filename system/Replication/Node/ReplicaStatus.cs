@@ -65,6 +65,9 @@ public sealed record ReplicaStatus
     /// <summary>Why another node refuses connections from this one; null if none does.</summary>
     public string? Refusal { get; init; }
 
+    /// <summary>While the log is empty: a node that belongs to a cluster, so that this one creates none. Otherwise null.</summary>
+    internal NodeId? ExistingMember { get; init; }
+
     /// <summary>The lag of every other voter and learner, sorted by id; empty unless this node leads.</summary>
     public IReadOnlyList<FollowerLag> Followers { get; init; } = [];
 }

@@ -287,10 +287,10 @@ internal sealed class InboundServer
     }
 
     private HandshakeReply Reply(HandshakeRequest hello, HandshakeVerdict verdict, string reason) =>
-        IsServedClient(hello) ? new HandshakeReply(hello.Version, _options.Self.Value, verdict, reason)
-        : new HandshakeReply(
-            HandshakeRequest.CurrentVersion, _options.Self.Value, verdict, reason,
-            HandshakeRequest.HasFolder(hello.Version, hello.Role) ? _folders.Claim : null);
+        new(
+            IsServedClient(hello) ? hello.Version : HandshakeRequest.CurrentVersion, _options.Self.Value, verdict, reason,
+            hello.Version < HandshakeRequest.FolderVersion ? null
+                : hello.Role == HandshakeRole.Peer ? _folders.Claim : default(FolderClaim) with { Cluster = _folders.Claim.Cluster });
 
     private static bool IsServedClient(HandshakeRequest hello) =>
         hello.Role == HandshakeRole.Client && hello.Version is >= HandshakeRequest.ClientVersionMin and <= HandshakeRequest.CurrentVersion;
@@ -356,6 +356,7 @@ internal sealed class InboundServer
             return (HandshakeVerdict.Refused, $"node {hello.From} is not another node");
         }
 
+        _folders.Meet(from, hello.Folder);
         if (_folders.Refuse(from, hello.Folder) is { } reason)
         {
             _platform.Probes.Reachable("repl.folder-refused");

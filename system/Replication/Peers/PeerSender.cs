@@ -2,6 +2,9 @@
 // peer's own connection. Raft tolerates lost messages, so nothing is retried here: a message that cannot be sent is dropped and the peer is
 // reported as unreachable, which makes the core probe it. PeerRoute chooses the address for each attempt.
 //
+// A member is also dialled without a message: at the start, and after a failure until it answers. So a node that returns on an empty folder
+// soon learns that its cluster exists, and does not create another one.
+//
 // A connection that is too old or idle is closed between two frames: this side completes its writes, waits until the other side has read
 // everything and closed, and dials again if there is more to send. No message is lost, and nothing is reported to the core.
 //
@@ -56,7 +59,6 @@ internal sealed partial class PeerSender
     private NetworkAddress? _reachedAt;
     private bool _connectedBefore;
     private int _failedAttempts;
-    private volatile string? _refusal;
 
     public PeerSender(
         IPlatform platform, ReplicaOptions options, NodeId peer, NetworkAddress? address, PeerDirectory directory, FolderGuard folders,
@@ -74,14 +76,14 @@ internal sealed partial class PeerSender
         _route = _hasFixedRoute ? new PeerRoute(dialled) : new PeerRoute(address, directory.ConfiguredOf(peer));
         _directory = directory;
         _folders = folders;
+        Contact = new PeerContact(peer, folders, logger);
         _jitter = platform.Random.Get($"repl.reconnect.{peer.Value}");
         _ages = platform.Random.Get($"repl.connection-age.{peer.Value}");
         _transferIds = platform.Random.Get($"repl.transfer.{peer.Value}");
         _outbox = new Outbox(platform.Probes.Buggify("repl.small-outbox") ? SmallOutboxBytes : options.OutboxBytesMax);
     }
 
-    /// <summary>Why the peer has refused this node; null if it has not, or has accepted it since.</summary>
-    public string? Refusal => _refusal;
+    public PeerContact Contact { get; }
 
     public NodeId Peer { get; }
 
@@ -219,15 +221,7 @@ internal sealed partial class PeerSender
                 continue;
             }
 
-            string reason = served.Failure?.Message ?? "the peer closed the connection";
-            if (served.Failure is HandshakeRefusedException { IsFinal: true } && reason != _refusal)
-            {
-                // Log once, not on each attempt: nothing changes until an operator intervenes.
-                _refusal = reason;
-                ReplicationLog.RefusedByPeer(_logger, Peer, reason);
-            }
-
-            ReplicationLog.PeerFailed(_logger, Peer, address, reason);
+            Contact.Failed(address, served.Failure);
             _route.Failed();
             Abandon();
             if (!await _platform.Clock.TryDelayAsync(NextDelay(), cancellationToken))
@@ -239,6 +233,11 @@ internal sealed partial class PeerSender
 
     private bool HasWork()
     {
+        if (!Contact.IsEstablished && _directory.IsMember(Peer))
+        {
+            return true;
+        }
+
         lock (_gate)
         {
             return _transfer is not null || _outbox.QueuedBytes > 0;
@@ -258,6 +257,7 @@ internal sealed partial class PeerSender
             _options.Address.ToString(), _folders.Claim);
         var limits = new DialLimits(_options.ConnectLimit, _options.HandshakeLimit, FrameFormat.HandshakePayloadMax);
         Fallible<DialledConnection> attempt = await DialledConnection.TryDialAsync(_platform, address, hello, limits, cancellationToken);
+        Contact.Dialled(attempt);
         if (attempt.Failure is { } failure)
         {
             return failure;
@@ -272,7 +272,7 @@ internal sealed partial class PeerSender
                 throw new ProtocolException($"{address} is node {dialled.Node}, not node {Peer.Value}: check the member addresses");
             }
 
-            if (_folders.Refuse(Peer, dialled.Folder) is { } refusal)
+            if (_folders.Refuse(Peer, dialled.Folder.GetValueOrDefault()) is { } refusal)
             {
                 throw new ProtocolException(refusal);
             }
@@ -335,8 +335,7 @@ internal sealed partial class PeerSender
 
         _route.Succeeded(address);
         _failedAttempts = 0;
-        _refusal = null;
-        ReplicationLog.PeerConnected(_logger, Peer, address);
+        Contact.Connected(address);
         if (!_hasFixedRoute && address != _address)
         {
             _platform.Probes.Reachable("repl.peer-found-by-discovery");

@@ -10,8 +10,8 @@ namespace SimGraph.Replication.Wire;
 /// <param name="Connection">The connection.</param>
 /// <param name="Reader">Reads its frames.</param>
 /// <param name="Node">The node at the other end.</param>
-/// <param name="Folder">Its data folder; the default value if this side is a client.</param>
-internal sealed record DialledConnection(IConnection Connection, FrameReader Reader, int Node, FolderClaim Folder)
+/// <param name="Folder">Its data folder. A client learns only the cluster, and from an older node nothing.</param>
+internal sealed record DialledConnection(IConnection Connection, FrameReader Reader, int Node, FolderClaim? Folder)
 {
     /// <summary>Connects and performs the handshake; leaves nothing open when it fails.</summary>
     /// <param name="platform">Clock and network.</param>
@@ -98,8 +98,8 @@ internal sealed record DialledConnection(IConnection Connection, FrameReader Rea
             HandshakeReply reply = HandshakeReply.Decode(payload.Span);
             reader.PayloadMax = payloadMax;
             return reply.Verdict == HandshakeVerdict.Accepted
-                ? new DialledConnection(connection, reader, reply.Node, reply.Folder.GetValueOrDefault())
-                : new HandshakeRefusedException(address, reply.Verdict, reply.Reason);
+                ? new DialledConnection(connection, reader, reply.Node, reply.Folder)
+                : new HandshakeRefusedException(address, reply);
         }
         catch (Exception exception) when (exception is OperationCanceledException || ConnectionFailure.IsExpected(exception))
         {

@@ -2,10 +2,19 @@ using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Wire;
 
-/// <summary>The other side understood the handshake and refused it.</summary>
-internal sealed class HandshakeRefusedException(NetworkAddress address, HandshakeVerdict verdict, string reason)
-    : Exception($"{address} refused the handshake: {reason}")
+/// <summary>One side understood the handshake and refused it.</summary>
+internal sealed class HandshakeRefusedException : Exception
 {
+    public HandshakeRefusedException(NetworkAddress address, HandshakeReply reply)
+        : this($"{address} refused the handshake: {reply.Reason}", reply.Verdict == HandshakeVerdict.Refused) => Folder = reply.Folder;
+
+    /// <summary>The dialling side refuses the node that has answered.</summary>
+    public HandshakeRefusedException(string reason, bool isFinal)
+        : base(reason) => IsFinal = isFinal;
+
     /// <summary>True if retrying the same handshake cannot succeed while that node stays as it is.</summary>
-    public bool IsFinal => verdict == HandshakeVerdict.Refused;
+    public bool IsFinal { get; }
+
+    /// <summary>The data folder that the refusing node has named.</summary>
+    public FolderClaim? Folder { get; }
 }

@@ -7,7 +7,7 @@ namespace SimGraph.Replication.Wire;
 /// <param name="Node">The acceptor.</param>
 /// <param name="Verdict">The connection ends unless this is Accepted.</param>
 /// <param name="Reason">Why it was refused; empty when accepted.</param>
-/// <param name="Folder">The acceptor's data folder, for a peer; null for a client.</param>
+/// <param name="Folder">The acceptor's data folder. For a client it names only the cluster; null for one of version 4.</param>
 internal readonly record struct HandshakeReply(
     ushort Version, int Node, HandshakeVerdict Verdict, string Reason, FolderClaim? Folder = null) : IFramePayload
 {

@@ -96,6 +96,7 @@ public sealed class CatchUpTests
         size: 3,
         async cluster =>
         {
+            await cluster.UntilAsync(() => cluster.Nodes.GetValueOrDefault(3)?.Status.Membership?.Find(new NodeId(3))?.Incarnation > 0);
             cluster.Machines[3].Crash();
             await WriteAsync(cluster, 5 * FlushEntries, bytes: 1);
             await cluster.DelayAsync(SimulatedCluster.ElectionTimeout);

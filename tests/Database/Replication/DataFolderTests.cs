@@ -74,10 +74,10 @@ public sealed class DataFolderTests
                 cluster.Machines[node].Wipe();
             }
 
-            cluster.Boot(3);
             cluster.Boot(1);
             cluster.Boot(2);
             await cluster.LeaderAsync(1, 2);
+            cluster.Boot(3);
             await cluster.UseAsync(static (client, _) => client.WriteAsync(Create(), CancellationToken.None));
             await cluster.DelayAsync(20 * SimulatedCluster.ElectionTimeout);
             Assert.NotEqual(cluster.Nodes[1].Status.Membership!.Cluster, cluster.Nodes[3].Status.Membership!.Cluster);
@@ -197,7 +197,7 @@ public sealed class DataFolderTests
 
     private static GraphCommand Create() => new(new CreateNode(LabelSet.Of("L"), PropertyMap.Empty));
 
-    // A folder is tied to a member only once the membership records it. Until then, a wiped folder looks like that of a founding member.
+    // Until its folder is recorded, a member helps to elect a leader only if all voters agree.
     private static Task UntilRecordedAsync(SimulatedCluster cluster, int leader) =>
         cluster.UntilAsync(() => cluster.Nodes.Values.All(node =>
         node.Status.AppliedIndex == cluster.Nodes[leader].Status.CommitIndex

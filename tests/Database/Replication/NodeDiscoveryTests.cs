@@ -107,10 +107,10 @@ public sealed class NodeDiscoveryTests
             3,
             async cluster =>
             {
-                cluster.Machines[2].Crash();
-                await cluster.LeaderAsync(1, 3);
-                Machine liar = await LieAsync(cluster);
-                cluster.Boot(2);
+                cluster.Machines[3].Crash();
+                await cluster.LeaderAsync(1, 2);
+                Machine liar = await LieAsync(cluster, about: 3);
+                cluster.Boot(3);
                 await cluster.UseAsync(WriteToAllAsync);
                 await liar.StopAsync(Worlds.StopTimeout);
             },
@@ -209,17 +209,17 @@ public sealed class NodeDiscoveryTests
     };
 
     /// <summary>Announces a false address for node 2 to nodes 1 and 3, with an epoch that the real node will never reach.</summary>
-    private static async Task<Machine> LieAsync(SimulatedCluster cluster)
+    private static async Task<Machine> LieAsync(SimulatedCluster cluster, int about = 2)
     {
         (Machine liar, IPlatform platform) = await Worlds.BootIdleAsync(cluster.World, "liar");
         var lie = new MemberRecord
         {
-            Node = new NodeId(2),
+            Node = new NodeId(about),
             Epoch = 1_000_000,
             Address = new NetworkAddress("liar", 7000),
             DiscoveryAddress = new NetworkAddress("liar", 1),
         };
-        foreach (int node in new[] { 1, 3 })
+        foreach (int node in Enumerable.Range(1, 3).Except([about]))
         {
             await using DiscoveryConnection connection = await DiscoveryConnection.DialAsync(
                 platform, SeedOf(node), TimeSpan.FromSeconds(1), CancellationToken.None);

@@ -45,7 +45,7 @@ internal sealed class ForwardRequestHandler(
     /// <summary>Submits commands to the leader, one at a time. Several workers may run concurrently.</summary>
     public async Task WorkAsync(CancellationToken cancellationToken)
     {
-        var caller = new ClusterCaller(platform, options.Cluster);
+        var caller = new ClusterCaller(platform, options.Cluster with { OwnCluster = cluster });
         try
         {
             while (true)

@@ -32,7 +32,8 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
         {
             ulong committed = Cluster.Commits.Newest;
             await Run.Steady.WriteDuringAsync(() => Run.WaitUntilAsync(
-                () => Cluster.Members.All(other => other.Damage.IsReported || Cluster.Commits.AppliedBy(other.Id) > committed),
+                () => Cluster.Members.All(other => other.Damage.IsReported || Cluster.Commits.AppliedBy(other.Id) > committed)
+                    || AwaitsDamagedFounder(),
                 "liveness.no-progress-beside-damage", () => $"n{node.Id} has a damaged file, and not all others apply new writes"));
             await RequireDamageReportedAsync(node);
             if (node.Damage.IsReported)
@@ -41,6 +42,13 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
                 await Run.Find<OperatorWorkload>().SettleMembershipAsync();
             }
         }
+    }
+
+    private bool AwaitsDamagedFounder()
+    {
+        ClusterNode[] sound = [.. Cluster.Founders.Where(static node => !node.Damage.IsReported)];
+        return Exemptions.AbsentFounder.AppliesIf(
+            sound.Length < Cluster.Founders.Count && Cluster.NeedsAbsentFounder(sound, Cluster.Founders.Count), World);
     }
 
     /// <summary>Reads the node's whole state, and ignores any damage. If there is any, the node must still end.</summary>

@@ -26,14 +26,14 @@ internal sealed class FileDamage(World world, IPlatform harness, ClusterPlan pla
     {
         foreach (PlannedDamage damage in world.OmitsFaults || Minority == 0 ? [] : plan.Damage)
         {
-            // The repair of a node needs an empty folder, which the others must be able to tell from the damaged one.
-            while (!cluster.AreFoldersKnown)
+            await harness.Clock.DelayAsync(damage.Pause, cancellationToken);
+            ClusterNode victim = cluster.Founders[damage.Ordinal % Minority];
+            IEnumerable<ClusterNode> hit = damage.Kind == DamageKind.TornWriteOnAll ? cluster.Founders : [victim];
+            while (Restrictions.UnrecordedFolder.AppliesIf(!hit.All(cluster.IsRecorded), world))
             {
                 await harness.Clock.DelayAsync(plan.HeartbeatInterval, cancellationToken);
             }
 
-            await harness.Clock.DelayAsync(damage.Pause, cancellationToken);
-            ClusterNode victim = cluster.Founders[damage.Ordinal % Minority];
             await (damage.Kind switch
             {
                 DamageKind.TornWriteOnAll => TearAllAsync(damage, cancellationToken),

@@ -191,14 +191,14 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             case ChangeKind.Grow:
                 await GrowAsync(administrator, members, change, stop);
                 break;
-            case ChangeKind.Replace when isDispensable:
+            case ChangeKind.Replace when isDispensable && MayDestroy(node, present, members):
                 node.Lose();
                 await NameWrongVoterAsync(platform, administrator, members, change, stop);
                 await administrator.RemoveAsync(chosen.Id, stop);
                 Done("removed the dead", chosen);
                 await GrowAsync(administrator, members, change, stop);
                 break;
-            case ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk when isDispensable && MayLoseDisk:
+            case ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk when isDispensable && MayLoseDisk(chosen):
                 node.LoseDisk(chosen.Incarnation);
                 MoveIf(change.Kind == ChangeKind.MoveToNewDisk, node);
                 await NameWrongVoterAsync(platform, administrator, members, change, stop);
@@ -319,8 +319,11 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     /// <summary>The node that has lost its disk and is not replaced yet. There is at most one.</summary>
     private ClusterNode? WithoutDisk => cluster.Nodes.FirstOrDefault(static node => node.LostFolder != 0);
 
-    /// <summary>A sole founder with an empty disk would form a new cluster at once.</summary>
-    private bool MayLoseDisk => cluster.Founders.Count > 1 && cluster.AreFoldersKnown;
+    private bool MayLoseDisk(Member victim) => !Restrictions.UnrecordedFolder.AppliesIf(victim.Incarnation == 0, world)
+        && !Restrictions.WipedFounders.AppliesIf(cluster.Founders is [var sole] && sole.Id == victim.Id, world);
+
+    private bool MayDestroy(ClusterNode victim, Member[] present, Membership members) => !Restrictions.NeededFounder.AppliesIf(
+        cluster.NeedsAbsentFounder([.. present.Select(NodeOf).Where(node => node != victim)], members.Voters.Length), world);
 
     /// <summary>
     /// Replaces a node that has lost its disk, and resumes an earlier attempt that was interrupted. Half of the planned changes use the

@@ -1,4 +1,4 @@
-// An operator replaces a cluster with another one of the same name, while a read replica and a forwarding client stay configured for it.
+// An operator replaces a cluster with another one of the same name, while a read replica and two clients stay configured for it.
 // The second log has the same indexes and terms as the first, and is shorter, equally long or longer. Everything runs in one process, on
 // a machine without faults.
 
@@ -59,12 +59,14 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         int writes = 3 + _random.Next(10);
         var forwarder = new ForwardingClient(
             platform, new ForwardingOptions { Name = "f", Targets = [new(At(FirstPort + 3), At(FirstPort + 2))], ReplyLimit = Interval });
+        var oldClient = new GraphClient(platform, new ClientOptions { Addresses = [At(FirstPort)], ClusterId = Name });
         try
         {
             await PrepareAsync(kind, stop);
             await StartReplicaAsync(port, stop);
             await ServeAsync(First, Name, FirstPort, async _ =>
             {
+                await WriteAsync(oldClient.WriteAsync, 1, stop);
                 await WriteAsync(forwarder.WriteAsync, writes, stop);
                 await UntilAsync(() => _copy == _newest, "fanout.no-convergence", "does not catch up with the first cluster", stop);
             }, stop);
@@ -84,6 +86,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
                 {
                     await RequireVerdictAsync(stop);
                     await WriteAsync(forwarder.WriteAsync, port == FirstPort ? 1 : 0, stop);
+                    await WriteInOldSessionAsync(oldClient, stop);
                 }
 
                 await WriteAsync(client.WriteAsync, writes, stop);
@@ -93,6 +96,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         finally
         {
             await forwarder.StopAsync();
+            await oldClient.StopAsync();
             await (_replica?.StopAsync() ?? Task.CompletedTask);
         }
     }
@@ -225,6 +229,19 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
             {
                 // A forward was lost while the sockets reconnected, and then its session turned out to be gone.
             }
+        }
+    }
+
+    /// <summary>The client may refuse the second cluster, but must not take the session of one of its clients.</summary>
+    private async Task WriteInOldSessionAsync(GraphClient client, CancellationToken stop)
+    {
+        try
+        {
+            await WriteAsync(client.WriteAsync, 1, stop);
+        }
+        catch (RequestRefusedException)
+        {
+            machine.World.Count("fanout.other-cluster-refused-by-client");
         }
     }
 

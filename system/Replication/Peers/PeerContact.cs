@@ -1,0 +1,67 @@
+using Microsoft.Extensions.Logging;
+using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Folder;
+using SimGraph.Replication.Wire;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+
+namespace SimGraph.Replication.Peers;
+
+/// <summary>What the attempts to connect to a peer have shown. The sender's task reports them, and any thread may read.</summary>
+internal sealed class PeerContact(NodeId peer, FolderGuard folders, ILogger logger)
+{
+    private volatile string? _refusal;
+    private string? _failure;
+    private ulong _emptyFolder;
+
+    /// <summary>False before the first connection, and after a failure until the next connection. Only for the sender's task.</summary>
+    public bool IsEstablished { get; private set; }
+
+    /// <summary>Why the peer has refused this node; null if it has not, or has accepted it since.</summary>
+    public string? Refusal => _refusal;
+
+    /// <summary>The incarnation of the peer's data folder, if the latest attempt has found it empty; otherwise 0.</summary>
+    public ulong EmptyFolder => Volatile.Read(ref _emptyFolder);
+
+    public void Dialled(Fallible<DialledConnection> attempt)
+    {
+        // A node that is starting refuses the connection, but names its folder too.
+        FolderClaim? folder = attempt.Failure switch
+        {
+            null when attempt.Value.Node == peer.Value => attempt.Value.Folder,
+            HandshakeRefusedException { IsFinal: false } busy => busy.Folder,
+            _ => null,
+        };
+        Volatile.Write(ref _emptyFolder, folder is { BelongsToCluster: false } empty ? empty.Incarnation : 0);
+        if (folder is { } claim)
+        {
+            folders.Meet(peer, claim);
+        }
+    }
+
+    public void Connected(NetworkAddress address)
+    {
+        _refusal = null;
+        _failure = null;
+        IsEstablished = true;
+        ReplicationLog.PeerConnected(logger, peer, address);
+    }
+
+    /// <summary>Logs a reason once, not on each attempt: nothing may change until an operator intervenes.</summary>
+    public void Failed(NetworkAddress? address, Exception? failure)
+    {
+        IsEstablished = false;
+        string reason = failure?.Message ?? "the peer closed the connection";
+        if (failure is HandshakeRefusedException { IsFinal: true } && reason != _refusal)
+        {
+            _refusal = reason;
+            ReplicationLog.RefusedByPeer(logger, peer, reason);
+        }
+
+        if (reason != _failure)
+        {
+            _failure = reason;
+            ReplicationLog.PeerFailed(logger, peer, address, reason);
+        }
+    }
+}
