@@ -104,7 +104,8 @@ public sealed class SearchCostTests : IAsyncLifetime
     {
         async Task<long> CostAsync(int hub, int types)
         {
-            await WriteAsync(Enumerable.Range(0, Edges).Select(i => new CreateEdge(Node(hub), Node(9), $"t{i % types}", PropertyMap.Empty)));
+            await WriteAsync(
+                Enumerable.Range(0, Edges).Select(i => new CreateEdge(Node(hub), Node(9), $"t{i % types}", PropertyMap.Empty)));
             await _store.Tree.FlushAsync(CancellationToken.None);
             long before = _store.BlockReads;
             Assert.NotEmpty(await SearchAsync(new GraphSearch(Ids(hub)) { Steps = [new EdgeStep()] }));
