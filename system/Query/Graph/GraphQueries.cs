@@ -72,6 +72,9 @@ public sealed class GraphQueries
     {
         ArgumentNullException.ThrowIfNull(view);
         ArgumentNullException.ThrowIfNull(traversal);
+
+        // Validates the direction and the type.
+        _ = new Neighbours(start, traversal.Direction, traversal.Type);
         return ResultStream.Start<Visit>(
             _owner,
             pool is null ? "traverse" : "traverse-parallel",

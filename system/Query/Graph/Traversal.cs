@@ -17,8 +17,6 @@ internal sealed class Traversal(GraphView view, ElementId start, TraversalOption
 
     public async Task RunAsync(ResultWriter<Visit> writer, WorkerPool? pool, CancellationToken cancellation)
     {
-        // Validates the direction and the type.
-        _ = new Neighbours(start, traversal.Direction, traversal.Type);
         if (await view.AskAsync(new GetNode(start), cancellation) is not NodeAnswer { Node: not null })
         {
             throw new NodeNotFoundException(start, view.Index);

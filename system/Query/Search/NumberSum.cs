@@ -8,6 +8,7 @@ internal sealed class NumberSum
     private Int128 _integers;
     private double _fractions;
     private bool _hasFractions;
+    private bool _hasNonFinite;
 
     /// <summary>Adds a number. Returns false for any other value.</summary>
     public bool TryAdd(PropertyValue value)
@@ -20,18 +21,22 @@ internal sealed class NumberSum
         {
             _fractions += value.AsFloat64();
             _hasFractions = true;
+            _hasNonFinite |= !double.IsFinite(value.AsFloat64());
         }
 
         return NumberOrder.IsNumber(value.Kind);
     }
 
     /// <summary>Returns the sum, which is an integer if all inputs were integers.</summary>
-    /// <exception cref="QueryLimitException">The integer sum does not fit into 64 bits.</exception>
+    /// <exception cref="QueryLimitException">The sum of finite numbers does not fit into 64 bits.</exception>
     public PropertyValue Total(string key)
     {
         if (_hasFractions)
         {
-            return PropertyValue.From((double)_integers + _fractions);
+            double total = (double)_integers + _fractions;
+            return double.IsFinite(total) || _hasNonFinite
+                ? PropertyValue.From(total)
+                : throw new QueryLimitException($"the sum of '{key}' does not fit into a float64");
         }
 
         return _integers >= long.MinValue && _integers <= long.MaxValue

@@ -129,6 +129,17 @@ public sealed class QueryRequestTests
         Assert.Equal("""{"count":4,"sum":{"number":{"int64":6}}}""", numbers.Lines[0]);
     });
 
+    [Theory]
+    [InlineData("1.7e308")]
+    [InlineData("9223372036854775807")]
+    public void A_sum_that_overflows_is_refused(string value) => HttpLab.Run(1, async lab =>
+    {
+        string node = $$$"""{"properties":{"x":{{{value}}}}}""";
+        await lab.AskAsync(1, "POST", "/nodes", node);
+        await lab.AskAsync(1, "POST", "/nodes", node);
+        Assert.Equal("query-limit", (await lab.AskAsync(1, "POST", "/query", """{"nodes":{},"sum":"x"}""")).Code);
+    });
+
     [Fact]
     public void A_truncated_response_reports_the_error_in_its_last_line() => HttpLab.Run(
         1,
