@@ -38,12 +38,7 @@ internal sealed class MemoryShares(long heapBytes)
     public HttpOptions Fit(HttpOptions http) => http with
     {
         MemoryBytesMax = Share(4),
-
-        // Half of the requests' share, because a query reserves up to as much again for collections that grow.
-        Queries = http.Queries.WithMemory(Math.Max(http.Queries.MemoryMax, Share(8))) with
-        {
-            VectorIndexBytesMax = Math.Max(ShareMin, (heapBytes - (256 * MiB)) / 8),
-        },
+        Queries = Fit(http.Queries),
     };
 
     public ReplicaOptions Fit(ReplicaOptions node) => node with
@@ -70,6 +65,20 @@ internal sealed class MemoryShares(long heapBytes)
     };
 
     private static int CommandsIn(long bytes, int countMax) => (int)Math.Min(countMax, bytes / MiB);
+
+    // A query gets half of the requests' share, because it reserves up to as much again for collections that grow. The counts that stand
+    // for memory keep their default proportion to it.
+    private QueryOptions Fit(QueryOptions queries)
+    {
+        long bytes = Math.Max(queries.MemoryMax, Share(8));
+        return queries with
+        {
+            MemoryMax = bytes,
+            VisitedMax = (int)Math.Min(bytes / 64, 1 << 28),
+            GroupsMax = (int)Math.Min(bytes / 1024, 1 << 28),
+            VectorIndexBytesMax = Math.Max(ShareMin, (heapBytes - (256 * MiB)) / 8),
+        };
+    }
 
     private StateMachineOptions Fit(StateMachineOptions state) => state with { Tree = state.Tree with { OpenTableBytesMax = Share(16) } };
 

@@ -37,14 +37,6 @@ public sealed record QueryOptions
     /// <summary>The memory of all vector indexes together. A property whose index does not fit is searched without one.</summary>
     internal long VectorIndexBytesMax { get; init; } = VectorIndexCache.DefaultBytesMax;
 
-    /// <summary>Sets the limits that stand for memory in proportion to <see cref="MemoryMax"/>, as their defaults are.</summary>
-    internal QueryOptions WithMemory(long bytes) => this with
-    {
-        MemoryMax = bytes,
-        VisitedMax = (int)Math.Min(bytes / 64, 1 << 28),
-        GroupsMax = (int)Math.Min(bytes / 1024, 1 << 28),
-    };
-
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()
