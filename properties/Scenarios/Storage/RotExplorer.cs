@@ -33,7 +33,7 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
         foreach (int flip in worlds.Sample([.. Enumerable.Range(0, FilesOf(disk).Length > 0 ? limits.FlipsMax : 0)], limits))
         {
             ulong drawn = Seeds.Derive(seed, (ulong)flip);
-            (DiskSnapshot left, object expectation) = flip % 2 == 1 && workload is IRotAfterCrashCheck check
+            (DiskSnapshot left, object expectation) = workload is IRotAfterCrashCheck check
                 ? Interrupt(recording, check, Seeds.Derive(drawn, 1)) : (disk, end.Expectation);
             if (PlaceIn(left, drawn) is (string path, long offset) && !Flip(workload, expectation, left, path, offset, (int)(drawn >> 61)))
             {
@@ -63,11 +63,14 @@ internal sealed class RotExplorer(WorldSeries worlds, StorageLimits limits, ulon
         return (files[index].Path, place);
     }
 
-    /// <summary>Ends the process at a random moment, and cuts the power too if the component promises to notice rot even then.</summary>
+    /// <summary>Ends the process after its stop or at any moment. The power fails too, if the component must notice rot then.</summary>
     private static (DiskSnapshot Disk, object Expectation) Interrupt(Recording recording, IRotAfterCrashCheck check, ulong drawn)
     {
-        CrashPoint point = recording.Points[(int)(drawn % (ulong)recording.Points.Count)];
-        return (point.Disk.After(check.NoticesRotAfterPowerLoss(point.Expectation), static (_, _) => 0), point.Expectation);
+        uint Choose(string what, uint bound) => (uint)((drawn = Seeds.Derive(drawn, 1)) % bound);
+        IReadOnlyList<CrashPoint> points = recording.Points;
+        CrashPoint point = Choose("stops", 3) == 0 ? points[^1] : points[(int)Choose("point", (uint)points.Count)];
+        bool losesPower = point == points[^1] || check.NoticesRotAfterPowerLoss(point.Expectation);
+        return (point.Disk.After(losesPower, Choose), point.Expectation);
     }
 
     private bool Delete(IStorageWorkload workload, IFileLossCheck loss, object expectation, DiskSnapshot disk, string path)

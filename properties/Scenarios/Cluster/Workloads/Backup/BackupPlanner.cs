@@ -47,7 +47,7 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             RestoreMemtableBytes = Draw("restore-memtable", 4) == 1 ? 8 << 10 : 4 << 20,
             OldManifestPercent = Draw("old-manifests", 3) == 1 ? 30 : 0,
             IsFoundedAgain = Draw("founded-again", 2) == 1,
-            HasRolledBackCluster = Draw("rolled-back-cluster", 3) == 1,
+            HasRolledBackCluster = Draw("rolled-back-cluster", 2) == 1,
             HasBusyCluster = Draw("busy-cluster", 4) == 1,
         };
         return profile == Profiles.Performance ? plan : plan with

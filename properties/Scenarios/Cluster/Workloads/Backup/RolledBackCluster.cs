@@ -32,8 +32,6 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
     private int _folders;
     private int _backups;
 
-    private string BackupFolder => $"backup-{_backups}";
-
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _platform = platform;
@@ -99,8 +97,11 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
             await client.ReadAsync(new CountNodes(), stop);
             for (int steps = 1 + _random.Next(4); steps > 0; steps--)
             {
-                await (_random.Next(3) == 0 ? BackUpAsync(stop) : WriteAsync(client, 1 + _random.Next(6), stop));
+                bool continues = _backups > 0 && _random.Next(2) == 0;
+                await (continues ? ContinueAsync($"backup-{_random.Next(_backups)}", stop) : WriteAsync(client, 1 + _random.Next(8), stop));
             }
+
+            await new BackupTaker(_platform, OptionsFor($"backup-{_backups++}")).TakeAsync(stop);
         }
         finally
         {
@@ -118,45 +119,49 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
         }
     }
 
-    private async Task BackUpAsync(CancellationToken stop)
+    /// <summary>Some lists have a member that is down.</summary>
+    private BackupOptions OptionsFor(string folder) => new()
     {
-        var options = new BackupOptions
-        {
-            Addresses = [_address], ClusterId = Name, Folder = BackupFolder, AllowsStale = _random.Next(4) == 0, AttemptsMax = 2,
-        };
-        var taker = new BackupTaker(_platform, options);
-        if (!await _platform.Disk.ExistsAsync($"{BackupFolder}/backup.manifest", stop))
-        {
-            await taker.TakeAsync(stop);
-            return;
-        }
+        Addresses = _random.Next(2) == 0 ? [_address] : [_address, _address with { Port = _address.Port + 1 }],
+        ClusterId = Name,
+        Folder = folder,
+        AllowsStale = _random.Next(4) == 0,
+        AttemptsMax = 2,
+    };
 
-        bool isSameHistory = await EndsInHistoryAsync(stop);
+    private async Task ContinueAsync(string folder, CancellationToken stop)
+    {
+        BackupOptions options = OptionsFor(folder);
+        var taker = new BackupTaker(_platform, options);
+        bool isSameHistory = await EndsInHistoryAsync(folder, stop);
         BackupException? refusal = null;
         try
         {
-            await (_random.Next(3) == 0 && !options.AllowsStale ? FollowAsync(taker, options, stop) : taker.ContinueAsync(stop));
+            await (_random.Next(2) == 0 && !options.AllowsStale ? FollowAsync(taker, options, stop) : taker.ContinueAsync(stop));
         }
         catch (BackupException exception)
         {
             refusal = exception;
         }
 
-        if (refusal is null && !isSameHistory)
+        if (refusal is BackupGapException gap && !gap.Unavailable.SequenceEqual(options.Addresses.Remove(_address)))
         {
-            Fail("backup.other-history-accepted", $"{BackupFolder} was continued, although the cluster has never had its last state");
+            Fail("backup.false-gap", $"the members that did not answer may have the entries, but the backup reports: {gap.Message}");
+        }
+        else if (refusal is null && !isSameHistory)
+        {
+            Fail("backup.other-history-accepted", $"{folder} was continued, although the cluster has never had its last state");
         }
         else if (refusal is not (null or BackupGapException) && isSameHistory)
         {
             Fail("backup.own-history-refused", refusal.Message);
         }
-        else if (await EndsInHistoryAsync(stop) != isSameHistory)
+        else if (await EndsInHistoryAsync(folder, stop) != isSameHistory)
         {
-            Fail("backup.histories-mixed", $"{BackupFolder} has changed from one history to another");
+            Fail("backup.histories-mixed", $"{folder} has changed from one history to another");
         }
 
         machine.World.Count(refusal is null ? "backup.continued" : "backup.other-cluster-refused");
-        _backups += refusal is null ? 0 : 1;
     }
 
     private async Task FollowAsync(BackupTaker taker, BackupOptions options, CancellationToken stop)
@@ -172,9 +177,9 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
         }
     }
 
-    private async Task<bool> EndsInHistoryAsync(CancellationToken stop)
+    private async Task<bool> EndsInHistoryAsync(string folder, CancellationToken stop)
     {
-        var files = new BackupFolder(_platform.Disk, BackupFolder);
+        var files = new BackupFolder(_platform.Disk, folder);
         try
         {
             var reader = new BackupReader(files, await files.LoadAsync(stop));
@@ -183,7 +188,7 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
         }
         catch (BackupException exception)
         {
-            Fail("backup.not-restored", $"{BackupFolder}: {exception.Message}");
+            Fail("backup.not-restored", $"{folder}: {exception.Message}");
             return false;
         }
     }
