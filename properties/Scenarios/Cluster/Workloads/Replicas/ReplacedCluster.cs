@@ -80,11 +80,11 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
             await ServeAsync(Second, Name, port, async client =>
             {
                 await WriteAsync(client.WriteAsync, writes + _random.Next(-2, 3), stop);
+                await RequireVerdictAsync(stop);
 
-                // A cluster that was rolled back looks like a lagging member, until its log is as long as the replica's.
+                // A cluster that was rolled back keeps its UID, so a client cannot tell it from the one that gave it its session.
                 if (kind != Replacement.RolledBack)
                 {
-                    await RequireVerdictAsync(stop);
                     await WriteAsync(forwarder.WriteAsync, port == FirstPort ? 1 : 0, stop);
                     await WriteInOldSessionAsync(oldClient, stop);
                 }
