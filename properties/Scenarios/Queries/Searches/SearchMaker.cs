@@ -25,6 +25,12 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
 
     public GraphSearch Make()
     {
+        if (next(40) == 0)
+        {
+            // The store's counters answer this search.
+            return new GraphSearch(new ElementFilter(ElementKind.Node) { Name = next(2) == 0 ? null : Name() }) { Grouping = new([], []) };
+        }
+
         if (next(6) == 0)
         {
             return Shape(new GraphSearch(Filter(ElementKind.Edge)));
@@ -48,7 +54,11 @@ internal sealed class SearchMaker(Func<int, int> next, IReadOnlyList<GraphNode> 
         // The number of paths can explode, so many start nodes get a small depth and a limit.
         bool hasFewStarts = next(3) > 0;
         EdgeStep step = Step(hasFewStarts ? 5 : 2);
-        step = next(2) == 0 ? step : step with { Type = null, Properties = [] };
+        step = next(2) == 0 ? step : step with
+        {
+            // Enough edges and passable nodes for the two sides of a search to meet in the middle.
+            Type = null, Properties = [], Through = next(3) == 0 ? null : new ElementFilter(ElementKind.Node) { Name = Name() },
+        };
         return new GraphSearch(hasFewStarts ? Ids(ElementKind.Node, 1 + next(2)) : Filter(ElementKind.Node))
         {
             Steps =
