@@ -43,6 +43,7 @@ internal sealed class BackupCommand : Command
     };
 
     private readonly TlsArguments _tls = new();
+    private readonly TokenArgument _token = new();
 
     public BackupCommand()
         : base("backup", "Take a backup of a running cluster into a folder.")
@@ -54,6 +55,7 @@ internal sealed class BackupCommand : Command
         Options.Add(_follow);
         Options.Add(_stale);
         _tls.AddTo(this);
+        _token.AddTo(this);
         SetAction(
             (parsed, cancellationToken) => JobProcess.RunAsync((logging, token) => RunAsync(parsed, logging, token), cancellationToken));
     }
@@ -70,7 +72,7 @@ internal sealed class BackupCommand : Command
         };
         ProductionPlatform platform = BackupJob.Platform(
             folder, await TlsArguments.OpenAsync(_tls.Read(parsed), logging, cancellationToken), logging);
-        var taker = new BackupTaker(platform, options);
+        var taker = new BackupTaker(_token.PresentOn(platform, parsed), options);
         bool follows = parsed.GetValue(_follow);
         bool continues = parsed.GetValue(_continue) || (follows && await platform.Disk.ExistsAsync("backup.manifest", cancellationToken));
         BackupSummary backup = continues ? await taker.ContinueAsync(cancellationToken) : await taker.TakeAsync(cancellationToken);

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.CommandLine;
 using Microsoft.Extensions.Logging;
+using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Production;
 
@@ -17,6 +18,7 @@ internal sealed class ClusterArguments
     };
 
     private readonly TlsArguments _tls = new();
+    private readonly TokenArgument _token = new();
 
     /// <param name="option">The name of the option that lists the members.</param>
     public ClusterArguments(string option) => _from = new Option<string[]>(option)
@@ -30,6 +32,7 @@ internal sealed class ClusterArguments
         command.Options.Add(_from);
         command.Options.Add(_cluster);
         _tls.AddTo(command);
+        _token.AddTo(command);
     }
 
     public ImmutableArray<NetworkAddress> Addresses(ParseResult parsed) => [.. parsed.GetValue(_from)!.Select(NetworkAddress.Parse)];
@@ -37,10 +40,10 @@ internal sealed class ClusterArguments
     public string Cluster(ParseResult parsed) => parsed.GetValue(_cluster)!;
 
     /// <summary>Creates a platform that can reach the cluster, with a local folder as its disk.</summary>
-    public async Task<ProductionPlatform> OpenAsync(
+    public async Task<IPlatform> OpenAsync(
         ParseResult parsed, string folder, ILoggerFactory logging, CancellationToken cancellationToken)
     {
         INetwork network = await TlsArguments.OpenAsync(_tls.Read(parsed), logging, cancellationToken);
-        return new ProductionPlatform("transfer", network, new FileSystemDisk(folder), logging);
+        return _token.PresentOn(new ProductionPlatform("transfer", network, new FileSystemDisk(folder), logging), parsed);
     }
 }

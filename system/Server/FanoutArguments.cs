@@ -23,12 +23,19 @@ internal sealed class FanoutArguments
             + "on a node without TLS, tokens and CURVE keys. Read replicas do not need it.",
     };
 
+    private readonly Option<bool> _open = new("--open-publish-ports")
+    {
+        Description = "Publish without --curve-key although this node has TLS or tokens: everyone who reaches the ports of --publish can "
+            + "read the whole graph.",
+    };
+
     private readonly CurveArguments _curve = CurveArguments.OfNode();
 
     public void AddTo(Command command)
     {
         command.Options.Add(_publish);
         command.Options.Add(_writes);
+        command.Options.Add(_open);
         _curve.AddTo(command);
     }
 
@@ -49,6 +56,13 @@ internal sealed class FanoutArguments
         }
 
         NetworkAddress publish = ReadFirst("--publish", given);
+        if (isProtected && keys is null && !parsed.GetValue(_open))
+        {
+            throw new FormatException(
+                "--publish would hand the whole graph to anyone, because TLS and tokens do not cover its ports: give --curve-key and "
+                    + "--curve-clients, or --open-publish-ports if only read replicas can reach them");
+        }
+
         var options = new PublisherOptions
         {
             PublishAddress = publish,

@@ -22,22 +22,30 @@ internal sealed class HttpArguments
 
     private readonly Option<string?> _tokens = new("--http-tokens")
     {
-        Description = "File with the tokens that HTTP clients need, one per line: OWNER ROLE HASH. The role is read, write or operate, "
-            + "and the hash is SHA-256. The file is reloaded while the node runs.",
+        Description = "File with the tokens that clients need, one per line: OWNER ROLE HASH. The role is read, write or operate, and "
+            + "the hash is SHA-256. The file is reloaded while the node runs. The members of a cluster also need the same secret in "
+            + "FILE.key, which is created if it is missing.",
     };
 
     private readonly Option<bool> _audit = new("--audit")
     {
-        Description = "Record each HTTP write and its client in the data folder's 'audit' directory before responding; see /audit.",
+        Description = "Record each change and its client in the data folder's 'audit' directory before it is made; see /audit.",
+    };
+
+    private readonly Option<bool> _openNodePort = new("--open-node-port")
+    {
+        Description = "Accept members without the key and clients without a token on the node's own port. Only for the time in which "
+            + "a running cluster is upgraded or gets its tokens: everyone who reaches that port can read and change the graph.",
     };
 
     public void AddTo(Command command)
     {
         AddToReadReplica(command);
         command.Options.Add(_audit);
+        command.Options.Add(_openNodePort);
     }
 
-    /// <summary>Adds all options except --audit, because a read replica accepts no changes.</summary>
+    /// <summary>Adds the options of a read replica, which accepts no changes and has no node's port.</summary>
     public void AddToReadReplica(Command command)
     {
         command.Options.Add(_http);
@@ -57,14 +65,20 @@ internal sealed class HttpArguments
         }
 
         string? tokens = parsed.GetValue(_tokens);
+        bool isNodePortOpen = parsed.GetValue(_openNodePort);
+        if (isNodePortOpen && tokens is null)
+        {
+            throw new FormatException("--open-node-port lifts the protection of --http-tokens: give that too");
+        }
+
         if (parsed.GetValue(_http) is { } given)
         {
             return tokens is not ""
-                ? new HttpFrontOptions(NetworkAddress.Parse(given), isAudited, [.. hosts], tokens)
+                ? new HttpFrontOptions(NetworkAddress.Parse(given), isAudited, [.. hosts], tokens) { IsNodePortOpen = isNodePortOpen }
                 : throw new FormatException("--http-tokens: expected a file name");
         }
 
-        return isAudited ? throw new FormatException("--audit records HTTP requests: give --http too")
+        return isAudited ? throw new FormatException("--audit is a part of the HTTP service: give --http too")
             : tokens is not null ? throw new FormatException("--http-tokens names the tokens of --http: give that too")
             : hosts.Length > 0 ? throw new FormatException("--http-host names the host of --http: give that too")
             : null;

@@ -28,6 +28,7 @@ internal sealed class MemberConnection
 
     private readonly Option<string> _timeLimit;
     private readonly TlsArguments _tls = new();
+    private readonly TokenArgument _token = new();
 
     /// <param name="timeLimit">The default timeout, such as 30s.</param>
     public MemberConnection(string timeLimit) => _timeLimit = new Option<string>("--time-limit")
@@ -43,6 +44,7 @@ internal sealed class MemberConnection
         command.Options.Add(_cluster);
         command.Options.Add(_timeLimit);
         _tls.AddTo(command);
+        _token.AddTo(command);
         command.SetAction((parsed, cancellationToken) =>
             JobProcess.RunAsync((logging, token) => RunAsync(parsed, logging, job, token), cancellationToken));
     }
@@ -67,7 +69,7 @@ internal sealed class MemberConnection
         // The disk is never used.
         INetwork network = await TlsArguments.OpenAsync(tls, logging, cancellationToken);
         var platform = new ProductionPlatform("member", network, new FileSystemDisk(Path.GetTempPath()), logging);
-        var administrator = new ClusterAdministrator(platform, options);
+        var administrator = new ClusterAdministrator(_token.PresentOn(platform, parsed), options);
         using var deadline = Deadline.After(platform.Clock, timeout, cancellationToken);
         try
         {

@@ -35,7 +35,7 @@ internal sealed class PortWarnings(ReplicaOptions node, Publishing? publishing, 
 
     private IEnumerable<(string Port, NetworkAddress Address, string Access, string Option)> ListUnprotected()
     {
-        if (!hasTls)
+        if (!hasTls && !hasTokens)
         {
             NetworkAddress listen = node.ListenAddress ?? node.AdvertisedAddress ?? node.Members[node.Self];
             yield return ("node", listen, "read and change the graph and the members", UseTls);

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using SimGraph.Http;
 using SimGraph.Http.Changes;
 using SimGraph.Query;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Fanout.Publishing;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Network;
@@ -28,9 +29,15 @@ internal sealed class ServerHost(
         ILogger logger = logging.CreateLogger("SimGraph.Server");
         await new PortWarnings(options, publishing, hasTls: tls is not null, hasTokens: http?.TokensPath is not null)
             .LogAsync(logger, new DnsNameResolver(), TimeProvider.System);
+        MemberKey key = MemberKeyFile.Open(http, options, logger);
+        if (http is { IsNodePortOpen: true })
+        {
+            ServerLog.NodePortOpen(logger);
+        }
+
         if (publishing is null)
         {
-            await ServeAsync(new ProductionPlatform(Name, network, disk, logging), null, signalled);
+            await ServeAsync(new ProductionPlatform(Name, network, disk, logging), key, null, signalled);
             return;
         }
 
@@ -41,12 +48,12 @@ internal sealed class ServerHost(
 
         await using var sockets = new ZeroMqSockets(publishing.Keys);
         var platform = new ProductionPlatform(Name, network, disk, logging, sockets.Sockets);
-        await ServeAsync(platform, new CommittedPublisher(platform, publishing.Options), signalled);
+        await ServeAsync(platform, key, new CommittedPublisher(key.PresentedOn(platform), publishing.Options), signalled);
     }
 
     private string Name => $"node-{options.Self.Value}";
 
-    private async Task ServeAsync(ProductionPlatform platform, CommittedPublisher? publisher, Task signalled)
+    private async Task ServeAsync(ProductionPlatform platform, MemberKey key, CommittedPublisher? publisher, Task signalled)
     {
         await using var changes = new ChangeFeed(
             platform, new TaskScope(platform.Tasks, "server"), applied: 0, MemoryShares.OfProcess().Changes);
@@ -54,7 +61,7 @@ internal sealed class ServerHost(
         await node.TakeFolderAsync(CancellationToken.None);
         try
         {
-            await ServeAsync(platform, node, publisher, changes, signalled);
+            await ServeAsync(platform, key, node, publisher, changes, signalled);
         }
         finally
         {
@@ -66,13 +73,14 @@ internal sealed class ServerHost(
     }
 
     private async Task ServeAsync(
-        ProductionPlatform platform, ReplicaNode node, CommittedPublisher? publisher, ChangeFeed changes, Task signalled)
+        ProductionPlatform platform, MemberKey key, ReplicaNode node, CommittedPublisher? publisher, ChangeFeed changes, Task signalled)
     {
         await using var telemetry = new ProcessTelemetry(platform, process, (meter, tasks) => new NodeMetrics(meter, node, tasks));
 
         // The port opens before recovery, which may be slow, so that health checks are answered meanwhile. It closes first, so that no
         // request reaches a stopped node.
-        await using HttpHost? front = http is null ? null : await HttpHost.OpenAsync(http, platform, telemetry, node, changes, options);
+        await using HttpHost? front = http is null
+            ? null : await HttpHost.OpenAsync(http, platform, telemetry, node, changes, options, key);
         Task started = StartAsync(node, publisher);
         try
         {

@@ -28,6 +28,14 @@ internal static partial class ServerLog
         Message = "OTLP export failed ({Reason}): check the collector, OTEL_EXPORTER_OTLP_ENDPOINT and OTEL_EXPORTER_OTLP_PROTOCOL")]
     public static partial void ExportFailed(ILogger logger, string? reason);
 
+    [LoggerMessage(EventId = 7008, Level = LogLevel.Warning,
+        Message = "Created the member key {Path}. If the cluster has members on other machines, they all need the same file")]
+    public static partial void MemberKeyCreated(ILogger logger, string path);
+
+    [LoggerMessage(EventId = 7009, Level = LogLevel.Warning,
+        Message = "The node's port needs no token: remove --open-node-port as soon as all members have the key, and all clients a token")]
+    public static partial void NodePortOpen(ILogger logger);
+
     [LoggerMessage(EventId = 7010, Level = LogLevel.Information,
         Message = "The forwarding port at {Address} stays closed; --publish-writes opens it")]
     public static partial void ForwardingClosed(ILogger logger, NetworkAddress address);

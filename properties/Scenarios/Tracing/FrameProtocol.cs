@@ -87,6 +87,10 @@ internal sealed class FrameProtocol : IProtocol
             FrameKind.HandshakeRequest => Question(frame, $"handshake with cluster {HandshakeRequest.Decode(payload).ClusterId}"),
             FrameKind.HandshakeReply when HandshakeReply.Decode(payload) is var reply => Answer(
                 frame, "handshake accepted", reply.Verdict == HandshakeVerdict.Accepted ? null : $"handshake refused: {reply.Reason}"),
+            FrameKind.Token => frame with { Text = "token", IsRoutine = true },
+            FrameKind.KeyChallenge => Question(frame, "challenge for the member key"),
+            FrameKind.KeyProof when frame.IsFromClient => frame with { Text = "proof of the member key", IsRoutine = true },
+            FrameKind.KeyProof => Answer(frame, "proof of the member key", refusal: null),
             FrameKind.Ping => Question(frame, "ping"),
             FrameKind.Pong => Answer(frame, "pong", refusal: null),
             FrameKind.DiscoveryRequest => Question(

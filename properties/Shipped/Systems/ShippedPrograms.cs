@@ -66,7 +66,7 @@ internal sealed class ShippedPrograms
     {
         string membership = id > founders ? $"--advertise n{id}:{port}"
             : string.Join(' ', Enumerable.Range(1, founders).Select(member => $"--member {member}=n{member}:{port}"));
-        string publishing = id == 1 ? $" --publish 0.0.0.0:{PublishPort}" : string.Empty;
+        string publishing = id == 1 ? $" --publish 0.0.0.0:{PublishPort} --open-publish-ports" : string.Empty;
         return TlsServer($"--id {id} --data /data {membership} --http n{id}:443 {Timing}{publishing} {options}".TrimEnd());
     }
 

@@ -65,7 +65,7 @@ internal sealed class AccessControl(OpenRequests? tokens)
         return token is not null;
     }
 
-    private static string NameOf(AccessRole role) => role switch
+    public static string NameOf(AccessRole role) => role switch
     {
         AccessRole.Read => "read",
         AccessRole.Write => "write",

@@ -9,7 +9,7 @@ namespace SimGraph.Http.Changes;
 /// Writes a change as JSON. Operations look as they do in commands, but elements are given by id and properties by their resulting value.
 /// </summary>
 /// <param name="writer">Must be positioned inside an open object.</param>
-/// <param name="results">The results of the operations.</param>
+/// <param name="results">The results of the operations; the default value if they are not applied yet.</param>
 internal readonly struct ChangeWriter(Utf8JsonWriter writer, ImmutableArray<OperationResult> results)
 {
     public static void Write(Utf8JsonWriter writer, ChangeNotice notice)
@@ -23,12 +23,24 @@ internal readonly struct ChangeWriter(Utf8JsonWriter writer, ImmutableArray<Oper
 
         ImmutableArray<GraphOperation> operations = notice.Command!.Operations;
         var change = new ChangeWriter(writer, notice.Outcome!.Results);
+        change.WriteOperations(operations, long.MaxValue);
+    }
+
+    /// <summary>
+    /// Writes the first operations of a command that is not applied yet, until a size is reached. The element that operation N creates has
+    /// the id N, which no real element has.
+    /// </summary>
+    public static void WriteRequested(Utf8JsonWriter writer, GraphCommand command, int bytesMax) =>
+        new ChangeWriter(writer, results: default).WriteOperations(command.Operations, bytesMax);
+
+    private void WriteOperations(ImmutableArray<GraphOperation> operations, long bytesMax)
+    {
         writer.WriteStartArray("operations");
-        for (int i = 0; i < operations.Length; i++)
+        for (int i = 0; i < operations.Length && writer.BytesCommitted + writer.BytesPending < bytesMax; i++)
         {
             writer.WriteStartObject();
             writer.WriteStartObject(JsonNamingPolicy.KebabCaseLower.ConvertName(operations[i].Kind.ToString()));
-            change.Write(operations[i], notice.Outcome.Results[i]);
+            Write(operations[i], results.IsDefault ? OperationResult.OfElement(ElementId.Of(logIndex: 0, i)) : results[i]);
             writer.WriteEndObject();
             writer.WriteEndObject();
         }
@@ -69,6 +81,11 @@ internal readonly struct ChangeWriter(Utf8JsonWriter writer, ImmutableArray<Oper
             case RemoveNodeProperty remove:
                 WriteProperty("node", remove.Node, remove.Key, null);
                 break;
+            case IncrementNodeProperty increment when results.IsDefault:
+                WriteElement("node", increment.Node);
+                writer.WriteString("key", increment.Key);
+                writer.WriteNumber("by", increment.Delta);
+                break;
             case IncrementNodeProperty increment:
                 WriteProperty("node", increment.Node, increment.Key, PropertyValue.From(result.Value));
                 break;
@@ -95,14 +112,17 @@ internal readonly struct ChangeWriter(Utf8JsonWriter writer, ImmutableArray<Oper
         }
     }
 
-    private ElementId IdOf(ElementReference element) => element.Resolve(results.AsSpan());
+    private ElementId IdOf(ElementReference element) => results.IsDefault ? element.Resolve(logIndex: 0) : element.Resolve(results.AsSpan());
 
     private void WriteUpsert(UpsertNode upsert, OperationResult result)
     {
         bool isCreated = result.Kind == OperationResultKind.Element;
         CreateNode create = upsert.ToCreateNode();
         GraphJson.Write(writer, new GraphNode(result.Element, create.Labels, isCreated ? create.Properties : upsert.Properties));
-        writer.WriteBoolean("created", isCreated);
+        if (!results.IsDefault)
+        {
+            writer.WriteBoolean("created", isCreated);
+        }
     }
 
     private void WriteElement(string kind, ElementReference element) => writer.WriteString(kind, IdOf(element).ToString());

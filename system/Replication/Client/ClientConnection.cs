@@ -31,7 +31,7 @@ internal sealed class ClientConnection(
     {
         var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, From: 0, To: 0, options.ClusterId);
         var limits = new DialLimits(options.ConnectLimit, options.HandshakeLimit, options.FramePayloadMax);
-        return DialledConnection.TryDialAsync(platform, address, hello, limits, cancellationToken);
+        return DialledConnection.TryDialAsync(options.Credential?.PresentedOn(platform) ?? platform, address, hello, limits, cancellationToken);
     }
 
     /// <exception cref="ProtocolException">The frame is not a response.</exception>

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Network;
 
@@ -23,6 +24,9 @@ public sealed record ClientOptions
 
     /// <summary>Name of the cluster; nodes of other clusters refuse the connection.</summary>
     public string ClusterId { get; init; } = "simgraph";
+
+    /// <summary>The token for a cluster that requires one; null to present none.</summary>
+    public Credential? Credential { get; init; }
 
     /// <summary>Timeout for connecting. Default 2 s.</summary>
     public TimeSpan ConnectLimit { get; init; } = TimeSpan.FromSeconds(2);

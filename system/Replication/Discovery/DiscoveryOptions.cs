@@ -1,6 +1,7 @@
 using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Network;
 
@@ -55,6 +56,9 @@ public sealed record DiscoveryOptions
 
     /// <summary>Timeout of a heartbeat, after which its connection is replaced.</summary>
     internal TimeSpan ProbeTimeout => Min(Table.HeartbeatInterval * 2, ExchangeLimit);
+
+    /// <summary>What a process must prove to announce itself.</summary>
+    internal MemberKey Key { get; init; } = MemberKey.None;
 
     /// <summary>Throws if the options are invalid.</summary>
     /// <exception cref="ArgumentException">The message names the invalid option.</exception>

@@ -6,6 +6,7 @@
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -132,17 +133,23 @@ internal sealed class DiscoveryServer(
     private async Task AnswerRequestsAsync(Guest guest, FrameReader reader, CancellationToken cancellationToken)
     {
         var writer = new FrameWriter();
+        var caller = new Caller(platform, options.Key, guest.Connection);
         do
         {
             while (reader.TryRead(out FrameKind kind, out ReadOnlyMemory<byte> payload))
             {
+                if (await caller.TryReceiveAsync(kind, payload, cancellationToken))
+                {
+                    continue;
+                }
+
                 if (kind != FrameKind.DiscoveryRequest)
                 {
                     throw new ProtocolException($"a frame of kind {(byte)kind} instead of a discovery request");
                 }
 
                 DiscoveryRequest request = DiscoveryRequest.Decode(payload.Span);
-                string? refusal = FindRefusalReason(request);
+                string? refusal = FindRefusalReason(request) ?? (request.Announced is null ? null : caller.MemberRefusal);
                 writer.Clear();
                 writer.Write(refusal is null ? table.Answer(request) : Refuse(refusal));
                 await SendAsync(guest.Connection, writer, cancellationToken);

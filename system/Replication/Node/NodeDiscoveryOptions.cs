@@ -54,6 +54,7 @@ public sealed record NodeDiscoveryOptions
         LonelyAnnounceInterval = LonelyAnnounceInterval,
         ConnectionsMax = ConnectionsMax,
         StopLimit = node.StopLimit,
+        Key = node.Key,
     };
 
     internal ISeedSource Sources(IPlatform platform)

@@ -11,6 +11,7 @@
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Folder;
 using SimGraph.Replication.Peers;
 using SimGraph.Runtime;
@@ -27,14 +28,14 @@ namespace SimGraph.Replication.Node;
 public sealed class ReplicaNode
 #pragma warning restore CA1001
 {
-    private readonly IPlatform _platform;
-    private readonly ReplicaOptions _options;
     private readonly IReplicaObserver? _observer;
     private readonly ILogger _logger;
     private readonly AsyncLock _lifecycle = new();
     private readonly CancellationTokenSource _stopRequested = new();
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile RunningReplica? _running;
+    private IPlatform _platform;
+    private ReplicaOptions _options;
     private DataFolder? _folder;
     private bool _started;
 
@@ -195,6 +196,14 @@ public sealed class ReplicaNode
 
     /// <summary>The memory for the large frames of client connections; null until the port is open.</summary>
     internal MemoryBudget? ClientMemory => _running?.ClientMemory;
+
+    /// <summary>Puts the node's ports under a guard, and makes it present the guard's key. Call it before the start.</summary>
+    internal void Protect(IPortGuard guard)
+    {
+        Invariant.Check(!_started, "a node is protected before it opens its ports");
+        _options = _options with { Guard = guard };
+        _platform = guard.Key.PresentedOn(_platform);
+    }
 
     private Task<DataFolder> OpenFolderAsync(CancellationToken cancellationToken) =>
         DataFolder.OpenAsync(

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Text;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Network;
@@ -249,6 +250,11 @@ public sealed record ReplicaOptions
             Members.Select(member => new Member(member.Key, member.Value.ToString(), Priorities.GetValueOrDefault(member.Key)))
                 .Concat(VotersToFind.Select(node => new Member(node, string.Empty, Priorities.GetValueOrDefault(node)))),
             []);
+
+    /// <summary>Set by <see cref="ReplicaNode.Protect"/>; null if the ports are open to all.</summary>
+    internal IPortGuard? Guard { get; init; }
+
+    internal MemberKey Key => Guard?.Key ?? MemberKey.None;
 
     /// <summary>Throws if the options are invalid.</summary>
     /// <exception cref="ArgumentException">The message names the invalid option.</exception>

@@ -5,6 +5,7 @@
 // A link that is retired, because its connection is too old or idle, refuses further requests. Once the accepted ones are answered, it
 // completes its writes, and the client closes the connection.
 
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
@@ -48,8 +49,14 @@ internal sealed class ClientLink : ILentConnection
         _outbox = new Outbox(2 * framePayloadMax, memory);
     }
 
+    /// <summary>Checks the requests and sees the responses; null if they need no check.</summary>
+    public IClientPermit? Permit { get; init; }
+
     /// <summary>The number of accepted requests that have no answer yet.</summary>
     public int Unanswered => _slots - Volatile.Read(ref _freeSlots);
+
+    /// <summary>True if the next request would have to wait for an answer.</summary>
+    public bool IsFull => Unanswered == _slots;
 
     /// <summary>Waits until another request may be accepted. False if the link is retired.</summary>
     public async ValueTask<bool> AcquireSlotAsync(CancellationToken cancellationToken)
@@ -103,6 +110,7 @@ internal sealed class ClientLink : ILentConnection
             response = new(requestId, ResponseStatus.Invalid, "the answer is larger than a frame: request less data"u8.ToArray());
         }
 
+        Permit?.Answered(response);
         bool expectsMore = body.Length <= BatchedBytesMax && _slots - Volatile.Read(ref _freeSlots) > 1;
         bool isQueued = _outbox.TryAdd(response, expectsMore)
             || (isRead && _outbox.TryAdd(new ClientResponse(requestId, ResponseStatus.Busy, NoRoomText)));

@@ -13,6 +13,9 @@ internal sealed class InboundClient(
 {
     private static readonly byte[] RetiredText = "the connection has reached its age: open another one"u8.ToArray();
 
+    // Requests that have arrived together are checked together, so that their audit lines share a flush. Each holds a slot of the link.
+    private readonly Queue<(ClientRequest Request, Task<PreparedAnswer?> Check)> _checking = new();
+
     /// <summary>Serves until the connection or the node ends.</summary>
     public async Task ServeAsync(CancellationToken cancellationToken)
     {
@@ -46,35 +49,66 @@ internal sealed class InboundClient(
                 }
 
                 ClientRequest request = ClientRequest.Decode(payload.Span);
+                if (link.IsFull)
+                {
+                    await SubmitCheckedAsync(link, cancellationToken);
+                }
+
                 if (!await link.AcquireSlotAsync(cancellationToken))
                 {
                     link.Refuse(request.Id, RetiredText);
-                    continue;
                 }
-
-                if (request.Request == RequestKind.Backup)
+                else if (link.Permit is { } permit)
                 {
-                    await backups.ServeAsync(request, link, cancellationToken);
-                    continue;
+                    _checking.Enqueue((request, permit.CheckAsync(request)));
                 }
-
-                var input = new ReplicaEvent
+                else
                 {
-                    Kind = KindOf(request.Request),
-                    Client = link,
-                    RequestId = request.Id,
-                    Acknowledgement = AcknowledgementOf(request.Request),
-                    Body = request.Body,
-                };
-                if (!inbox.TryPost(input) && !await inbox.PostAsync(input, cancellationToken))
-                {
-                    link.Reply(request.Id, ResponseStatus.Stopping, "the node is stopping"u8.ToArray());
+                    await SubmitAsync(link, request, cancellationToken);
                 }
             }
 
+            await SubmitCheckedAsync(link, cancellationToken);
             await MakeRoomAsync(cancellationToken);
         }
         while (reader.EndFillUnlessCancelled(await reader.BeginFillAsync(cancellationToken)));
+    }
+
+    private async ValueTask SubmitCheckedAsync(ClientLink link, CancellationToken cancellationToken)
+    {
+        while (_checking.TryDequeue(out (ClientRequest Request, Task<PreparedAnswer?> Check) next))
+        {
+            if (await next.Check is { } refusal)
+            {
+                link.Reply(next.Request.Id, refusal.Status, refusal.Body);
+            }
+            else
+            {
+                await SubmitAsync(link, next.Request, cancellationToken);
+            }
+        }
+    }
+
+    private async ValueTask SubmitAsync(ClientLink link, ClientRequest request, CancellationToken cancellationToken)
+    {
+        if (request.Request == RequestKind.Backup)
+        {
+            await backups.ServeAsync(request, link, cancellationToken);
+            return;
+        }
+
+        var input = new ReplicaEvent
+        {
+            Kind = KindOf(request.Request),
+            Client = link,
+            RequestId = request.Id,
+            Acknowledgement = AcknowledgementOf(request.Request),
+            Body = request.Body,
+        };
+        if (!inbox.TryPost(input) && !await inbox.PostAsync(input, cancellationToken))
+        {
+            link.Reply(request.Id, ResponseStatus.Stopping, "the node is stopping"u8.ToArray());
+        }
     }
 
     /// <summary>Holds memory for a large request from its first bytes until it is in the inbox. Without memory, it stays unread.</summary>

@@ -46,8 +46,8 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
     public void Touch() => Volatile.Write(ref _lastActivity, clock.GetTimestamp());
 
     /// <summary>
-    /// Ends the connection if it is idle, stalled or too old. A client connection ends once its requests are answered. A peer closes its
-    /// own connection in time, so one that is overdue is aborted. Returns true if this call retired the connection.
+    /// Ends the connection if it is idle, stalled, too old or revoked. An idle or old client first gets its answers. A peer closes its own
+    /// connection in time, so one that is overdue is aborted. Returns true if this call retired the connection.
     /// </summary>
     public bool EndIfDue(ReplicaOptions options)
     {
@@ -57,7 +57,8 @@ internal sealed class InboundConnection(IConnection connection, long number, Tim
         if (Client is { } client)
         {
             client.AbortIfStalled(options.WriteLimit, options.ConnectionRenewalLimit);
-            if ((HoldsState && silence > options.SnapshotKeepLimit) || (HoldsMemory && silence > options.WriteLimit))
+            if ((HoldsState && silence > options.SnapshotKeepLimit) || (HoldsMemory && silence > options.WriteLimit)
+                || client.Permit is { IsRevoked: true })
             {
                 connection.Abort();
             }

@@ -6,6 +6,7 @@
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Backup.Serving;
 using SimGraph.Replication.Folder;
 using SimGraph.Replication.Node;
@@ -262,14 +263,18 @@ internal sealed class InboundServer
         using var deadline = Deadline.After(_platform.Clock, _options.HandshakeLimit, cancellationToken);
         try
         {
-            if (await ReadHelloAsync(reader, deadline.Token) is not { } hello)
+            var caller = new Caller(_platform, _options.Key, inbound.Connection);
+            if (await caller.ReadHelloAsync(reader, deadline.Token) is not { } hello)
             {
                 return null;
             }
 
-            (HandshakeVerdict verdict, string reason) = Judge(inbound, hello);
+            IClientPermit? permit = null;
+            string? denial = hello.Role == HandshakeRole.Peer ? caller.MemberRefusal : _options.Guard?.Admit(caller, out permit);
+            (HandshakeVerdict verdict, string reason) = denial is null ? Judge(inbound, hello, permit) : (HandshakeVerdict.Refused, denial);
+            HandshakeReply reply = Reply(hello, verdict, reason);
             var writer = new FrameWriter();
-            writer.Write(Reply(hello, verdict, reason));
+            writer.Write(denial is null ? reply : reply with { Folder = null });
             await inbound.Connection.WriteAsync(writer.Written, deadline.Token);
             if (verdict == HandshakeVerdict.Accepted)
             {
@@ -295,23 +300,6 @@ internal sealed class InboundServer
     private static bool IsServedClient(HandshakeRequest hello) =>
         hello.Role == HandshakeRole.Client && hello.Version is >= HandshakeRequest.ClientVersionMin and <= HandshakeRequest.CurrentVersion;
 
-    private static async Task<HandshakeRequest?> ReadHelloAsync(FrameReader reader, CancellationToken cancellationToken)
-    {
-        FrameKind kind;
-        ReadOnlyMemory<byte> payload;
-        while (!reader.TryRead(out kind, out payload))
-        {
-            if (!await reader.FillAsync(cancellationToken))
-            {
-                return null;
-            }
-        }
-
-        return kind == FrameKind.HandshakeRequest
-            ? HandshakeRequest.Decode(payload.Span)
-            : throw new ProtocolException($"the first frame is of kind {(byte)kind}, not a handshake");
-    }
-
     // A reset could overtake the refusal, so wait until the other side closes or the handshake times out.
     private static async Task LingerAsync(IConnection connection, CancellationToken cancellationToken)
     {
@@ -322,7 +310,7 @@ internal sealed class InboundServer
         }
     }
 
-    private (HandshakeVerdict Verdict, string Reason) Judge(InboundConnection inbound, HandshakeRequest hello)
+    private (HandshakeVerdict Verdict, string Reason) Judge(InboundConnection inbound, HandshakeRequest hello, IClientPermit? permit)
     {
         if (hello.Version != HandshakeRequest.CurrentVersion && !IsServedClient(hello))
         {
@@ -344,7 +332,7 @@ internal sealed class InboundServer
             return (HandshakeVerdict.Busy, $"node {_options.Self.Value} is starting");
         }
 
-        return hello.Role == HandshakeRole.Peer ? JudgePeer(inbound, hello) : JudgeClient(inbound);
+        return hello.Role == HandshakeRole.Peer ? JudgePeer(inbound, hello) : JudgeClient(inbound, permit);
     }
 
     // Non-members are accepted too: a node may be added, or even lead, before this one learns of its membership (dissertation 4.1).
@@ -379,11 +367,11 @@ internal sealed class InboundServer
         return (HandshakeVerdict.Accepted, string.Empty);
     }
 
-    private (HandshakeVerdict Verdict, string Reason) JudgeClient(InboundConnection inbound)
+    private (HandshakeVerdict Verdict, string Reason) JudgeClient(InboundConnection inbound, IClientPermit? permit)
     {
         int pipelinedMax = _platform.Probes.Buggify("repl.one-request-at-a-time") ? 1 : _options.PipelinedRequestsMax;
         var memory = new BufferLease(_clientMemory.Open(), _options.ClientBufferBytes / 2);
-        var link = new ClientLink(inbound.Connection, _platform.Clock, pipelinedMax, _options.FramePayloadMax, memory);
+        var link = new ClientLink(inbound.Connection, _platform.Clock, pipelinedMax, _options.FramePayloadMax, memory) { Permit = permit };
         return _registry.TryBecomeClient(inbound, link) ? (HandshakeVerdict.Accepted, string.Empty)
             : (HandshakeVerdict.Busy, "too many clients");
     }

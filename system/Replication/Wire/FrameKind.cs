@@ -35,6 +35,15 @@ internal enum FrameKind : byte
     /// <summary>Answers a <see cref="SnapshotHeader"/>: <see cref="SnapshotResume"/>.</summary>
     SnapshotResume = 11,
 
+    /// <summary>A client's bearer token, before any other frame.</summary>
+    Token = 16,
+
+    /// <summary>A member asks the accepting side to prove that it has the <see cref="Access.MemberKey"/>, before any other frame.</summary>
+    KeyChallenge = 17,
+
+    /// <summary>The proof of the accepting side, and then that of the dialling side.</summary>
+    KeyProof = 18,
+
     DiscoveryRequest = 32,
 
     /// <summary>The answer to one <see cref="DiscoveryRequest"/>.</summary>

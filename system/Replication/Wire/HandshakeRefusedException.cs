@@ -1,3 +1,4 @@
+using SimGraph.Replication.Access;
 using SimGraph.Runtime.Network;
 
 namespace SimGraph.Replication.Wire;
@@ -6,7 +7,8 @@ namespace SimGraph.Replication.Wire;
 internal sealed class HandshakeRefusedException : Exception
 {
     public HandshakeRefusedException(NetworkAddress address, HandshakeReply reply)
-        : this($"{address} refused the handshake: {reply.Reason}", reply.Verdict == HandshakeVerdict.Refused) => Folder = reply.Folder;
+        : this($"{address} refused the handshake: {reply.Reason}", reply.Verdict == HandshakeVerdict.Refused) =>
+        (Folder, IsDenied) = (reply.Folder, reply.Reason.StartsWith(Caller.Denied, StringComparison.Ordinal));
 
     /// <summary>The dialling side refuses the node that has answered.</summary>
     public HandshakeRefusedException(string reason, bool isFinal)
@@ -14,6 +16,9 @@ internal sealed class HandshakeRefusedException : Exception
 
     /// <summary>True if retrying the same handshake cannot succeed while that node stays as it is.</summary>
     public bool IsFinal { get; }
+
+    /// <summary>True if the credential is missing or not valid.</summary>
+    public bool IsDenied { get; }
 
     /// <summary>The data folder that the refusing node has named.</summary>
     public FolderClaim? Folder { get; }

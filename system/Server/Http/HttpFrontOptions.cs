@@ -8,4 +8,8 @@ namespace SimGraph.Server.Http;
 /// <param name="IsAudited">Whether changes are recorded in the audit log.</param>
 /// <param name="HostNames">Additional host names that browsers may use.</param>
 /// <param name="TokensPath">The token file; null if clients need no token.</param>
-internal sealed record HttpFrontOptions(NetworkAddress Address, bool IsAudited, ImmutableArray<string> HostNames, string? TokensPath);
+internal sealed record HttpFrontOptions(NetworkAddress Address, bool IsAudited, ImmutableArray<string> HostNames, string? TokensPath)
+{
+    /// <summary>Whether the node's own port accepts members and clients that present nothing, although there are tokens.</summary>
+    public bool IsNodePortOpen { get; init; }
+}

@@ -3,6 +3,7 @@ using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Prometheus;
 using SimGraph.Query;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Concurrency;
@@ -38,15 +39,15 @@ internal sealed class HttpHost : IAsyncDisposable
 
     private Func<AccessTokens>? Tokens => _tokens is { } tokens ? () => tokens.Current : null;
 
-    /// <summary>Opens the port of a node.</summary>
+    /// <summary>Opens the port of a node that has not started yet, and protects the node's own port in the same way.</summary>
     /// <exception cref="IOException">The address is in use, or the token file cannot be read.</exception>
     /// <exception cref="FormatException">The token file is invalid.</exception>
     /// <exception cref="AuditCorruptException">The audit log is damaged.</exception>
     /// <exception cref="AuditException">The disk failed.</exception>
     public static Task<HttpHost> OpenAsync(
         HttpFrontOptions http, ProductionPlatform platform, ProcessTelemetry telemetry, ReplicaNode node, ChangeFeed changes,
-        ReplicaOptions options) =>
-        new HttpHost(http, platform, telemetry).OpenAsync(host => host.ServiceOf(node, changes, options));
+        ReplicaOptions options, MemberKey key) =>
+        new HttpHost(http, platform, telemetry).OpenAsync(host => host.ServiceOf(node, changes, options, key));
 
     /// <summary>Opens the port of a read replica.</summary>
     /// <exception cref="IOException">The address is in use, or the token file cannot be read.</exception>
@@ -107,7 +108,7 @@ internal sealed class HttpHost : IAsyncDisposable
         }
     }
 
-    private HttpService ServiceOf(ReplicaNode node, ChangeFeed changes, ReplicaOptions options)
+    private HttpService ServiceOf(ReplicaNode node, ChangeFeed changes, ReplicaOptions options, MemberKey key)
     {
         var parts = new HttpParts(node, changes)
         {
@@ -120,7 +121,7 @@ internal sealed class HttpHost : IAsyncDisposable
         string? member = options.Members.GetValueOrDefault(options.Self).Host;
         ImmutableArray<string>? names = HostNames(options.ListenAddress?.Host, options.AdvertisedAddress?.Host, member);
         var http = new HttpOptions { Cluster = NodeArguments.OwnCluster(options), HostNames = names };
-        return new HttpService(_platform, parts, MemoryShares.OfProcess().Fit(http));
+        return new HttpService(NodePortGuard.Protect(_platform, parts, key), parts, MemoryShares.OfProcess().Fit(http));
     }
 
     private HttpService ServiceOf(ReadReplica replica, ChangeFeed changes)

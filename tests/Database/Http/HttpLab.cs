@@ -2,7 +2,9 @@ using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Changes;
 using SimGraph.Properties;
+using SimGraph.Properties.Http;
 using SimGraph.Query;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
@@ -45,6 +47,12 @@ internal sealed class HttpLab
     /// <summary>The valid tokens, or null if requests need no token.</summary>
     public AccessTokens? Tokens { get; set; }
 
+    /// <summary>The member key with which a node starts.</summary>
+    public Func<int, MemberKey> KeyOf { get; set; } = static _ => MemberKey.None;
+
+    /// <summary>For clients.</summary>
+    public IPlatform Outside => _harness;
+
     private Func<ReplicaOptions, ReplicaOptions> ConfigureNode { get; init; } = static options => options;
 
     public static HttpOptions Options(int members) => new()
@@ -68,6 +76,7 @@ internal sealed class HttpLab
         RunResult result = Worlds.Run(1, async (world, harness) =>
         {
             var lab = new HttpLab(world, harness, size) { Tokens = tokens, ConfigureNode = configureNode ?? (static options => options) };
+            lab.KeyOf = _ => tokens is null ? MemberKey.None : HttpTokens.Key;
             for (int index = 0; index < size; index++)
             {
                 lab.Machines[index] = world.AddMachine($"n{index + 1}", StrictMachines.Options);
@@ -133,7 +142,7 @@ internal sealed class HttpLab
             var scope = new TaskScope(platform.Tasks, "audit");
             AuditLog audit = await AuditLog.OpenAsync(platform, scope, new AuditOptions(), stop);
             var parts = new HttpParts(node, changes) { Audit = audit, Tokens = Tokens is null ? null : () => Tokens };
-            var service = new HttpService(platform, parts, options);
+            var service = new HttpService(NodePortGuard.Protect(platform, parts, KeyOf(index + 1)), parts, options);
             (Nodes[index], Services[index], Platforms[index]) = (node, service, platform);
             await node.StartAsync(stop);
             await Worlds.UntilStoppedAsync(stop);

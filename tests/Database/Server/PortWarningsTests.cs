@@ -18,8 +18,8 @@ public sealed class PortWarningsTests
     [InlineData("writes", "")]
     [InlineData("tls", "publish catch-up")]
     [InlineData("tls tokens writes", "publish catch-up forwarding")]
-    [InlineData("tokens", "node discovery publish catch-up")]
-    [InlineData("tokens keys", "node discovery")]
+    [InlineData("tokens", "publish catch-up")]
+    [InlineData("tokens keys", "")]
     [InlineData("keys writes", "node discovery")]
     [InlineData("tls tokens keys writes", "")]
     public async Task Each_unprotected_port_gets_a_warning(string settings, string ports) =>

@@ -43,7 +43,7 @@ public sealed class ExampleApplicationTests : IDisposable
         var member = new NodeId(1);
         using var server = new ServerProcess(
             member, ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(member, address), Path.Combine(_directory, "data"),
-            "--publish", $"{publish}", "--http", http[0], "--http-tokens", tokens);
+            "--publish", $"{publish}", "--open-publish-ports", "--http", http[0], "--http-tokens", tokens);
         await server.Leads;
         using var replica = new ServerProcess(
             "read-replica", "--from", $"{publish}", "--data", Path.Combine(_directory, "replica"), "--http", http[1],

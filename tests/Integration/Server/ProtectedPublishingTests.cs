@@ -37,9 +37,10 @@ public sealed class ProtectedPublishingTests : IDisposable
     [InlineData("tokens", null, false)]
     [InlineData("keys", null, false)]
     [InlineData("tls", "--publish-writes", true)]
+    [InlineData("tokens", "--publish-writes", true)]
     public async Task The_forwarding_port_of_a_protected_node_is_open_only_on_request(string protection, string? option, bool isOpen)
     {
-        using ServerProcess server = Start([.. OptionsOf(protection), .. option is null ? [] : new[] { option }]);
+        using ServerProcess server = Start([.. OptionsOf(protection), "--open-publish-ports", .. option is null ? [] : new[] { option }]);
         await LogsAsync(server, " publishes at ");
         if (isOpen)
         {
@@ -83,15 +84,11 @@ public sealed class ProtectedPublishingTests : IDisposable
         Assert.Equal(0, await listed.TerminateAsync(Cancellation));
     }
 
-    [Fact]
-    public async Task A_node_with_tokens_warns_about_its_reachable_node_port()
-    {
-        string listen = $"0.0.0.0:{_addresses.Server.Port}";
-        using ServerProcess server = Start([.. OptionsOf("tokens"), "--listen", listen]);
-        await server.Listens;
-        Assert.Equal(0, await server.TerminateAsync(Cancellation));
-        Assert.Contains($"The node port at {listen} bypasses this node's tokens", server.Output, StringComparison.Ordinal);
-    }
+    [Theory]
+    [InlineData("tls")]
+    [InlineData("tokens")]
+    public Task A_protected_node_does_not_publish_without_keys(string protection) => ServerCommandLine.AssertRunsAsync(
+        1, "give --curve-key", [.. Node, "--publish", $"{_addresses.Publish}", .. OptionsOf(protection)]);
 
     [Fact]
     public async Task Incomplete_or_wrong_key_options_prevent_the_start()

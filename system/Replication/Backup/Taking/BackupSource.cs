@@ -47,6 +47,11 @@ internal sealed class BackupSource : IAsyncDisposable
                 platform, options,
                 new ClientConnection(dialled, address, new FrameWriter(), platform.Clock.Elapsed(), ageTimeout: TimeSpan.MaxValue));
         }
+        catch (HandshakeRefusedException exception) when (exception.IsDenied)
+        {
+            // All members have the same tokens, so neither another member nor waiting helps.
+            throw new BackupException(exception.Message, exception);
+        }
         catch (Exception exception) when (ConnectionFailure.IsExpected(exception))
         {
             throw new SourceFailedException(exception.Message, exception);

@@ -92,7 +92,7 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     {
         foreach (NetworkAddress member in cluster.Members.Select(AddressOf).ToArray())
         {
-            var taker = new BackupTaker(platform, OptionsFor($"last-{member.Host}") with { Addresses = [member] });
+            var taker = new BackupTaker(WithToken(platform), OptionsFor($"last-{member.Host}") with { Addresses = [member] });
             while (!await TryTakeAsync(taker, stop))
             {
                 await platform.Clock.DelayAsync(LastPause, stop);
@@ -175,7 +175,7 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
             FollowInterval = plan.PauseMax * (0.05 + (0.5 * random.NextDouble())),
             AllowsStale = random.Next(4) == 0,
         };
-        var taker = new BackupTaker(platform, options);
+        var taker = new BackupTaker(WithToken(platform), options);
         ulong required = options.AllowsStale ? 0 : cluster.Commits.Newest;
         if (!await platform.Disk.ExistsAsync($"{folder}/backup.manifest", stop))
         {
@@ -214,6 +214,8 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     private static NetworkAddress AddressOf(ClusterNode node) => node.Options.AdvertisedAddress!.Value;
 
     /// <summary>The list of addresses still has the nodes that were removed or destroyed.</summary>
+    private IPlatform WithToken(IPlatform platform) => cluster.Client.Credential?.PresentedOn(platform) ?? platform;
+
     private BackupOptions OptionsFor(string folder) => new()
     {
         Addresses = [.. cluster.Nodes.Where(node => node.Boots > 0 || cluster.Founders.Contains(node)).Select(AddressOf)],

@@ -11,6 +11,7 @@ namespace SimGraph.Properties.Http;
 internal sealed class HttpAuditCheck(World world, AuditOptions options, bool needsTokens)
 {
     private readonly HashSet<(string Actor, string Node, long Request, AuditOutcome Outcome)> _lines = [];
+    private readonly List<(string Actor, string Request)> _ofNodePort = [];
     private readonly Dictionary<HttpCounter, long> _lastBeforeLoss = [];
 
     /// <summary>Called when a member's disk is destroyed.</summary>
@@ -29,6 +30,10 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
                 if (RequestOf(record) is { } request)
                 {
                     _lines.Add((record.Actor, request.Node, request.Request, record.Outcome));
+                }
+                else if (record is { Action: "node.command", Outcome: AuditOutcome.Begun } && BodyOf(record) is { } body)
+                {
+                    _ofNodePort.Add((record.Actor, body));
                 }
 
                 return ValueTask.FromResult(true);
@@ -51,6 +56,12 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
         Require(counter, counter.AppliedRequests, "have ended, but no audit log says so", AuditOutcome.Success, AuditOutcome.Failure);
     }
 
+    /// <summary>Whether a command that names this label has been recorded at the port of a node.</summary>
+    public bool HasCommand(string? actor, string label) => _ofNodePort.Exists(
+        line => (actor is null || line.Actor == actor) && line.Request.Contains($"\"{label}\"", StringComparison.Ordinal));
+
+    private static string? BodyOf(AuditRecord record) => record.Details.FirstOrDefault(static detail => detail.Key == "request").Value;
+
     private void Require(HttpCounter counter, IEnumerable<long> requests, string complaint, params AuditOutcome[] outcomes)
     {
         string actor = needsTokens ? HttpTokens.OwnerOf(counter.Name, HttpTokens.Ordinary) : counter.Name;
@@ -69,7 +80,7 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
 
     private static (string Node, long Request)? RequestOf(AuditRecord record)
     {
-        string? body = record.Details.FirstOrDefault(static detail => detail.Key == "request").Value;
+        string? body = BodyOf(record);
         if (body is null || record.Resource != "/commands" || record.Details.Any(static detail => detail.Key == "request-bytes"))
         {
             return null;

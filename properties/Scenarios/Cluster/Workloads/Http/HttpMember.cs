@@ -4,6 +4,7 @@ using SimGraph.Http.Changes;
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Query;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -74,7 +75,7 @@ internal sealed class HttpMember(
                 : await new HttpTokenFile(member.Machine, tokens, platform.Random.Get("token-file"), member.Guest)
                     .OpenAsync(platform);
             var parts = new HttpParts(node, _changes) { Audit = _log, Tokens = file is null ? null : () => file.Current };
-            _service = new HttpService(platform, parts, http);
+            _service = new HttpService(NodePortGuard.Protect(platform, parts, file is null ? MemberKey.None : HttpTokens.Key), parts, http);
             _front = new WireFront(platform, _service, member.Address, http.StopLimit);
             if (platform.Random.Get("task-leak").Next(8) == 1)
             {

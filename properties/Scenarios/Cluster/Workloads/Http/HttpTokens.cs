@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
+using SimGraph.Replication.Access;
 
 namespace SimGraph.Properties.Http;
 
@@ -15,6 +16,13 @@ internal static class HttpTokens
 
     /// <summary>A token that the operator adds, revokes, and gives other roles.</summary>
     public const string GuestToken = "secret-of-guest";
+
+    /// <summary>The client whose token the other workloads and the operator present.</summary>
+    public const string Others = "others";
+
+    public static MemberKey Key { get; } = MemberKey.Parse("the-secret-of-the-simulated-members", "tokens.key", isOptional: false);
+
+    public static Credential OfOthers { get; } = Credential.FromToken(TokenOf(Others, "operate"));
 
     /// <summary>The content of the members' token file.</summary>
     public static string FileOf(IEnumerable<string> clients) =>

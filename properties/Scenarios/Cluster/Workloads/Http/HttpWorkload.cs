@@ -8,6 +8,7 @@ using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Properties.Fanout;
 using SimGraph.Replication;
+using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
@@ -27,6 +28,7 @@ internal sealed class HttpWorkload : Workload
     private readonly List<HttpMember> _members;
     private readonly HttpMonitor _monitor;
     private readonly HttpReplica? _replica;
+    private readonly NodePortVisitor? _visitor;
     private readonly List<Machine> _clients = [];
     private readonly List<HttpCounter> _counters = [];
     private readonly List<HttpReplicaClient> _replicaClients = [];
@@ -40,9 +42,12 @@ internal sealed class HttpWorkload : Workload
         _audit = new HttpAuditCheck(World, _auditOptions, _plan.NeedsTokens);
         _graph = new CommittedGraph(Cluster);
         string[] clients = [.. Enumerable.Range(1, _plan.Clients).Select(static number => $"h{number}")];
-        string tokens = HttpTokens.FileOf([.. clients, HttpInspector.Name]);
+        string tokens = HttpTokens.FileOf([.. clients, HttpInspector.Name, NodePortVisitor.Name, HttpTokens.Others]);
         HttpOptions http = ServiceOptions(_plan);
-        HttpOptions ofMembers = http with { Cluster = Cluster.ClientOfServer with { OperationLimit = _plan.ClusterLimit } };
+
+        // The platform of the service presents the member key.
+        ClientOptions own = Cluster.ClientOfServer with { OperationLimit = _plan.ClusterLimit, Credential = null };
+        HttpOptions ofMembers = http with { Cluster = own };
         _members = [.. Cluster.Nodes.Select(node => new HttpMember(Cluster, node, _plan, ofMembers, tokens, _auditOptions))];
         WorkloadPrograms programs = run.Programs;
         _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _plan, _members));
@@ -53,6 +58,8 @@ internal sealed class HttpWorkload : Workload
         {
             var inspector = new HttpInspector(programs.AddMachine(HttpInspector.Name), _plan, _graph, _members, _replica);
             _clients.Add(programs.Add(inspector).Machine);
+            _visitor = programs.Add(new NodePortVisitor(programs.AddMachine(NodePortVisitor.Name), _plan, Cluster));
+            _clients.Add(_visitor.Machine);
         }
 
         Cluster.DiskLost += () => _counters.ForEach(_audit.ForgetEarlierRequests);
@@ -140,6 +147,7 @@ internal sealed class HttpWorkload : Workload
 
         _counters.ForEach(counter => counter.CheckLog(Cluster));
         _counters.ForEach(_audit.CheckApplied);
+        _visitor?.CheckLog(_audit);
         if (!Exemptions.OutcomeNotAudited.AppliesIf(!_members.TrueForAll(static member => member.HasAlwaysStopped), World))
         {
             _counters.ForEach(_audit.CheckOutcomes);
