@@ -27,8 +27,8 @@ internal static class AuditLineEncoder
     /// limit.</exception>
     public static byte[] EncodeBody(AuditEvent audited, DateTimeOffset time, int lineBytesMax)
     {
-        Check(audited, lineBytesMax);
-        var buffer = new ArrayBufferWriter<byte>(256);
+        // The JSON writer reserves three bytes for each character, and grows a buffer that is too small by at least 4 KiB.
+        var buffer = new ArrayBufferWriter<byte>(384 + (4 * Check(audited, lineBytesMax)));
         using (var json = new Utf8JsonWriter(buffer, Compact))
         {
             json.WriteStartObject();
@@ -89,7 +89,8 @@ internal static class AuditLineEncoder
         at += written;
     }
 
-    private static void Check(AuditEvent audited, int lineBytesMax)
+    /// <summary>Returns the bytes of the event's strings.</summary>
+    private static int Check(AuditEvent audited, int lineBytesMax)
     {
         ArgumentException.ThrowIfNullOrEmpty(audited.Actor);
         ArgumentException.ThrowIfNullOrEmpty(audited.Action);
@@ -98,17 +99,12 @@ internal static class AuditLineEncoder
         long bytes = Measure(audited.Actor) + Measure(audited.Action) + Measure(audited.Resource);
         foreach ((string name, string value) in audited.Details)
         {
-            ArgumentNullException.ThrowIfNull(value, $"Details['{name}']");
-
             // Quotes, colon and comma count too, so that many tiny details cannot pass.
-            bytes += Measure(name) + Measure(value) + 6;
+            bytes += Measure(name) + Measure(value ?? throw new ArgumentNullException($"Details['{name}']")) + 6;
         }
 
-        if (bytes > lineBytesMax)
-        {
-            throw new ArgumentException(
-                $"the event's strings total {bytes} bytes, more than the limit of {lineBytesMax} (AuditOptions.EventBytesMax)");
-        }
+        return bytes <= lineBytesMax ? (int)bytes : throw new ArgumentException(
+            $"the event's strings total {bytes} bytes, more than the limit of {lineBytesMax} (AuditOptions.EventBytesMax)");
     }
 
     private static long Measure(string text)
