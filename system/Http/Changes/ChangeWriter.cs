@@ -112,7 +112,8 @@ internal readonly struct ChangeWriter(Utf8JsonWriter writer, ImmutableArray<Oper
         }
     }
 
-    private ElementId IdOf(ElementReference element) => results.IsDefault ? element.Resolve(logIndex: 0) : element.Resolve(results.AsSpan());
+    private ElementId IdOf(ElementReference element) =>
+        results.IsDefault ? element.Resolve(logIndex: 0) : element.Resolve(results.AsSpan());
 
     private void WriteUpsert(UpsertNode upsert, OperationResult result)
     {

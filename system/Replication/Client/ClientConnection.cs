@@ -31,7 +31,8 @@ internal sealed class ClientConnection(
     {
         var hello = new HandshakeRequest(HandshakeRequest.CurrentVersion, HandshakeRole.Client, From: 0, To: 0, options.ClusterId);
         var limits = new DialLimits(options.ConnectLimit, options.HandshakeLimit, options.FramePayloadMax);
-        return DialledConnection.TryDialAsync(options.Credential?.PresentedOn(platform) ?? platform, address, hello, limits, cancellationToken);
+        IPlatform presenting = options.Credential?.PresentedOn(platform) ?? platform;
+        return DialledConnection.TryDialAsync(presenting, address, hello, limits, cancellationToken);
     }
 
     /// <exception cref="ProtocolException">The frame is not a response.</exception>

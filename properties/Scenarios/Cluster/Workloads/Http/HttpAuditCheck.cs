@@ -7,7 +7,7 @@ using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Checks that every applied increment is in a member's audit log, whatever has failed and whether or not it was answered.</summary>
+/// <summary>Checks that every applied increment is in a member's audit log, whatever has failed, answered or not.</summary>
 internal sealed class HttpAuditCheck(World world, AuditOptions options, bool needsTokens)
 {
     private readonly HashSet<(string Actor, string Node, long Request, AuditOutcome Outcome)> _lines = [];
