@@ -85,6 +85,7 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
             ClusterId = Name,
             LogDirectory = $"{folder}/log",
             FlushEntries = _random.Next(4) == 0 ? 4 : 1000,
+            AppendBytesMax = _random.Next(2) == 0 ? 4 << 10 : 1 << 20,
 
             // A small memtable is flushed while the log still has its entries. After a restart, the node then lacks their digests.
             State = new() { Tree = new() { Folder = $"{folder}/state", MemtableBytes = _random.Next(2) == 0 ? 8 << 10 : 4 << 20 } },
