@@ -1,5 +1,6 @@
 using SimGraph.Http;
 using SimGraph.Query;
+using SimGraph.Replication.Access;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime.Production;
 using SimGraph.Runtime.Tasks;
@@ -24,7 +25,7 @@ internal sealed class HttpHostStops(Setup setup) : HostedComponent
 
         // It ends here, so that all remaining work belongs to the host.
         await using var telemetry = new ProcessTelemetry(platform, Setup.Process, (meter, tasks) => new NodeMetrics(meter, node, tasks));
-        _host = await HttpHost.OpenAsync(setup.Http, platform, telemetry, node, changes, options);
+        _host = await HttpHost.OpenAsync(setup.Http, platform, telemetry, node, changes, options, MemberKey.None);
     }
 
     public override Task StopAsync() => _host!.StopAsync();

@@ -85,23 +85,13 @@ public sealed class NodePortTests
         }),
         tokens: TokensOf("write"));
 
-    [Theory]
-    [InlineData(null, false)]
-    [InlineData(NewSecret, false)]
-    [InlineData($"{OldSecret}\n{NewSecret}", true)]
-    public void Only_a_node_with_the_key_receives_the_log(string? secrets, bool isMember) => HttpLab.Run(
-        3,
-        async lab =>
-        {
-            await lab.Machines[2].StopAsync(Worlds.StopTimeout);
-            await lab.DelayAsync(Settled);
-            lab.KeyOf = _ => secrets is null ? MemberKey.None : MemberKey.Parse(secrets, "key", isOptional: false);
-            await lab.RestartAsync(3);
-            await PostAsync(lab, 1);
-            await lab.DelayAsync(Settled);
-            Assert.Equal(isMember, lab.Nodes[2].Status.Last == lab.Nodes[0].Status.Last);
-        },
-        tokens: TokensOf("write"));
+    [Fact]
+    public void Only_a_node_with_the_key_receives_the_log()
+    {
+        Assert.False(ReceivesLog(MemberKey.None));
+        Assert.False(ReceivesLog(MemberKey.Parse(NewSecret, "key", isOptional: true)));
+        Assert.True(ReceivesLog(MemberKey.Parse($"{OldSecret}\n{NewSecret}", "key", isOptional: false)));
+    }
 
     [Fact]
     public void Only_a_member_can_announce_an_address() => HttpLab.Run(
@@ -122,6 +112,25 @@ public sealed class NodePortTests
         {
             Discovery = new NodeDiscoveryOptions { ListenAddress = new NetworkAddress("n1", 7100) },
         });
+
+    private static bool ReceivesLog(MemberKey key)
+    {
+        bool hasLog = false;
+        HttpLab.Run(
+            3,
+            async lab =>
+            {
+                await lab.Machines[2].StopAsync(Worlds.StopTimeout);
+                await lab.DelayAsync(Settled);
+                lab.KeyOf = _ => key;
+                await lab.RestartAsync(3);
+                await PostAsync(lab, 1);
+                await lab.DelayAsync(Settled);
+                hasLog = lab.Nodes[2].Status.Last == lab.Nodes[0].Status.Last;
+            },
+            tokens: TokensOf("write"));
+        return hasLog;
+    }
 
     private static AccessTokens TokensOf(params string[] roles) =>
         AccessTokens.Parse(string.Join('\n', roles.Select(static role => TokenLine.Of(role, role, role))), "tokens");
