@@ -127,6 +127,9 @@ public sealed class NodePortTests
                 await PostAsync(lab, 1);
                 await lab.DelayAsync(Settled);
                 hasLog = lab.Nodes[2].Status.Last == lab.Nodes[0].Status.Last;
+
+                // A stranger that merely ignored the messages of the members would still have received them.
+                Assert.Equal(hasLog, lab.Nodes[2].ListAccepted().Any(static connection => connection.Peer is not null));
             },
             tokens: TokensOf("write"));
         return hasLog;
