@@ -172,6 +172,10 @@ internal sealed class HttpCall(
         await exchange.WriteAsync(json, cancellation);
     }
 
+    /// <summary>The header with the log index of a write, or of the state in an export.</summary>
+    public static KeyValuePair<string, string> IndexHeader(ulong index) =>
+        new("SimGraph-Index", index.ToString(CultureInfo.InvariantCulture));
+
     /// <summary>Builds a value from client input, and reports an <see cref="ArgumentException"/> as a bad request.</summary>
     public static T Checked<T>(Func<T> make)
     {

@@ -63,8 +63,8 @@ public sealed record HttpOptions
     public int ImportBatchSize { get; init; } = 1024;
 
     /// <summary>
-    /// For simulations, whose graphs are too small to need steps: with <c>acknowledgement=quorum</c>, every node is deleted and every index
-    /// is built in steps of this many elements. Null by default, so only changes too large for one command are split.
+    /// For simulations, whose graphs are too small to need steps: with <c>acknowledgement=quorum</c>, every index is built in steps of
+    /// this many elements. Null by default, so only an index that is too large for one command is.
     /// </summary>
     public int? ForcedStepSize { get; init; }
 

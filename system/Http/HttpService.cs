@@ -6,9 +6,7 @@
 // cancelled after it was sent reports an unknown outcome. Error responses are sent outside the scope, on the server's task.
 //
 // Writes and element lookups go to the cluster like those of any other client, so they are linearizable on every node. Graph-wide queries
-// read a snapshot of this node's state.
-//
-// Those queries are not linearizable: that would need a read index that followers can request.
+// read a snapshot of this node's state, and a ReadBarrier makes them linearizable too.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Http.Access;
@@ -176,7 +174,8 @@ public sealed class HttpService
         ClientPool clients = _clients
             ?? throw new ArgumentException("HTTP options: Cluster is null, and a node passes requests on to its cluster");
         var local = new LocalGraph(
-            () => LocalProgress.Of(parts.Node.Status), () => parts.Node.Graph, _platform.Clock, _options.RequestLimit);
+            () => LocalProgress.Of(parts.Node.Status), () => parts.Node.Graph, new ReadBarrier(parts.Node, clients), _platform.Clock,
+            _options.RequestLimit);
         var readiness = new NodeReadiness(parts.Node, parts.Audit, _gate);
         (parts.Metrics as NodeMetrics)?.Follow(readiness);
         return new RouteTable(
@@ -198,7 +197,7 @@ public sealed class HttpService
     private RouteTable RoutesOf(FollowerParts parts)
     {
         var local = new LocalGraph(
-            () => LocalProgress.Of(parts.Replica.Status), () => parts.Replica.Graph, _platform.Clock, _options.RequestLimit);
+            () => LocalProgress.Of(parts.Replica.Status), () => parts.Replica.Graph, barrier: null, _platform.Clock, _options.RequestLimit);
         return new RouteTable(
             [
                 .. new FollowerEndpoints(parts.Replica, _gate).Routes,
@@ -221,7 +220,7 @@ public sealed class HttpService
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
         var queries = new GraphQueries(_scope, _options.Queries with { HiddenLabel = ImportRecord.Label }, changes);
         return new QueryEndpoints(local, queries, pool).Routes
-            .Concat(new ExportEndpoints(local, _platform.Clock, _options).Routes)
+            .Concat(new ExportEndpoints(local, _options).Routes)
             .Concat(new ChangeEndpoints(local, _cluster, changes, _platform.Clock, _options.BeatInterval).Routes);
     }
 

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+using SimGraph.Replication.Client;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
 
@@ -7,9 +9,12 @@ namespace SimGraph.Http;
 /// The state of this node or read replica, which may lag the cluster. There is no state until the first entry is applied. Reads are refused
 /// until then, because the graph would look empty regardless of what the cluster holds.
 /// </summary>
-internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?> graph, TimeProvider clock, TimeSpan requestTimeout)
+/// <remarks>A read replica has no barrier, so all its answers may be stale.</remarks>
+internal sealed class LocalGraph(
+    Func<LocalProgress> progress, Func<GraphStore?> graph, ReadBarrier? barrier, TimeProvider clock, TimeSpan requestTimeout)
 {
-    public const string AtLeast = "at-least";
+    private const string AtLeast = "at-least";
+    private const string Stale = "stale";
 
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
 
@@ -17,6 +22,12 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
     private static readonly TimeSpan LeaderTimeout = TimeSpan.FromSeconds(5);
 
     private volatile bool _hasState;
+
+    /// <summary>The parameters with which a request chooses how current its answer must be.</summary>
+    public static ImmutableArray<string> Parameters { get; } = [AtLeast, Stale];
+
+    // Long enough for an election, and short enough that the client still has time to ask another member.
+    private TimeSpan BarrierTimeout => requestTimeout / 6;
 
     // Cached because a state is never lost, so most requests need not read the status.
     private bool HasState
@@ -32,20 +43,26 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
         }
     }
 
-    /// <summary>Waits until the state has reached the request's <c>at-least</c> index.</summary>
-    /// <exception cref="HttpProblemException">There is no state.</exception>
-    public async Task<GraphStore> WaitAsync(HttpCall call, CancellationToken cancellation)
+    /// <summary>Waits until the state is as current as the request demands: by default, it includes every acknowledged write.</summary>
+    /// <exception cref="HttpProblemException">There is no state, or it cannot be shown to be current.</exception>
+    public async Task<GraphStore> WaitAsync(HttpCall call)
     {
         ulong index = (ulong)call.Number(AtLeast, 0, 0, long.MaxValue);
-        if (index > 0 && !HasState)
+        bool mustBeCurrent = MustBeCurrent(call);
+        if (index > 0 && progress().Applied < index)
         {
-            await WaitForFirstStateAsync(cancellation);
+            await WaitForIndexAsync(index, call.Cancellation);
         }
 
-        RequireState();
-        while (progress().Applied < index)
+        // A member that is about to receive its first entries can wait for them at the barrier.
+        if (!HasState && !(mustBeCurrent && progress().KnowsLeader))
         {
-            await clock.DelayAsync(PollInterval, cancellation);
+            RequireState();
+        }
+
+        if (mustBeCurrent)
+        {
+            await PassBarrierAsync(call.Cancellation);
         }
 
         return graph() ?? throw NotRunning();
@@ -95,20 +112,55 @@ internal sealed class LocalGraph(Func<LocalProgress> progress, Func<GraphStore?>
 
     private static HttpProblemException NoState(LocalProgress now) => new(503, "no-state", now.Reason);
 
-    private async Task WaitForFirstStateAsync(CancellationToken cancellation)
+    private bool MustBeCurrent(HttpCall call) => call.Text(Stale) switch
+    {
+        null => barrier is not null && call.Text(AtLeast) is null,
+        "" or "true" => false,
+        "false" when barrier is not null => true,
+        "false" => throw new HttpProblemException(421, "read-replica", "the answers of a read replica may be stale: ask a member"),
+        var other => throw HttpProblemException.BadRequest($"{Stale}={other}: true or false is required"),
+    };
+
+    private async Task PassBarrierAsync(CancellationToken cancellation)
+    {
+        using Deadline deadline = Deadline.After(clock, BarrierTimeout, cancellation);
+        try
+        {
+            await barrier!.PassAsync(deadline.Token);
+        }
+        catch (Exception exception) when (
+            exception is RequestRefusedException || (exception is OperationCanceledException && deadline.Expired))
+        {
+            RequireState();
+            string reason = exception is RequestRefusedException ? exception.Message
+                : $"within {BarrierTimeout.TotalSeconds:0.###} s, it has not reached a leader and caught up with it";
+            throw new HttpProblemException(
+                503, "not-current",
+                $"this node may lack acknowledged writes: {reason}; ask another one, or pass {Stale}=true to read what it has");
+        }
+    }
+
+    private async Task WaitForIndexAsync(ulong index, CancellationToken cancellation)
     {
         using Deadline deadline = Deadline.After(clock, requestTimeout, cancellation);
         try
         {
-            while (progress() is { Applied: 0, IsRefused: false })
+            while (progress() is var now && now.Applied < index)
             {
+                if (now.IsRefused)
+                {
+                    throw NoState(now);
+                }
+
                 await clock.DelayAsync(PollInterval, deadline.Token);
             }
         }
-        catch (OperationCanceledException) when (!HasState)
+        catch (OperationCanceledException) when (!HasState || deadline.Expired)
         {
             // The reason for the missing state is more useful than the time limit.
             RequireState();
+            throw new HttpProblemException(
+                504, "time-limit", $"this node has not applied entry {index} within {requestTimeout.TotalSeconds:0.###} s");
         }
     }
 }

@@ -68,7 +68,8 @@ internal static class RaftText
         {
             return entry.Kind switch
             {
-                LogEntryKind.Command => GraphText.Of(ClientCommand.Decode(entry.Payload)),
+                LogEntryKind.Command or LogEntryKind.UnboundedCommand => GraphText.Of(ClientCommand.Decode(entry.Payload)),
+                LogEntryKind.IndexStep => "continue an abandoned index",
                 LogEntryKind.Membership => Of(Membership.Decode(entry.Payload.Span)),
                 _ => "no operation",
             };

@@ -18,11 +18,12 @@ internal sealed class ChangeEndpoints(
     // Small, because the feed has its own queue per subscriber and reports overflow itself.
     private const int NoticesMax = 16;
 
-    public IEnumerable<Route> Routes => [new("GET", "/changes", FollowAsync) { IsStream = true, IsEndless = true }];
+    public IEnumerable<Route> Routes =>
+        [new("GET", "/changes", FollowAsync) { Parameters = LocalGraph.Parameters, IsStream = true, IsEndless = true }];
 
     private async Task FollowAsync(HttpCall call)
     {
-        graph.RequireState();
+        await graph.WaitAsync(call);
         var notices = new Mailbox<ChangeNotice>(NoticesMax, BudgetedReader.QueuedBytesMax, static notice => notice.Bytes);
         await using Subscription subscription = changes.Subscribe(
             "http", async (notice, stopping) => await notices.PostAsync(Reserved(call, notice), stopping));

@@ -1,7 +1,5 @@
-using System.Globalization;
 using SimGraph.Http.Json;
 using SimGraph.Http.Routing;
-using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 using SimGraph.Transfer;
@@ -10,10 +8,10 @@ using SimGraph.Transfer.Exporting;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>Streams a snapshot of this node's graph as a file. An export that fails midway aborts the connection.</summary>
-internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, HttpOptions options)
+internal sealed class ExportEndpoints(LocalGraph graph, HttpOptions options)
 {
     public IEnumerable<Route> Routes =>
-        [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", LocalGraph.AtLeast], IsStream = true }];
+        [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", .. LocalGraph.Parameters], IsStream = true }];
 
     public static FileFormat FormatOf(HttpCall call) =>
         call.Choice("format", ("jsonl", FileFormat.JsonLines), ("csv", FileFormat.Csv), ("graphml", FileFormat.GraphMl));
@@ -29,7 +27,7 @@ internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, Http
             (not FileFormat.Csv, null) => [buffer],
             _ => throw HttpProblemException.BadRequest("format=csv needs of=nodes or of=edges; the other formats take no 'of'"),
         };
-        GraphStore store = await WaitForStateAsync(call);
+        GraphStore store = await graph.WaitAsync(call);
         using LsmSnapshot snapshot = store.TakeSnapshot();
         bool hasBegun = false;
 
@@ -74,12 +72,6 @@ internal sealed class ExportEndpoints(LocalGraph graph, TimeProvider clock, Http
             FileFormat.Csv => "text/csv; charset=utf-8",
             _ => "application/graphml+xml",
         };
-        return new HttpHead(200, type, null) { Headers = [new("SimGraph-Index", index.ToString(CultureInfo.InvariantCulture))] };
-    }
-
-    private async Task<GraphStore> WaitForStateAsync(HttpCall call)
-    {
-        using Deadline deadline = Deadline.After(clock, options.RequestLimit, call.Cancellation);
-        return await graph.WaitAsync(call, deadline.Token);
+        return new HttpHead(200, type, null) { Headers = [HttpCall.IndexHeader(index)] };
     }
 }

@@ -78,7 +78,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
             {
                 WriteIgnored(writer, summary.Ignored);
             }
-        });
+        }, HttpCall.IndexHeader(summary.Index));
     }
 
     private static void WriteIgnored(Utf8JsonWriter writer, IReadOnlyList<IgnoredCount> ignored)

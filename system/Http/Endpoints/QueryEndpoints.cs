@@ -8,22 +8,22 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>
-/// Graph-wide queries, answered from a snapshot of this node's state, which may lag the cluster. The response includes the snapshot's log
-/// index, and <c>at-least</c> waits for a newer one.
-/// </summary>
+/// <summary>Graph-wide queries, answered from a snapshot of this node's state. The response includes its log index.</summary>
 internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, WorkerPool pool)
 {
-    private const string AtLeast = LocalGraph.AtLeast;
     private const int DepthMax = 1000;
 
     public IEnumerable<Route> Routes =>
     [
-        new("GET", "/nodes/{id}/traverse", TraverseAsync) { Parameters = ["depth", "direction", "type", AtLeast], IsStream = true },
-        new("GET", "/scan", ScanAsync) { Parameters = ["label", AtLeast], IsStream = true },
-        new("GET", "/labels", CountLabelsAsync) { Parameters = [AtLeast] },
-        new("GET", "/indexes", ListIndexesAsync) { Parameters = [AtLeast] },
-        new("POST", "/query", SearchAsync) { Parameters = [AtLeast], Role = AccessRole.Read },
+        new("GET", "/nodes/{id}/traverse", TraverseAsync)
+        {
+            Parameters = ["depth", "direction", "type", .. LocalGraph.Parameters],
+            IsStream = true,
+        },
+        new("GET", "/scan", ScanAsync) { Parameters = ["label", .. LocalGraph.Parameters], IsStream = true },
+        new("GET", "/labels", CountLabelsAsync) { Parameters = LocalGraph.Parameters },
+        new("GET", "/indexes", ListIndexesAsync) { Parameters = LocalGraph.Parameters },
+        new("POST", "/query", SearchAsync) { Parameters = LocalGraph.Parameters, Role = AccessRole.Read },
     ];
 
     private async Task TraverseAsync(HttpCall call)
@@ -130,5 +130,5 @@ internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, Wor
         writer.WriteNumber("index", view.Index);
     }
 
-    private async Task<GraphView> ViewAsync(HttpCall call) => new(await graph.WaitAsync(call, call.Cancellation), call.Reader);
+    private async Task<GraphView> ViewAsync(HttpCall call) => new(await graph.WaitAsync(call), call.Reader);
 }

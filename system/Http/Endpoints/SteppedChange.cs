@@ -1,6 +1,5 @@
-// Every member applies commands one at a time, so the size of a command is bounded. A larger change is split here into several ordinary
-// commands, and concurrent readers see the intermediate states. If the request ends early, the completed steps remain, and repeating the
-// request resumes from there.
+// Every member applies commands one at a time, so an index on a large graph is built by several commands, and other writes continue in
+// between. The index serves no query until it is complete. If the request ends early, the leader completes it: see IndexCompletion.
 
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
@@ -10,7 +9,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Http.Endpoints;
 
-/// <summary>Deletes nodes with many edges, and fills indexes on large graphs.</summary>
+/// <summary>Applies a command, and builds an index on a large graph in steps.</summary>
 internal sealed class SteppedChange(
     ClientPool clients, int? forcedStepSize, WriteAcknowledgement acknowledgement, IProbes probes, CancellationToken cancellation)
 {
@@ -21,65 +20,41 @@ internal sealed class SteppedChange(
     {
         try
         {
-            if (forcedStepSize is { } size && acknowledgement == WriteAcknowledgement.Quorum
-                && command.Operations is [var only and (DeleteNode or DefineIndex)])
+            if (forcedStepSize is { } size && acknowledgement == WriteAcknowledgement.Quorum && command.Operations is [DefineIndex forced])
             {
-                return await (only is DeleteNode node ? DeleteAsync(node, size) : BuildAsync((DefineIndex)only, size));
+                return await BuildAsync(forced, size);
             }
 
             WriteAnswer answer = await SendAsync(command);
-            return (command.Operations, answer.Outcome?.Error) switch
-            {
-                ([DeleteNode delete], GraphError.TooLarge) => await DeleteAsync(delete, GraphLimits.NeighboursPerAnswerMax),
-                ([DefineIndex define], GraphError.TooLarge or GraphError.IndexExists) =>
-                    await BuildAsync(define, GraphLimits.OperationsPerCommandMax),
-                _ => answer,
-            };
+            return (command.Operations, answer.Outcome?.Error) is ([DefineIndex define], GraphError.TooLarge or GraphError.IndexExists)
+                ? await BuildAsync(define, GraphLimits.OperationsPerCommandMax) : answer;
         }
         catch (Exception exception) when (_steps > 0 && IsInterruption(exception))
         {
             throw new HttpProblemException(
                 503, "unfinished",
-                $"this change takes several steps, and was interrupted after {_steps} of them: repeat the request to continue");
+                $"the request ended after {_steps} steps of the build, and the cluster completes the index: repeat the request to wait");
         }
     }
 
     private static bool IsInterruption(Exception exception) =>
         exception is OperationCanceledException || HttpProblemException.From(exception) is { Status: >= 500 };
 
-    private async Task<WriteAnswer> DeleteAsync(DeleteNode delete, int limit)
-    {
-        ElementId node = delete.Node.Resolve(logIndex: 0);
-        WriteAnswer answer;
-        do
-        {
-            bool more = true;
-            while (more && await AskAsync(new Neighbours(node, Limit: limit)) is NeighboursAnswer { Neighbours.Length: > 0 } edges)
-            {
-                // Edges with large properties need smaller steps. If another client deletes an edge concurrently, the remaining edges are
-                // queried again.
-                WriteAnswer step = await WriteAsync([.. edges.Neighbours.Select(static edge => new DeleteEdge(edge.Edge))]);
-                limit = step.Outcome!.Error == GraphError.TooLarge ? Math.Max(1, limit / 2) : limit;
-                more = edges.More || !step.Outcome.IsApplied;
-                probes.Reachable("http.delete.step");
-            }
-
-            answer = await WriteAsync(delete);
-        }
-        while (answer.Outcome!.Error == GraphError.TooLarge);
-
-        return answer;
-    }
-
     private async Task<WriteAnswer> BuildAsync(DefineIndex define, int limit)
     {
         WriteAnswer answer;
         do
         {
-            answer = await WriteAsync(new BuildIndex(define.Target, define.Key, limit));
+            answer = await StepAsync(new BuildIndex(define.Target, define.Key, limit));
             probes.Reachable("http.index.step");
         }
         while (answer.Outcome!.IsApplied && answer.Outcome.Results[0].Kind == OperationResultKind.Element);
+
+        // The leader or another request has taken the last step.
+        if (answer.Outcome.Error == GraphError.IndexExists && _steps > 0)
+        {
+            return WriteAnswer.Applied(GraphOutcome.Applied([OperationResult.None]).At(answer.Index));
+        }
 
         if (answer.Outcome.Error != GraphError.TooLarge)
         {
@@ -87,7 +62,7 @@ internal sealed class SteppedChange(
         }
 
         // Remove the partial index, since it can never be completed.
-        await WriteAsync(new DropIndex(define.Target, define.Key));
+        await SendAsync(new GraphCommand(new DropIndex(define.Target, define.Key)));
         throw new HttpProblemException(
             422,
             "too-large",
@@ -96,17 +71,14 @@ internal sealed class SteppedChange(
             + $"or the graph has {GraphLimits.IndexesMax} indexes already");
     }
 
-    private async Task<WriteAnswer> WriteAsync(params GraphOperation[] operations)
+    private async Task<WriteAnswer> StepAsync(BuildIndex step)
     {
-        WriteAnswer answer = await SendAsync(new GraphCommand(operations));
-        Invariant.Check(answer.Outcome is not null, "each step uses the same acknowledgement as the first command");
+        WriteAnswer answer = await SendAsync(new GraphCommand(step));
+        Invariant.Check(answer.Outcome is not null, "a client waits for the outcome of a step, whatever the acknowledgement");
         _steps += answer.Outcome.IsApplied ? 1 : 0;
         return answer;
     }
 
     private Task<WriteAnswer> SendAsync(GraphCommand command) =>
         clients.UseAsync(client => client.WriteAsync(command, acknowledgement, cancellation), cancellation);
-
-    private Task<GraphAnswer> AskAsync(GraphQuery query) =>
-        clients.UseAsync(client => client.ReadAsync(query, cancellation), cancellation);
 }

@@ -55,11 +55,13 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
     {
         string id = outcome.Results[0].Element.ToString();
         return call.RespondAsync(
-            201, writer => writer.WriteString(kind, id), new KeyValuePair<string, string>("Location", $"/{kind}s/{id}"));
+            201, writer => writer.WriteString(kind, id), new("Location", $"/{kind}s/{id}"), HttpCall.IndexHeader(outcome.Index));
     }
 
+    private static Task NoContentAsync(HttpCall call, GraphOutcome outcome) => call.RespondAsync(HttpCall.IndexHeader(outcome.Index));
+
     private static Task RespondAsync(HttpCall call, GraphOutcome outcome) =>
-        call.RespondAsync(200, writer => WriteResults(writer, outcome.Results));
+        call.RespondAsync(200, writer => WriteResults(writer, outcome.Results), HttpCall.IndexHeader(outcome.Index));
 
     private static void WriteResults(Utf8JsonWriter writer, ImmutableArray<OperationResult> results)
     {
@@ -88,7 +90,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
 
     private Route Write(
         string method, string template, Func<HttpCall, Task<GraphCommand>> read, Func<HttpCall, GraphOutcome, Task>? respond = null) =>
-        new(method, template, call => WriteAsync(call, read, respond ?? (static (done, _) => done.RespondAsync())))
+        new(method, template, call => WriteAsync(call, read, respond ?? NoContentAsync))
         {
             Parameters = [Acknowledgement],
         };
@@ -127,7 +129,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
                 writer.WriteNumber("index", answer.AcceptedAt!.Value.Index);
                 writer.WriteNumber("term", answer.AcceptedAt.Value.Term);
                 writer.WriteEndObject();
-            });
+            }, HttpCall.IndexHeader(answer.Index));
         }
         else if (outcome.IsApplied)
         {

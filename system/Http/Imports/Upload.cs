@@ -1,6 +1,4 @@
 using System.Globalization;
-using System.IO.Compression;
-using SimGraph.Http.Json;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Time;
@@ -18,8 +16,6 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
     private const string Folder = "uploads";
     private const string BodyName = "body";
 
-    private static ReadOnlySpan<byte> EndMarker => "end of upload"u8;
-
     /// <summary>Creates the file. It is named after the slot, so files left over from crashes do not accumulate.</summary>
     public static async Task<Upload> CreateAsync(
         IPlatform platform, HttpOptions options, int slot, MemoryLease memory, CancellationToken cancellation)
@@ -36,7 +32,7 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
     {
         await StoreAsync(call, running);
         long start = 0;
-        foreach (string encoding in Enumerable.Reverse(DecodedExchange.EncodingsOf(call.Exchange)))
+        foreach (string encoding in DecompressedBody.EncodingsOf(call.Exchange))
         {
             start = await DecompressAsync(start, encoding, call.Cancellation);
         }
@@ -85,58 +81,18 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
     /// <summary>Appends the decompressed form of the rest of the file, and returns where it begins.</summary>
     private async Task<long> DecompressAsync(long start, string encoding, CancellationToken cancellation)
     {
-        // The .NET decompressors accept truncated input silently; the only sign is that they read past its end. Gzip always does that,
-        // looking for another member, so a marker member is appended. The marker is decompressed only if the body was complete.
-        bool isGzip = encoding.EndsWith("gzip", StringComparison.OrdinalIgnoreCase);
-        if (isGzip)
-        {
-            await AppendAsync(CompressedEndMarker(), cancellation);
-        }
-
         long end = file.Length;
         using var packed = new SpoolReader(BodyName, file, start, end, memory);
-        using Stream plain = DecodedExchange.Decompressor(packed, encoding);
+        using var plain = new DecompressedBody(packed, encoding);
         byte[] block = new byte[SpoolReader.BlockBytes];
         await packed.RewindAsync(cancellation);
-        while (Read(plain, block, encoding) is > 0 and int read)
+        while (plain.Read(block) is > 0 and int read)
         {
             await AppendAsync(block.AsMemory(0, read), cancellation);
             await packed.ReadAheadAsync(cancellation);
         }
 
-        bool isComplete = isGzip ? await RemoveEndMarkerAsync(cancellation) : plain == packed || !packed.WasReadPastEnd;
-        return isComplete ? end : throw HttpProblemException.BadRequest($"the body is truncated {encoding}");
-    }
-
-    private static byte[] CompressedEndMarker()
-    {
-        using var member = new MemoryStream();
-        using (var gzip = new GZipStream(member, CompressionLevel.Fastest))
-        {
-            gzip.Write(EndMarker);
-        }
-
-        return member.ToArray();
-    }
-
-    private async Task<bool> RemoveEndMarkerAsync(CancellationToken cancellation)
-    {
-        byte[] last = new byte[EndMarker.Length];
-        await file.ReadAsync(file.Length - last.Length, last, cancellation);
-        await file.SetLengthAsync(file.Length - last.Length, cancellation);
-        return EndMarker.SequenceEqual(last);
-    }
-
-    private static int Read(Stream plain, byte[] block, string encoding)
-    {
-        try
-        {
-            return plain.Read(block);
-        }
-        catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException or IOException)
-        {
-            throw HttpProblemException.BadRequest($"the body is truncated, or not {encoding}: {exception.Message}");
-        }
+        return end;
     }
 
     private ValueTask AppendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellation)

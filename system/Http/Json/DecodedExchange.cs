@@ -3,7 +3,6 @@
 
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
-using System.IO.Compression;
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Storage.Budgets;
@@ -35,11 +34,10 @@ internal sealed class DecodedExchange(IHttpExchange exchange, MemoryLease memory
             return null;
         }
 
-        string[] encodings = EncodingsOf(exchange);
         LeasedBuffer? previous = null;
-        for (int i = encodings.Length - 1; i >= 0; i--)
+        foreach (string encoding in DecompressedBody.EncodingsOf(exchange))
         {
-            if (Decompress(body, encodings[i], bytesMax) is not { } plain)
+            if (Decompress(body, encoding, bytesMax) is not { } plain)
             {
                 return null;
             }
@@ -58,22 +56,6 @@ internal sealed class DecodedExchange(IHttpExchange exchange, MemoryLease memory
         exchange.WriteAsync(bytes, cancellationToken);
 
     public void Cut() => exchange.Cut();
-
-    /// <summary>The encodings of a body, in the order in which they were applied.</summary>
-    public static string[] EncodingsOf(IHttpExchange exchange) => (exchange.Header("Content-Encoding") ?? string.Empty)
-        .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
-
-    /// <summary>A stream that undoes one encoding.</summary>
-    public static Stream Decompressor(Stream packed, string encoding) => encoding.ToUpperInvariant() switch
-    {
-        "IDENTITY" => packed,
-        "GZIP" or "X-GZIP" => new GZipStream(packed, CompressionMode.Decompress),
-        "DEFLATE" => new ZLibStream(packed, CompressionMode.Decompress),
-        "BR" => new BrotliStream(packed, CompressionMode.Decompress),
-        _ => throw new HttpProblemException(
-            415, "unknown-encoding",
-            $"Content-Encoding: {encoding} is not supported; use gzip, deflate, br or no encoding"),
-    };
 
     /// <summary>A body of known length is refused before it is sent; any other one is reserved as it arrives.</summary>
     private async ValueTask<ReadOnlyMemory<byte>?> ReceiveAsync(int bytesMax, CancellationToken cancellationToken)
@@ -104,26 +86,17 @@ internal sealed class DecodedExchange(IHttpExchange exchange, MemoryLease memory
     {
         ArraySegment<byte> source = MemoryMarshal.TryGetArray(body, out ArraySegment<byte> array) ? array : body.ToArray();
         using var packed = new MemoryStream(source.Array!, source.Offset, source.Count, writable: false);
-        using Stream plain = Decompressor(packed, encoding);
+        using var plain = new DecompressedBody(packed, encoding);
         var target = new LeasedBuffer(memory);
         byte[] chunk = new byte[ChunkBytes];
-        try
+        while (plain.Read(chunk) is > 0 and int read)
         {
-            int read;
-            while ((read = plain.Read(chunk)) > 0)
+            if (target.WrittenCount + read > bytesMax)
             {
-                if (target.WrittenCount + read > bytesMax)
-                {
-                    return null;
-                }
-
-                Append(target, chunk.AsSpan(0, read));
+                return null;
             }
-        }
-        catch (Exception exception) when (exception is InvalidDataException or InvalidOperationException)
-        {
-            throw HttpProblemException.BadRequest(
-                $"the body is truncated, or not {encoding} as Content-Encoding declares: {exception.Message}");
+
+            Append(target, chunk.AsSpan(0, read));
         }
 
         return target;
@@ -139,15 +112,23 @@ internal sealed class DecodedExchange(IHttpExchange exchange, MemoryLease memory
     {
         ReadOnlySpan<byte> bytes = body.Span;
         return bytes.StartsWith(Encoding.UTF8.Preamble) ? body[Encoding.UTF8.Preamble.Length..]
-            : bytes.StartsWith(Encoding.Unicode.Preamble) ? ToUtf8(Encoding.Unicode, bytes[2..])
-            : bytes.StartsWith(Encoding.BigEndianUnicode.Preamble) ? ToUtf8(Encoding.BigEndianUnicode, bytes[2..])
+            : bytes.StartsWith(Encoding.Unicode.Preamble) ? ToUtf8(isBigEndian: false, bytes[2..])
+            : bytes.StartsWith(Encoding.BigEndianUnicode.Preamble) ? ToUtf8(isBigEndian: true, bytes[2..])
             : body;
     }
 
-    private byte[] ToUtf8(Encoding encoding, ReadOnlySpan<byte> bytes)
+    private byte[] ToUtf8(bool isBigEndian, ReadOnlySpan<byte> bytes)
     {
         // The string, and up to three bytes for each of its characters.
         memory.Reserve(bytes.Length + (3L * bytes.Length / 2));
-        return Encoding.UTF8.GetBytes(encoding.GetString(bytes));
+        try
+        {
+            var strict = new UnicodeEncoding(isBigEndian, byteOrderMark: true, throwOnInvalidBytes: true);
+            return Encoding.UTF8.GetBytes(strict.GetString(bytes));
+        }
+        catch (DecoderFallbackException)
+        {
+            throw HttpProblemException.BadRequest("the body is truncated, or not in UTF-16 as its byte order mark declares");
+        }
     }
 }

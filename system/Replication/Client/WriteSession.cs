@@ -3,17 +3,22 @@
 // is reported as unknown, never as failed or done. A write with asynchronous acknowledgement is not retried once it is accepted, so it may
 // be lost; it is still applied at most once, under a number that no later write reuses.
 //
+// A command that only deletes a node, and is refused as too large, is sent again as an unbounded one. It is not sent in that form at once,
+// because older members and read replicas cannot apply it.
+//
 // Concurrency model: one write at a time, enforced by the owner.
 
 using System.Buffers;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Probes;
+using SimGraph.Storage.Graph;
 
 namespace SimGraph.Replication.Client;
 
 /// <summary>Provides exactly-once writes on top of a delegate that submits commands to the cluster.</summary>
-internal sealed class WriteSession(WriteSession.Submission submit)
+internal sealed class WriteSession(IProbes probes, WriteSession.Submission submit)
 {
     private ArrayBufferWriter<byte> _command = new();
 
@@ -60,9 +65,22 @@ internal sealed class WriteSession(WriteSession.Submission submit)
     private static bool IsUnanswered(Exception failure) =>
         failure is OperationCanceledException or TimeoutException or RequestRefusedException or ObjectDisposedException;
 
+    // Only the outcome shows whether a change needs a further command.
+    private static RequestKind WithOutcome(RequestKind kind) => kind switch
+    {
+        RequestKind.AsynchronousCommand => RequestKind.QuorumCommand,
+        RequestKind.DefaultCommand => RequestKind.Command,
+        _ => kind,
+    };
+
     private async Task<Fallible<WriteAnswer>> WriteInSessionAsync(
         RequestKind kind, ReadOnlyMemory<byte> graphCommand, Attempts attempts, CancellationToken cancellationToken)
     {
+        OperationKind? sole = GraphCommand.SoleKindOf(graphCommand.Span);
+        kind = sole is OperationKind.DeleteNode or OperationKind.DefineIndex or OperationKind.BuildIndex ? WithOutcome(kind) : kind;
+
+        // Simulated nodes have few edges.
+        bool isUnbounded = sole == OperationKind.DeleteNode && probes.Buggify("client.unbounded-delete");
         while (true)
         {
             if (Id == 0 && await OpenAsync(attempts.StartedAt, cancellationToken) is { } notOpened)
@@ -71,7 +89,7 @@ internal sealed class WriteSession(WriteSession.Submission submit)
             }
 
             Fallible<CommandAnswer> submitted = await SubmitAsync(
-                kind, ClientCommand.Write(Id, ++LastRequest, graphCommand), attempts, cancellationToken);
+                kind, ClientCommand.Write(Id, ++LastRequest, graphCommand) with { IsUnbounded = isUnbounded }, attempts, cancellationToken);
             if (submitted.Failure is { } failure)
             {
                 return failure;
@@ -85,6 +103,13 @@ internal sealed class WriteSession(WriteSession.Submission submit)
 
             switch (result.Status)
             {
+                case ClientResultStatus.Answered
+                    when sole == OperationKind.DeleteNode && result.Outcome?.Error == GraphError.TooLarge && !isUnbounded:
+                    // This result holds for all attempts so far.
+                    (isUnbounded, attempts.MayBeApplied) = (true, false);
+                    break;
+                case ClientResultStatus.Malformed when isUnbounded:
+                    throw new RequestRefusedException("the leader cannot delete a node with so many edges at once: upgrade it first");
                 case ClientResultStatus.Answered when result.Outcome is { } outcome:
                     return WriteAnswer.Applied(outcome.At(answer.Index));
                 case ClientResultStatus.SessionExpired or ClientResultStatus.StaleRequest:

@@ -226,7 +226,10 @@ internal sealed class StateWorker
 
     private void Publish()
     {
-        var applied = new AppliedState(_machine.Applied, _machine.Digest, _machine.AppliedBytes);
+        var applied = new AppliedState(_machine.Applied, _machine.Digest, _machine.AppliedBytes)
+        {
+            UnfinishedIndex = _machine.Graph.UnfinishedIndex,
+        };
         bool isAwaited;
         lock (_gate)
         {

@@ -293,7 +293,7 @@ internal sealed class InboundServer
 
     private HandshakeReply Reply(HandshakeRequest hello, HandshakeVerdict verdict, string reason) =>
         new(
-            IsServedClient(hello) ? hello.Version : HandshakeRequest.CurrentVersion, _options.Self.Value, verdict, reason,
+            IsServedClient(hello) ? hello.Version : HandshakeReply.PeerVersion, _options.Self.Value, verdict, reason,
             hello.Version < HandshakeRequest.FolderVersion ? null
                 : hello.Role == HandshakeRole.Peer ? _folders.Claim : default(FolderClaim) with { Cluster = _folders.Claim.Cluster });
 

@@ -11,6 +11,7 @@ namespace SimGraph.Replication.Peers;
 internal sealed class PeerContact(NodeId peer, FolderGuard folders, ILogger logger)
 {
     private volatile string? _refusal;
+    private volatile bool _isOlder;
     private string? _failure;
     private ulong _emptyFolder;
 
@@ -23,8 +24,16 @@ internal sealed class PeerContact(NodeId peer, FolderGuard folders, ILogger logg
     /// <summary>The incarnation of the peer's data folder, if the latest attempt has found it empty; otherwise 0.</summary>
     public ulong EmptyFolder => Volatile.Read(ref _emptyFolder);
 
+    /// <summary>Whether the peer's program, when it last answered, did not know every kind of log entry.</summary>
+    public bool IsOlder => _isOlder;
+
     public void Dialled(Fallible<DialledConnection> attempt)
     {
+        if (attempt.Failure is null && attempt.Value.Node == peer.Value)
+        {
+            _isOlder = attempt.Value.Version < HandshakeReply.PeerVersion;
+        }
+
         // A node that is starting refuses the connection, but names its folder too.
         FolderClaim? folder = attempt.Failure switch
         {

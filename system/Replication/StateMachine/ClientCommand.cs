@@ -1,5 +1,6 @@
 using System.Buffers;
 using SimGraph.Storage.Graph;
+using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.StateMachine;
 
@@ -10,6 +11,9 @@ namespace SimGraph.Replication.StateMachine;
 public readonly struct ClientCommand
 {
     private const byte Version = 1;
+
+    // An older leader appends such a command as an ordinary entry, in which every replica takes it for malformed.
+    private const byte UnboundedVersion = 2;
 
     private ClientCommand(ClientCommandKind kind, ulong session, ulong request, ReadOnlyMemory<byte> graphCommand)
     {
@@ -35,6 +39,9 @@ public readonly struct ClientCommand
     /// </summary>
     public ReadOnlyMemory<byte> GraphCommand { get; }
 
+    /// <summary>Whether a write that only deletes a node may reach any number of edges. It needs an entry of its own kind.</summary>
+    internal bool IsUnbounded { get; init; }
+
     /// <summary>Applies a graph command.</summary>
     /// <param name="session">An open session.</param>
     /// <param name="request">
@@ -54,14 +61,15 @@ public readonly struct ClientCommand
     public static ClientCommand Decode(ReadOnlyMemory<byte> source)
     {
         CanonicalReader reader = new(source.Span, names: null);
-        if (reader.ReadByte() != Version)
+        byte version = reader.ReadByte();
+        if (version is not (Version or UnboundedVersion))
         {
             reader.Fail("the version of the client command is unknown");
         }
 
         switch ((ClientCommandKind)reader.ReadByte())
         {
-            case ClientCommandKind.OpenSession:
+            case ClientCommandKind.OpenSession when version == Version:
                 reader.Finish();
                 return OpenSession;
             case ClientCommandKind.Write:
@@ -72,7 +80,10 @@ public readonly struct ClientCommand
                     reader.Fail("sessions and requests are numbered from 1");
                 }
 
-                return new ClientCommand(ClientCommandKind.Write, session, request, source[^reader.Remaining..]);
+                return new ClientCommand(ClientCommandKind.Write, session, request, source[^reader.Remaining..])
+                {
+                    IsUnbounded = version == UnboundedVersion,
+                };
             default:
                 reader.Fail("the kind of the client command is unknown");
                 return default;
@@ -82,7 +93,7 @@ public readonly struct ClientCommand
     public void Encode(IBufferWriter<byte> target)
     {
         CanonicalWriter writer = new(target);
-        writer.WriteByte(Version);
+        writer.WriteByte(IsUnbounded ? UnboundedVersion : Version);
         writer.WriteByte((byte)Kind);
         if (Kind == ClientCommandKind.Write)
         {
@@ -93,4 +104,8 @@ public readonly struct ClientCommand
 
         writer.Complete();
     }
+
+    /// <summary>The kind of the log entry for an encoded command.</summary>
+    internal static LogEntryKind EntryKindOf(ReadOnlySpan<byte> encoded) =>
+        encoded is [UnboundedVersion, ..] ? LogEntryKind.UnboundedCommand : LogEntryKind.Command;
 }

@@ -145,7 +145,13 @@ public sealed class ReplicatedStateMachine
         LastChange = null;
         try
         {
-            ReadOnlyMemory<byte> result = entry.Kind == LogEntryKind.Command ? await PrepareAsync(entry, cancellationToken) : default;
+            ReadOnlyMemory<byte> result = entry.Kind is LogEntryKind.Command or LogEntryKind.UnboundedCommand
+                ? await PrepareAsync(entry, cancellationToken) : default;
+            if (entry.Kind == LogEntryKind.IndexStep)
+            {
+                await ContinueIndexAsync(cancellationToken);
+            }
+
             if (entry.Kind == LogEntryKind.Membership)
             {
                 _batch.Put(StateKeys.Membership.Span, entry.Payload.Span);
@@ -308,6 +314,11 @@ public sealed class ReplicatedStateMachine
             return _malformed;
         }
 
+        if (ClientCommand.EntryKindOf(entry.Payload.Span) != entry.Kind)
+        {
+            return _malformed;
+        }
+
         if (command.Kind == ClientCommandKind.Write)
         {
             return await WriteAsync(command, entry.Index, cancellationToken);
@@ -337,17 +348,17 @@ public sealed class ReplicatedStateMachine
             return command.Request == session.LastRequest ? lastResult : _staleRequest;
         }
 
-        byte[] result = await PrepareGraphAsync(command.GraphCommand, cancellationToken);
+        byte[] result = await PrepareGraphAsync(command, cancellationToken);
         _sessions.Record(session, index, command.Request, result, _batch);
         return result;
     }
 
-    private async ValueTask<byte[]> PrepareGraphAsync(ReadOnlyMemory<byte> encoded, CancellationToken cancellationToken)
+    private async ValueTask<byte[]> PrepareGraphAsync(ClientCommand write, CancellationToken cancellationToken)
     {
         GraphCommand command;
         try
         {
-            command = GraphCommand.Decode(encoded.Span, _graph.Names);
+            command = GraphCommand.Decode(write.GraphCommand.Span, _graph.Names);
         }
         catch (FormatException)
         {
@@ -355,9 +366,24 @@ public sealed class ReplicatedStateMachine
             return _malformed;
         }
 
-        GraphOutcome outcome = await _graph.PrepareAsync(command, _entryBatch, cancellationToken);
+        return Encoded(ClientResult.Answered(await ChangeGraphAsync(command, write.IsUnbounded, cancellationToken)));
+    }
+
+    // An index that cannot take one of the values can never be completed.
+    private async ValueTask ContinueIndexAsync(CancellationToken cancellationToken)
+    {
+        if (_graph.UnfinishedIndex?.Definition is { } index
+            && !(await ChangeGraphAsync(new(new BuildIndex(index.Target, index.Key)), isUnbounded: false, cancellationToken)).IsApplied)
+        {
+            await ChangeGraphAsync(new(new DropIndex(index.Target, index.Key)), isUnbounded: false, cancellationToken);
+        }
+    }
+
+    private async ValueTask<GraphOutcome> ChangeGraphAsync(GraphCommand command, bool isUnbounded, CancellationToken cancellationToken)
+    {
+        GraphOutcome outcome = await _graph.PrepareAsync(command, _entryBatch, cancellationToken, isUnbounded);
         LastChange = outcome.IsApplied ? new GraphChange(command, outcome) : null;
-        return Encoded(ClientResult.Answered(outcome));
+        return outcome;
     }
 
     private byte[] Encoded(ClientResult result)

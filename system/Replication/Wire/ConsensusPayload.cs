@@ -157,7 +157,7 @@ internal readonly record struct ConsensusPayload(ConsensusMessage Message) : IFr
         {
             ulong term = rest.ReadUInt64();
             byte kind = rest.ReadByte();
-            if (kind > (byte)LogEntryKind.Membership)
+            if (kind > (byte)LogEntryKind.IndexStep)
             {
                 throw new ProtocolException($"consensus message: entry of unknown kind {kind}");
             }

@@ -13,6 +13,9 @@ namespace SimGraph.Replication.Wire;
 /// <param name="Folder">Its data folder. A client learns only the cluster, and from an older node nothing.</param>
 internal sealed record DialledConnection(IConnection Connection, FrameReader Reader, int Node, FolderClaim? Folder)
 {
+    /// <summary>The version in the other side's reply.</summary>
+    public ushort Version { get; private init; }
+
     /// <summary>Connects and performs the handshake; leaves nothing open when it fails.</summary>
     /// <param name="platform">Clock and network.</param>
     /// <param name="address">The address to dial.</param>
@@ -98,7 +101,7 @@ internal sealed record DialledConnection(IConnection Connection, FrameReader Rea
             HandshakeReply reply = HandshakeReply.Decode(payload.Span);
             reader.PayloadMax = payloadMax;
             return reply.Verdict == HandshakeVerdict.Accepted
-                ? new DialledConnection(connection, reader, reply.Node, reply.Folder)
+                ? new DialledConnection(connection, reader, reply.Node, reply.Folder) { Version = reply.Version }
                 : new HandshakeRefusedException(address, reply);
         }
         catch (Exception exception) when (exception is OperationCanceledException || ConnectionFailure.IsExpected(exception))

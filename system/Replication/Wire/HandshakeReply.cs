@@ -11,6 +11,12 @@ namespace SimGraph.Replication.Wire;
 internal readonly record struct HandshakeReply(
     ushort Version, int Node, HandshakeVerdict Verdict, string Reason, FolderClaim? Folder = null) : IFramePayload
 {
+    /// <summary>
+    /// From this version in a reply to a peer on, the acceptor applies entries of the kinds 3 and 4. A request never has it, because older
+    /// nodes would refuse it.
+    /// </summary>
+    public const ushort PeerVersion = 6;
+
     /// <summary>Longest reason in UTF-8 bytes.</summary>
     public const int ReasonBytesMax = 512;
 

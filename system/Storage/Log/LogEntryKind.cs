@@ -11,4 +11,10 @@ public enum LogEntryKind : byte
 
     /// <summary>A cluster configuration, which takes effect as soon as it is appended.</summary>
     Membership = 2,
+
+    /// <summary>A command that deletes a node with any number of edges. Older programs refuse the kind, so they cannot diverge.</summary>
+    UnboundedCommand = 3,
+
+    /// <summary>An empty entry that continues the first unfinished index of the graph.</summary>
+    IndexStep = 4,
 }

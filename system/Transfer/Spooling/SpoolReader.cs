@@ -29,9 +29,6 @@ internal sealed class SpoolReader(string name, IFile file, long start, long end,
 
     public override long Length => end - start;
 
-    /// <summary>True once a read has hit the end of the range.</summary>
-    public bool WasReadPastEnd { get; private set; }
-
     /// <summary>Rewinds to the start and reads ahead.</summary>
     public ValueTask RewindAsync(CancellationToken cancellation)
     {
@@ -64,8 +61,7 @@ internal sealed class SpoolReader(string name, IFile file, long start, long end,
         {
             if (!_blocks.TryDequeue(out byte[]? block))
             {
-                WasReadPastEnd = _loaded == Length;
-                return WasReadPastEnd
+                return _loaded == Length
                     ? 0
                     : throw new ImportException(name, _line, $"no node or edge ends within {JsonLineReader.LineBytesMax} bytes");
             }

@@ -1,4 +1,4 @@
-// Changes that are too large for one command are split into several, and can be interrupted in between.
+// Changes that exceed the limits of an ordinary command: a deletion is still atomic, and an index is built in steps.
 
 using SimGraph.Storage.Graph;
 using Xunit;
@@ -9,15 +9,31 @@ public sealed class HttpLargeChangesTests
 {
     private const string DefineIndex = """{"operations":[{"define-index":{"of":"nodes","key":"number"}}]}""";
 
-    [Fact]
-    public void A_node_is_deleted_however_many_edges_it_has() => HttpLab.Run(1, async lab =>
+    [Theory]
+    [InlineData("default")]
+    [InlineData("asynchronous")]
+    public void A_node_is_deleted_at_once_however_many_edges_it_has(string acknowledgement) => HttpLab.Run(1, async lab =>
     {
+        await lab.AskAsync(1, "POST", "/commands", """{"operations":[{"define-index":{"of":"edges","key":"weight"}}]}""");
         string[] nodes = await lab.CreateAsync(1, 2, "a");
-        await ConnectAsync(lab, nodes[0], nodes[1], GraphLimits.SideEffectsPerCommandMax + 1);
+        await ConnectAsync(lab, nodes[0], nodes[1], GraphLimits.SideEffectsPerCommandMax / 2);
+        await ConnectAsync(lab, nodes[1], nodes[0], GraphLimits.SideEffectsPerCommandMax / 2);
+        await ConnectAsync(lab, nodes[0], nodes[0], 1);
         await ConnectAsync(lab, nodes[1], nodes[1], 1);
-        Assert.Equal(204, (await lab.AskAsync(1, "DELETE", $"/nodes/{nodes[0]}")).Status);
+        GraphStore graph = lab.Nodes[0].Graph!;
+        long before = graph.EdgeCount;
+        Task<MemoryExchange> deleting = lab.AskAsync(1, "DELETE", $"/nodes/{nodes[0]}?acknowledgement={acknowledgement}");
+        while (!deleting.IsCompleted)
+        {
+            Assert.Contains((graph.NodeCount, graph.EdgeCount), (ValueTuple<long, long>[])[(2, before), (1, 1)]);
+            await lab.DelayAsync(TimeSpan.FromMicroseconds(100));
+        }
+
+        Assert.Equal(204, (await deleting).Status);
         Assert.Equal("no-such-node", (await lab.AskAsync(1, "GET", $"/nodes/{nodes[0]}")).Code);
-        Assert.Single((await lab.AskAsync(1, "GET", "/edges")).Json.GetProperty("edges").EnumerateArray());
+        Assert.Single((await lab.AskAsync(1, "GET", "/edges?property=weight&is=1")).Json.GetProperty("edges").EnumerateArray());
+        using var live = new CancellationTokenSource();
+        Assert.Empty((await graph.VerifyAsync(live.Token)).Problems);
     });
 
     [Fact]
@@ -60,7 +76,7 @@ public sealed class HttpLargeChangesTests
         Assert.Equal((503, "unfinished"), (interrupted.Status, interrupted.Code));
         Assert.Matches(
             """{"of":"nodes","key":"number","entries":[1-9]\d+,"finished":false,"built-to":"\d+"}""",
-            (await lab.AskAsync(1, "GET", "/indexes")).Text);
+            (await lab.AskAsync(1, "GET", "/indexes?stale")).Text);
 
         lab.World.Network.HealAll();
         await lab.UntilAsync(() => lab.Nodes.All(static node => node.Status.Leader is not null));
@@ -70,24 +86,30 @@ public sealed class HttpLargeChangesTests
         Assert.Equal(5, (await lab.AskAsync(1, "GET", "/nodes?property=number&is=1")).Json.GetProperty("nodes").GetArrayLength());
     });
 
-    [Fact, Slow]
-    public void A_deletion_that_exceeds_the_time_limit_does_not_claim_that_nothing_was_applied()
+    [Theory]
+    [InlineData(1, """[{"of":"nodes","key":"number","entries":9,"finished":true}]""")]
+    [InlineData(GraphLimits.IndexedValueBytesMax + 1, "[]")]
+    public void The_next_leader_ends_an_abandoned_build(int valueBytes, string indexes) => HttpLab.Run(3, async lab =>
     {
-        // Some limits end during a write, and others during the read of the next edge.
-        for (int moment = 0; moment < 30; moment++)
-        {
-            TimeSpan limit = TimeSpan.FromMicroseconds(100_000 + (1_370 * moment));
-            HttpLab.Run(2, DeleteUntilTheLimitAsync, options => options with { ForcedStepSize = 1, RequestLimit = limit });
-        }
-    }
+        await lab.CreateAsync(1, 8, "a");
+        await lab.AskAsync(1, "POST", "/nodes", $$$$"""{"properties":{"number":"{{{{new string('x', valueBytes)}}}}"}}""");
+        int leader = lab.Nodes[0].Status.Leader!.Value.Value;
+        int other = 1 + (leader % 3);
+        lab.Machines[other % 3].Crash();
 
-    private static async Task DeleteUntilTheLimitAsync(HttpLab lab)
-    {
-        string[] nodes = await lab.CreateAsync(1, 2, "a");
-        await ConnectAsync(lab, nodes[0], nodes[1], 200);
-        MemoryExchange interrupted = await lab.AskAsync(1, "DELETE", $"/nodes/{nodes[0]}?acknowledgement=quorum");
-        Assert.Equal((503, "unfinished"), (interrupted.Status, interrupted.Code));
-    }
+        // A write for all members now keeps the service's only client, so the build cannot take its second step.
+        Task<MemoryExchange> building = lab.AskAsync(leader, "POST", "/commands?acknowledgement=quorum", DefineIndex);
+        await lab.DelayAsync(TimeSpan.FromMicroseconds(500));
+        Task<MemoryExchange> blocking = lab.AskAsync(leader, "POST", "/nodes?acknowledgement=all", "{}");
+        Assert.Equal("unfinished", (await building).Code);
+        await blocking;
+        Assert.Contains("\"entries\":1,", (await lab.AskAsync(leader, "GET", "/indexes")).Text, StringComparison.Ordinal);
+
+        lab.Machines[leader - 1].Crash();
+        await lab.RestartAsync(1 + (other % 3));
+        await lab.DelayAsync(TimeSpan.FromSeconds(20));
+        Assert.Equal(indexes, (await lab.AskAsync(other, "GET", "/indexes")).Json.GetProperty("indexes").GetRawText());
+    }, static options => options with { ForcedStepSize = 1, ClientsMax = 1 });
 
     private static async Task<string[]> CreateManyAsync(HttpLab lab)
     {
@@ -102,7 +124,7 @@ public sealed class HttpLargeChangesTests
 
     private static async Task ConnectAsync(HttpLab lab, string from, string to, int count)
     {
-        string edge = $$$$"""{"create-edge":{"from":"{{{{from}}}}","to":"{{{{to}}}}","type":"t"}}""";
+        string edge = $$$$"""{"create-edge":{"from":"{{{{from}}}}","to":"{{{{to}}}}","type":"t","properties":{"weight":1}}}""";
         for (; count > 0; count -= GraphLimits.OperationsPerCommandMax)
         {
             string operations = string.Join(',', Enumerable.Repeat(edge, Math.Min(count, GraphLimits.OperationsPerCommandMax)));

@@ -136,6 +136,7 @@ public sealed class HttpServiceTests
         Task following = lab.Services[0].ServeAsync(follower);
         var slow = new MemoryExchange("GET", "/changes").Slowly(lab.Platforms[0], TimeSpan.FromSeconds(1));
         Task slowly = lab.Services[0].ServeAsync(slow);
+        await lab.UntilAsync(() => follower.Status == 200 && slow.Status == 200);
         string[] both = await lab.CreateAsync(1, 2, "a");
         await lab.AskAsync(1, "POST", "/edges", $$"""{"from":"{{both[0]}}","to":"{{before}}","type":"t"}""");
         await lab.AskAsync(1, "DELETE", $"/nodes/{both[1]}/properties/number");

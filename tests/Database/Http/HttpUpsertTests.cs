@@ -13,6 +13,7 @@ public sealed class HttpUpsertTests
         await SendAsync(lab, Define);
         var changes = new MemoryExchange("GET", "/changes");
         Task following = lab.Services[0].ServeAsync(changes);
+        await lab.UntilAsync(() => changes.Status == 200);
         const string Both = Upsert + """,{"add-label":{"node":"#0","label":"b"}}""";
         Task<MemoryExchange> other = SendAsync(lab, Both, node: 2);
         string[] answers = [(await SendAsync(lab, Both)).Text, (await other).Text];

@@ -59,7 +59,7 @@ public sealed class HttpValuesTests
         await AssertRefusedAsync(lab, Encoding.UTF8.GetBytes(Person), "zstd", 415, "Content-Encoding: zstd");
         await AssertRefusedAsync(lab, Encoding.UTF8.GetBytes(Person), "gzip", 400, "not gzip");
         byte[] packed = Compress(static target => new GZipStream(target, CompressionLevel.Fastest));
-        await AssertRefusedAsync(lab, packed[..^12], "gzip", 400, "body: it is not JSON");
+        await AssertRefusedAsync(lab, packed[..^12], "gzip", 400, "truncated");
         await AssertRefusedAsync(lab, Encoding.Latin1.GetBytes(Person), null, 400, "not in UTF-8: byte 46 is 0xE9");
         await AssertRefusedAsync(lab, Encoding.Unicode.GetBytes(Person), null, 400, "UTF-16 without a byte order mark");
 

@@ -47,7 +47,7 @@ public sealed class NoStateTests
     });
 
     [Fact]
-    public void A_node_that_restarts_without_a_quorum_serves_an_older_state() => HttpLab.Run(3, async lab =>
+    public void A_node_that_restarts_without_a_quorum_serves_an_older_state_only_on_request() => HttpLab.Run(3, async lab =>
     {
         while (lab.Nodes[0].Status.Durable.Index == 0)
         {
@@ -58,7 +58,8 @@ public sealed class NoStateTests
         await lab.RestartAsync(1);
         foreach (string target in (string[])["/labels", "/scan", "/export"])
         {
-            MemoryExchange answer = await lab.AskAsync(1, "GET", target);
+            Assert.Equal("not-current", (await lab.AskAsync(1, "GET", target)).Code);
+            MemoryExchange answer = await lab.AskAsync(1, "GET", $"{target}?stale=true");
             Assert.Equal(200, answer.Status);
             Assert.Contains("kept", answer.Text, StringComparison.Ordinal);
         }

@@ -16,6 +16,9 @@ internal sealed class IdleClusterChecks(ClusterRun run)
     /// <summary>Every member must have the newest entry, its full vote, and a sound state that agrees with the model.</summary>
     public async Task RequireConvergenceAsync()
     {
+        await run.WaitUntilAsync(
+            () => !Cluster.Model.UnfinishedIndexes.Any(), "liveness.index-stays-unfinished",
+            () => $"nobody completes the index on '{Cluster.Model.UnfinishedIndexes.First().Key}', whose client has left");
         await run.WaitForAllAsync(
             MembersWithout(node => node is { Machine.IsOn: true, State: { } state } && state.AppliedIndex >= Cluster.Commits.Newest),
             "liveness.no-convergence", () => $"entry {Cluster.Commits.Newest} is committed, but not applied there");

@@ -24,6 +24,8 @@ internal sealed class ModelChecker(World world, int sessionsMax)
     /// <summary>The graph after the newest committed entry.</summary>
     public GraphValue Graph => _graph.Value;
 
+    public IEnumerable<IndexDefinition> UnfinishedIndexes => _graph.ListIndexes().Except(_graph.ListCompleteIndexes());
+
     /// <summary>The change that a committed entry makes to the graph; null if it makes none.</summary>
     public GraphChange? ChangeAt(ulong index) => _entries[(int)index].Change;
 
@@ -31,8 +33,17 @@ internal sealed class ModelChecker(World world, int sessionsMax)
     public GraphOutcome? OutcomeOf((ulong Session, ulong Request) write) => _outcomes.GetValueOrDefault(write);
 
     /// <summary>Called in log order, when the first node commits an entry.</summary>
-    public void Committed(LogEntry entry) =>
-        _entries.Add((entry.Kind == LogEntryKind.Command ? Execute(ClientCommand.Decode(entry.Payload), entry.Index) : null, _graph.Value));
+    public void Committed(LogEntry entry)
+    {
+        GraphChange? change = entry.Kind switch
+        {
+            LogEntryKind.Command or LogEntryKind.UnboundedCommand => Execute(ClientCommand.Decode(entry.Payload), entry.Index),
+            LogEntryKind.IndexStep when UnfinishedIndexes.ToArray() is [var index, ..] =>
+                Change(new BuildIndex(index.Target, index.Key), entry.Index) ?? Change(new DropIndex(index.Target, index.Key), entry.Index),
+            _ => null,
+        };
+        _entries.Add((change, _graph.Value));
+    }
 
     public void Applied(NodeId node, LogEntry entry, ReplicatedStateMachine state)
     {
@@ -90,6 +101,10 @@ internal sealed class ModelChecker(World world, int sessionsMax)
             }
         }
     }
+
+    private GraphChange? Change(GraphOperation operation, ulong index) =>
+        new GraphCommand(operation) is var command && _graph.Apply(command, index) is { IsApplied: true } outcome
+            ? new GraphChange(command, outcome) : null;
 
     private GraphChange? Execute(ClientCommand request, ulong index)
     {

@@ -18,7 +18,7 @@ internal static class InterruptedRequests
 
     private static readonly ImmutableArray<(string Event, MachineFaultKind Kind)> Faults =
     [
-        ("http.delete.step", CutFromPeers), ("http.delete.step", Stop),
+        ("graph.unbounded-delete", CutFromPeers), ("graph.unbounded-delete", Stop),
         ("http.import.step", CutFromPeers), ("http.import.step", Stop),
         ("http.index.step", Stop),
         (WireExchange.StreamProbeOf("scan"), StopOnHungDisk), (WireExchange.StreamProbeOf("query"), StopOnHungDisk),

@@ -127,6 +127,10 @@ public sealed class GraphCommand
 
     public override string ToString() => string.Join("; ", (IEnumerable<GraphOperation>)_operations);
 
+    /// <summary>The kind of the only operation of an encoded command; null if it has several.</summary>
+    internal static OperationKind? SoleKindOf(ReadOnlySpan<byte> encoded) =>
+        encoded is [Version, 1, 0, var kind, ..] ? (OperationKind)kind : null;
+
     internal ReadOnlySpan<GraphOperation> AsSpan() => _operations;
 
     private static GraphOperation ReadOperation(ref CanonicalReader reader)

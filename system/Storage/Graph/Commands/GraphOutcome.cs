@@ -30,7 +30,7 @@ public sealed class GraphOutcome : IEquatable<GraphOutcome>
     /// <summary>
     /// In an outcome that a client returns, a log index whose state includes the command; otherwise 0. It is not encoded or compared.
     /// </summary>
-    internal ulong Index { get; private init; }
+    public ulong Index { get; private init; }
 
     /// <summary>The results in operation order; empty if the command was refused.</summary>
     public ImmutableArray<OperationResult> Results => ImmutableCollectionsMarshal.AsImmutableArray(_results);

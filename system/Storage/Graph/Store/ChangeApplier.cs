@@ -309,6 +309,12 @@ internal sealed partial class ChangeApplier(LsmTree tree, PendingChanges changes
             }
         }
 
+        if (node.Id == changes.Hub)
+        {
+            probes.Reachable("graph.unbounded-delete");
+            return true;
+        }
+
         return !node.IsStored
             || (await _loader.VisitEdgesAsync(node.Id, KeySpace.Outgoing, TryDeleteWithNodeAsync, cancellation)
                 && await _loader.VisitEdgesAsync(node.Id, KeySpace.Incoming, TryDeleteWithNodeAsync, cancellation));

@@ -58,6 +58,12 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
             }
         }
 
+        if (changes.Hub is { } hub)
+        {
+            await DeleteEdgesAsync(target, hub, KeySpace.Outgoing, cancellation);
+            await DeleteEdgesAsync(target, hub, KeySpace.Incoming, cancellation);
+        }
+
         await WriteCountersAsync(target, cancellation);
         after = WriteIndexes(batch, after);
         GraphCounters counters = new(before.Nodes + changes.NodesDelta, before.Edges + changes.EdgesDelta, _digest);
@@ -159,6 +165,34 @@ internal sealed class ChangeWriter(LsmTree tree, PendingChanges changes, NameTab
         if (changes.Indexes.HasEdges)
         {
             WriteEntries(batch, ElementKind.Edge, edge.Id, before?.Properties, after?.Properties);
+        }
+    }
+
+    /// <summary>Deletes the edges at one side of a node, and holds only one of them in memory at a time.</summary>
+    private async ValueTask DeleteEdgesAsync(SpillingBatch target, ElementId node, KeySpace side, CancellationToken cancellation)
+    {
+        byte[] start = _pair.Begin(side).Id(node).CopyKey();
+        await using LsmCursor cursor = tree.OpenCursor(new LsmRange(start, _pair.Successor().CopyKey()), at: null);
+        await cursor.MoveToFirstAsync(cancellation);
+        while (cursor.IsValid)
+        {
+            var edge = new PendingEdge(ElementRecord.ReadKeyId(cursor.Key.Span), isStored: true);
+            LsmValue found = await tree.GetAsync(_pair.Begin(KeySpace.Edge).Id(edge.Id).KeyMemory, at: null, cancellation);
+            edge.Load(found.Found ? found.Value.Span : throw new GraphStoreCorruptException(_pair.Key, "an edge of a node is missing"));
+
+            // A self-loop is listed at both sides.
+            if (side == KeySpace.Outgoing || edge.Current(names).From != node)
+            {
+                edge.Delete();
+                changes.EdgesDelta--;
+                WriteEdge(target.Changes, edge);
+                await target.SpillIfFullAsync(cancellation);
+            }
+
+            if (!cursor.TryMoveNext())
+            {
+                await cursor.MoveNextAsync(cancellation);
+            }
         }
     }
 

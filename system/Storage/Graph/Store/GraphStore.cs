@@ -76,6 +76,9 @@ public sealed class GraphStore
         }
     }
 
+    /// <summary>The first index that is still being built after the last applied command; null if there is none.</summary>
+    internal IndexState? UnfinishedIndex => _indexes.FirstUnfinished;
+
     /// <inheritdoc cref="PendingChanges.CachedSizes"/>
     internal IEnumerable<int> LoadedSizes => _changes.CachedSizes;
 
@@ -124,9 +127,11 @@ public sealed class GraphStore
 
     /// <summary>
     /// Like the public overload, but in bounded memory. The sequence of the batch is the index of the command's log entry. After an
-    /// exception the batch may hold a part of the changes, and must be abandoned.
+    /// exception the batch may hold a part of the changes, and must be abandoned. An unbounded command that only deletes a node may
+    /// reach any number of edges.
     /// </summary>
-    internal async ValueTask<GraphOutcome> PrepareAsync(GraphCommand command, SpillingBatch batch, CancellationToken cancellation)
+    internal async ValueTask<GraphOutcome> PrepareAsync(
+        GraphCommand command, SpillingBatch batch, CancellationToken cancellation, bool isUnbounded = false)
     {
         ulong logIndex = batch.Sequence;
         Invariant.Check(_isLoaded, "a graph store is loaded before it is used");
@@ -140,7 +145,7 @@ public sealed class GraphStore
             return built;
         }
 
-        _changes.Start(_indexes);
+        _changes.Start(_indexes, isUnbounded && command.AsSpan() is [DeleteNode delete] ? delete.Node.Resolve(logIndex) : null);
         GraphOutcome outcome = await _applier.ApplyAsync(command, logIndex, _counters, cancellation);
         if (outcome.IsApplied)
         {

@@ -38,8 +38,12 @@ internal sealed class PendingChanges(LsmTree tree, NameTable names, CommandLimit
     public IEnumerable<int> CachedSizes => Nodes.Concat<PendingElement>(Edges).Where(element => !IsPinned(element))
         .Select(static element => element.LoadedBytes).Where(static size => size > 0);
 
-    public void Start(IndexSet indexes)
+    /// <summary>A node that the command deletes, and whose edges are too many to be pending. They are found as it is written.</summary>
+    public ElementId? Hub { get; private set; }
+
+    public void Start(IndexSet indexes, ElementId? hub)
     {
+        Hub = hub;
         Clear(_nodes);
         Clear(_edges);
         _loaded.Clear();

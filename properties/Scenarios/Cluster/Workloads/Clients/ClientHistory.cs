@@ -72,7 +72,7 @@ internal sealed class ClientHistory(AcceptedWrites? accepted = null, World? worl
     /// <summary>Records a newly committed entry. A retried write may be in the log more than once; the first entry counts.</summary>
     public void Committed(LogEntry entry)
     {
-        if (entry.Kind != LogEntryKind.Command)
+        if (entry.Kind is not (LogEntryKind.Command or LogEntryKind.UnboundedCommand))
         {
             return;
         }

@@ -71,9 +71,8 @@ internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
             // The client timed out.
         }
 
-        var reply = new HttpReply(
-            wasSent, chunks.Count == 0 ? 0 : int.Parse(chunks[0], System.Globalization.CultureInfo.InvariantCulture),
-            string.Concat(chunks.Skip(1)), isComplete);
+        ulong[] head = [.. chunks.FirstOrDefault("0 0").Split(' ').Select(ulong.Parse)];
+        var reply = new HttpReply(wasSent, (int)head[0], string.Concat(chunks.Skip(1)), isComplete) { Index = head[1] };
         HttpStreamCheck.Check(world, request, reply);
         return reply;
     }

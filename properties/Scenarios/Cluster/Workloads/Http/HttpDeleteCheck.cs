@@ -1,6 +1,6 @@
-// A client creates a hub, which is a node with many edges, and retries deleting it until the deletion is acknowledged. In most runs the
-// service deletes in steps, as it would for a node with a million edges. In between, the edges of the hub's neighbour must be consistent
-// with every response so far.
+// A client creates a hub, which is a node with many edges, and retries deleting it until the deletion is acknowledged. In some runs the
+// deletion takes the path of a node with a million edges. In between, the hub's neighbour has all of its edges or none, consistent with
+// every response so far.
 
 using System.Globalization;
 using System.Text.Json;
@@ -74,7 +74,8 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         if (await AskAsync(request, [200], stop) is { IsComplete: true, Status: 200 } reply)
         {
             int edges = reply.Json.GetProperty("neighbours").GetArrayLength();
-            world.Count(edges > 0 && edges < hub.Edges ? "http.hubs-partly-deleted" : "http.hubs");
+            world.Count("http.hubs");
+            Require(edges == 0 || edges == hub.Edges, "http.partly-deleted", $"node {hub.Node} has {edges} of {hub.Edges} edges");
             Require(!hub.IsDeleted || edges == 0, "http.edge-of-deleted-node", $"node {hub.Node} is deleted, but still has {edges} edges");
             Require(
                 !hub.IsIntact || edges == hub.Edges, "http.refused-delete-applied",

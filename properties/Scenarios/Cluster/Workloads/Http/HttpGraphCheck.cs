@@ -13,11 +13,11 @@ namespace SimGraph.Properties.Http;
 /// <param name="graph">The model.</param>
 /// <param name="askMember">Sends a request to a member, and returns its successful response or null.</param>
 /// <param name="askAny">The same, but may also choose the read replica.</param>
-internal sealed class HttpGraphCheck(
-    World world, CommittedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply?>> askMember,
-    Func<HttpRequest, CancellationToken, Task<HttpReply?>> askAny)
+internal sealed class HttpGraphCheck(World world, CommittedGraph graph, HttpGraphCheck.Ask askMember, HttpGraphCheck.Ask askAny)
 {
     private const int PagesMax = 12;
+
+    public delegate Task<HttpReply?> Ask(HttpRequest request, CancellationToken stop);
 
     public Task CountAsync(CancellationToken stop) => CompareAsync(
         askMember, new("GET", "/count"), static reply => $"{reply.Json.GetProperty("nodes")}", static state => $"{state.Nodes.Count}",
@@ -25,10 +25,10 @@ internal sealed class HttpGraphCheck(
 
     public Task ReadAsync(Random random, CancellationToken stop) => random.Next(6) switch
     {
-        0 => ScanAsync(new("GET", $"/scan?at-least={graph.Newest}"), "node", static state => state.Nodes.Keys, stop),
-        1 => ScanAsync(new("POST", $"/query?at-least={graph.Newest}", """{"nodes":{}}"""), "node", static state => state.Nodes.Keys, stop),
-        2 => ScanAsync(new("POST", $"/query?at-least={graph.Newest}", """{"edges":{}}"""), "edge", static state => state.Edges.Keys, stop),
-        3 => CountLabelsAsync(stop),
+        0 => ScanAsync(AskLocal(random), new("GET", "/scan"), "node", static state => state.Nodes.Keys, stop),
+        1 => ScanAsync(AskLocal(random), new("POST", "/query", """{"nodes":{}}"""), "node", static state => state.Nodes.Keys, stop),
+        2 => ScanAsync(AskLocal(random), new("POST", "/query", """{"edges":{}}"""), "edge", static state => state.Edges.Keys, stop),
+        3 => CountLabelsAsync(AskLocal(random), stop),
         _ => ListAsync(random, stop),
     };
 
@@ -44,7 +44,7 @@ internal sealed class HttpGraphCheck(
         };
 
         Task AskAsync(string format, Func<string, string> read, Func<State, string> expect) =>
-            CompareAsync(askAny, new("GET", $"/export?format={format}&at-least={graph.Newest}"), reply => read(reply.Text), expect, stop);
+            CompareAsync(AskLocal(random), new("GET", $"/export?format={format}"), reply => read(reply.Text), expect, stop);
         static string Sizes(State state) => $"{state.Nodes.Count} and {state.Edges.Count}";
 
         // Every second part between quotation marks is inside a field, where a line break ends no row.
@@ -75,18 +75,22 @@ internal sealed class HttpGraphCheck(
         }
     }
 
-    private Task ScanAsync(HttpRequest request, string kind, Func<State, IEnumerable<ulong>> expect, CancellationToken stop) =>
+    /// <summary>A member is current by default. With <c>at-least</c>, the read replica is too.</summary>
+    private Ask AskLocal(Random random) => random.Next(2) == 0 ? askMember : (request, stop) =>
+        askAny(request with { Target = $"{request.Target}{(request.Target.Contains('?') ? '&' : '?')}at-least={graph.Newest}" }, stop);
+
+    private Task ScanAsync(Ask ask, HttpRequest request, string kind, Func<State, IEnumerable<ulong>> expect, CancellationToken stop) =>
         CompareAsync(
-            askAny,
+            ask,
             request,
             reply => reply.Lines is [.. var found, var last] && last.TryGetProperty("end", out _)
                 ? string.Join(' ', found.Select(line => IdOf(line.GetProperty(kind))).Order()) : null,
             state => string.Join(' ', expect(state)),
             stop);
 
-    private Task CountLabelsAsync(CancellationToken stop) => CompareAsync(
-        askAny,
-        new("GET", $"/labels?at-least={graph.Newest}"),
+    private Task CountLabelsAsync(Ask ask, CancellationToken stop) => CompareAsync(
+        ask,
+        new("GET", "/labels"),
         static reply =>
             Sorted(reply.Json.GetProperty("labels").EnumerateObject().Select(static label => $"{label.Name}={label.Value}")),
         static state => Sorted(state.Nodes.Values.SelectMany(static labels => labels).CountBy(static label => label)
@@ -123,8 +127,7 @@ internal sealed class HttpGraphCheck(
     }
 
     private async Task CompareAsync(
-        Func<HttpRequest, CancellationToken, Task<HttpReply?>> ask, HttpRequest request, Func<HttpReply, string?> read,
-        Func<State, string> expect, CancellationToken stop)
+        Ask ask, HttpRequest request, Func<HttpReply, string?> read, Func<State, string> expect, CancellationToken stop)
     {
         ulong first = graph.Newest;
         if (await ask(request, stop) is not { } reply || read(reply) is not { } found)

@@ -1,4 +1,4 @@
-// Requests outside the ordinary workload: a half-sent body, a web page with a foreign host name, and a HEAD request.
+// Requests outside the ordinary workload: a half-sent or truncated body, a web page with a foreign host name, and a HEAD request.
 
 using SimGraph.Simulation.Kernel;
 
@@ -13,11 +13,14 @@ internal sealed class HttpMisuse(World world, string name, Func<HttpRequest, Can
     /// <summary>The name that browsers may use for the members.</summary>
     public const string KnownHost = "graph.example";
 
+    private const int Padding = 16;
+
     /// <summary>Sends one of the unusual requests at random.</summary>
-    public Task TryAsync(Random random, string node, CancellationToken stop) => random.Next(3) switch
+    public Task TryAsync(Random random, string node, CancellationToken stop) => random.Next(4) switch
     {
         0 => StallAsync(node, stop),
         1 => AskAsPageAsync(random, node, stop),
+        2 => TruncateAsync(random, node, stop),
         _ => AskForHeadAsync(random, node, stop),
     };
 
@@ -26,10 +29,21 @@ internal sealed class HttpMisuse(World world, string name, Func<HttpRequest, Can
     /// </summary>
     private async Task StallAsync(string node, CancellationToken stop)
     {
-        string body = $$$"""{"operations":[{"increment-node-property":{"node":"{{{node}}}","key":"{{{HttpCounter.Key}}}","by":1}}]}""";
-        HttpReply reply = await ask(new HttpRequest("POST", "/commands", body) { IsHalfSent = true }, stop);
+        HttpReply reply = await ask(Increment(node) with { IsHalfSent = true }, stop);
         Expect("http.upload-misjudged", "half a body", reply, 408, 503);
     }
+
+    /// <summary>The body ends with spaces, so what is left of it is valid JSON, and only its encoding shows the loss.</summary>
+    private async Task TruncateAsync(Random random, string node, CancellationToken stop)
+    {
+        HttpRequest request = Increment(node) with { Compressions = 1 + random.Next(2), MissingBytes = 1 + random.Next(Padding) };
+        Expect("http.truncated-body-accepted", "a truncated body", await ask(request, stop), 400, 408, 503);
+    }
+
+    private static HttpRequest Increment(string node) => new(
+        "POST", "/commands",
+        $$$"""{"operations":[{"increment-node-property":{"node":"{{{node}}}","key":"{{{HttpCounter.Key}}}","by":1}}]}"""
+            + new string(' ', Padding));
 
     /// <summary>
     /// A page's host name resolves to the member (DNS rebinding), so the browser sends the request that it would send to the page's own

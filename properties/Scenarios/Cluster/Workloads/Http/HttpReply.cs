@@ -9,6 +9,9 @@ namespace SimGraph.Properties.Http;
 /// <param name="IsComplete">True when the response ended normally.</param>
 internal sealed record HttpReply(bool WasSent, int Status, string Text, bool IsComplete)
 {
+    /// <summary>The header <c>SimGraph-Index</c>; 0 if it is absent.</summary>
+    public ulong Index { get; init; }
+
     /// <summary>The body of a non-streamed response.</summary>
     public JsonElement Json => JsonDocument.Parse(Text).RootElement;
 

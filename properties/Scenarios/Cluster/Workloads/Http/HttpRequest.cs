@@ -26,12 +26,16 @@ internal sealed record HttpRequest(string Method, string Target, string Body = "
     /// <summary>How many times the body is encoded with gzip. A proxy may compress what the client has already compressed.</summary>
     public int Compressions { get; init; }
 
+    /// <summary>The bytes that are missing at the end of the encoded body, although the request is complete.</summary>
+    public int MissingBytes { get; init; }
+
     /// <summary>The last segment of the path.</summary>
     public string Route => RouteOf(Target);
 
     public static string RouteOf(string target) => target.Split('?')[0].Split('/')[^1];
 
-    public byte[] EncodeBody() => Enumerable.Range(0, Compressions).Aggregate(Encoding.GetBytes(Body), static (body, _) => Compress(body));
+    public byte[] EncodeBody() =>
+        Enumerable.Range(0, Compressions).Aggregate(Encoding.GetBytes(Body), static (body, _) => Compress(body))[..^MissingBytes];
 
     private static byte[] Compress(byte[] body)
     {

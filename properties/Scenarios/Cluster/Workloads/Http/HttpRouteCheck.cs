@@ -22,27 +22,29 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
 
         """;
 
-    // $name is unique to each pass. $0, $1 and $2 are the ids of the created elements, and $index is the log index of the last one.
+    // $name is unique to each pass. $0, $1 and $2 are the ids of the created elements, and $index is the index of the last write.
     private static readonly ImmutableArray<Step> Steps =
     [
         new("POST /nodes", """{"labels":["$name"]}""", 201),
         new("POST /nodes", "{}", 201),
         new("POST /edges", """{"from":"$0","to":"$1","type":"$name"}""", 201),
         new("GET /edges?type=$name", "", 200, """{"edges":["$2"]}"""),
-        new("GET /nodes/$0/traverse?depth=2&at-least=$index", "", 200, """{"node":"$1","depth":1}"""),
+        new("GET /nodes/$0/traverse?depth=2", "", 200, """{"node":"$1","depth":1}"""),
         new("GET /nodes/$1/traverse?direction=in&type=$name&at-least=$index", "", 200, """{"node":"$0","depth":1}"""),
         new("GET /nodes/$1/neighbours?direction=in&type=$name&limit=1", "", 200, """[{"edge":"$2","type":"$name","node":"$0"}]"""),
         new("GET /nodes/$0/neighbours?after=$2", "", 200, """{"neighbours":[]}"""),
         new("PUT /nodes/$1/properties/k?acknowledgement=quorum", """{"int64s":[1,2]}""", 204),
+        new("POST /query?at-least=$index", """{"nodes":"$1"}""", 200, """{"k":{"int64s":[1,2]}}"""),
         new("GET /nodes/$1", "", 200, """{"k":{"int64s":[1,2]}}"""),
         new("DELETE /nodes/$1/properties/k?acknowledgement=default", "", 204),
+        new("POST /query", """{"nodes":["$0","$1"]}""", 200, "\"properties\":{}}\n{\"end\":{\"results\":2,"),
         new("GET /nodes/$1", "", 200, "\"properties\":{}"),
-        new("POST /query?at-least=$index", """{"nodes":["$0","$1"]}""", 200, "\"results\":2,"),
         new("PUT /edges/$2/properties/k", """{"bytes":"AAH_"}""", 204),
         new("GET /edges/$2", "", 200, """{"k":{"bytes":"AAH/"}}"""),
         new("DELETE /edges/$2/properties/k", "", 204),
         new("GET /edges/$2", "", 200, "\"properties\":{}"),
         new("PUT /nodes/$1/labels/$name", "", 204),
+        new("GET /labels", "", 200, "\"$name\":2"),
         new("GET /count?label=$name", "", 200, """{"nodes":2}"""),
         new("POST /commands", CompareAndSet("null", "1"), 200),
         new("POST /commands", CompareAndSet("null", "2"), 409),
@@ -73,6 +75,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
         new("GET /edges/$2", "", 200, """properties":{"$name":{"text":"x"}}"""),
         new("GET /nodes/$0", "", 200, """["other"],"properties":{"$name":{"text":"$name a"}}"""),
         Command(200, "", """ "define-index":{"of":"edges","key":"$name"}"""),
+        new("GET /indexes", "", 200, """{"of":"edges","key":"$name","entries":1,"finished":true}"""),
         new("GET /edges?property=$name&is=x", "", 200, """{"edges":["$2"]}"""),
         Command(200, "", """ "drop-index":{"of":"edges","key":"$name"}"""),
         Command(200, "", """ "define-index":{"of":"nodes","key":"$name"}"""),
@@ -93,6 +96,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
     [
         new("GET /health/ready", "", 200, "\"healthy\":true"),
         new("GET /audit/verification", "", 200, "\"sound\":true"),
+        new("GET /labels?stale", "", 200, "\"labels\":{"),
         new("GET /status", "", 200, "\"followers\":["),
         new("GET /debug/tasks", "", 404, "not-counted"),
         new("OPTIONS /nodes", "", 204),
@@ -114,6 +118,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
     private ImmutableArray<Step> _steps;
     private int _pass;
     private int _next;
+    private ulong _written;
     private int _unfinishedCommandPasses;
 
     public async Task StepAsync(Random random, CancellationToken stop)
@@ -151,6 +156,11 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
             return;
         }
 
+        if (!step.IsRead && reply.Status < 300)
+        {
+            NoteIndex(step, reply);
+        }
+
         if (reply.Status == 201)
         {
             _created.Add(reply.Json.EnumerateObject().Single().Value.GetString()!);
@@ -162,6 +172,18 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
             _unfinishedCommandPasses -= _steps == CommandSteps ? 1 : 0;
             world.Count("http.route-passes");
         }
+    }
+
+    private void NoteIndex(Step step, HttpReply reply)
+    {
+        if (reply.Index <= _written)
+        {
+            world.Fail(
+                ViolationClass.Safety, "http.index-of-write",
+                $"{client}: {Fill(step.Request)} returned the index {reply.Index}, after a write that returned {_written}");
+        }
+
+        _written = reply.Index;
     }
 
     private static Step Command(int status, string content, params string[] operations) =>
@@ -208,13 +230,13 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
             text.Replace($"${number}", id);
         }
 
-        return text.Replace("$index", $"{HttpVisitor.EntryOf(_created.LastOrDefault("0"))}").ToString();
+        return text.Replace("$index", $"{_written}").ToString();
     }
 
     /// <summary>A request, its expected status, and text that the response must contain.</summary>
     private sealed record Step(string Request, string Body, int Status, string Content = "")
     {
-        public bool IsStream => Request.EndsWith("$index", StringComparison.Ordinal);
+        public bool IsStream => HttpRequest.RouteOf(Request) is "query" or "traverse";
 
         public bool IsRead => IsStream || Request.StartsWith("GET", StringComparison.Ordinal);
     }

@@ -132,14 +132,15 @@ internal sealed class HttpVisitor(
     }
 
     /// <summary>
-    /// A scan, or a query for the same nodes, reads a single state, which may be stale. No value may exceed the increments sent, and a scan
-    /// that claims to be complete must contain every counter that existed in that state.
+    /// A scan, or a query for the same nodes, reads a single state, which has every increment that any client has seen
+    /// acknowledged. A scan that claims to be complete must contain every counter that existed in that state.
     /// </summary>
     private async Task ScanAsync(string node, CancellationToken stop)
     {
+        Dictionary<HttpCounter, long> least = all.ToDictionary(static one => one, static one => one.Acknowledged);
         HttpReply reply = _random!.Next(2) == 0
-            ? await AskAsync("GET", $"/scan?label=counter&at-least={EntryOf(node)}", string.Empty, stop)
-            : await AskAsync("POST", $"/query?at-least={EntryOf(node)}", """{"nodes":{"label":"counter"}}""", stop);
+            ? await AskAsync("GET", "/scan?label=counter", string.Empty, stop)
+            : await AskAsync("POST", "/query", """{"nodes":{"label":"counter"}}""", stop);
         if (reply.Status != 200)
         {
             return;
@@ -151,7 +152,8 @@ internal sealed class HttpVisitor(
         {
             string id = found.GetProperty("node").GetString()!;
             seen.Add(id);
-            all.FirstOrDefault(one => one.Node == id)?.Saw("a scan", 0, CountOf(found));
+            HttpCounter? owner = all.FirstOrDefault(one => one.Node == id);
+            owner?.Saw("a scan", least[owner], CountOf(found));
         }
 
         if (lines.Length == 0 || !Parse(lines[^1]).TryGetProperty("end", out JsonElement end))
@@ -178,6 +180,7 @@ internal sealed class HttpVisitor(
     /// </summary>
     private async Task FollowAsync(CancellationToken stop)
     {
+        ulong newest = committed.Commands[^1];
         HttpReply answer = await SendAsync(new HttpRequest("GET", "/changes"), FollowTimeMax * _random!.NextDouble(), stop);
         HttpReply reply = Judge("GET", "/changes", answer);
         var values = new Dictionary<string, long>();
@@ -195,6 +198,11 @@ internal sealed class HttpVisitor(
             {
                 world.Fail(
                     ViolationClass.Safety, "http.changes-out-of-order", $"{machine.Name}: received entry {index} after entry {last}");
+            }
+
+            if (index < newest)
+            {
+                world.Fail(ViolationClass.Safety, "http.stale-stream", $"{machine.Name}: a stream opened after {newest} begins at {index}");
             }
 
             last = index;

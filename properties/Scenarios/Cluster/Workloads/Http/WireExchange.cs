@@ -93,7 +93,8 @@ internal sealed class WireExchange(
 
         try
         {
-            await SendAsync(Encoding.UTF8.GetBytes($"{head.Status}"), cancellationToken);
+            string index = head.Headers.FirstOrDefault(static header => header.Key == "SimGraph-Index").Value ?? "0";
+            await SendAsync(Encoding.UTF8.GetBytes($"{head.Status} {index}"), cancellationToken);
         }
         catch (OperationCanceledException)
         {

@@ -1,0 +1,77 @@
+using System.Globalization;
+using Xunit;
+
+namespace SimGraph.Tests.Http;
+
+public sealed class CurrentReadTests
+{
+    private const string AllNodes = """{"nodes":{}}""";
+
+    [Theory]
+    [InlineData("POST", "/query")]
+    [InlineData("GET", "/scan")]
+    [InlineData("GET", "/nodes/ID/traverse")]
+    [InlineData("GET", "/labels")]
+    [InlineData("GET", "/indexes")]
+    [InlineData("GET", "/export")]
+    [InlineData("HEAD", "/changes")]
+    public void A_member_that_is_cut_off_answers_only_if_a_stale_answer_is_chosen(string method, string path) => HttpLab.Run(3, async lab =>
+    {
+        string target = path.Replace("ID", (await lab.CreateAsync(1, 1, "a"))[0], StringComparison.Ordinal);
+        Assert.Equal(200, await StatusAsync(string.Empty));
+        lab.World.Network.CutAll(lab.Machines[2]);
+        Assert.Equal(503, await StatusAsync(string.Empty));
+        Assert.Equal(503, await StatusAsync("?stale=false&at-least=1"));
+        Assert.Equal(200, await StatusAsync("?stale=true"));
+        Assert.Equal(200, await StatusAsync("?at-least=1"));
+        Assert.Equal(504, await StatusAsync("?at-least=1000"));
+        Assert.Equal(400, await StatusAsync("?stale=yes"));
+
+        async Task<int> StatusAsync(string query) =>
+            (await lab.AskAsync(3, method, target + query, method == "POST" ? AllNodes : null)).Status;
+    });
+
+    [Fact]
+    public void A_read_does_not_share_a_barrier_that_began_before_it() => HttpLab.Run(3, async lab =>
+    {
+        int leader = lab.Nodes[0].Status.Leader!.Value.Value;
+        int follower = 1 + (leader % 3);
+        bool isDone = false;
+        Task reading = ReadAllTheTimeAsync();
+        for (int count = 1; count <= 200; count++)
+        {
+            await lab.CreateAsync(leader, 1, "a");
+            Assert.Equal(count, (await lab.AskAsync(follower, "GET", "/labels")).Json.GetProperty("labels").GetProperty("a").GetInt32());
+        }
+
+        isDone = true;
+        await reading;
+
+        async Task ReadAllTheTimeAsync()
+        {
+            while (!isDone)
+            {
+                await lab.AskAsync(follower, "GET", "/indexes");
+            }
+        }
+    });
+
+    [Fact]
+    public void Each_write_returns_the_index_of_its_entry() => HttpLab.Run(3, async lab =>
+    {
+        string node = (await lab.CreateAsync(2, 1, "a"))[0];
+        (string Method, string Target, string? Body)[] writes =
+        [
+            ("POST", "/nodes", "{}"), ("POST", "/nodes?acknowledgement=all", "{}"), ("PUT", $"/nodes/{node}/properties/k", "1"),
+            ("POST", "/commands", """{"operations":[{"create-node":{}}]}"""), ("DELETE", $"/nodes/{node}", null),
+            ("POST", "/nodes?acknowledgement=asynchronous", "{}"),
+        ];
+        foreach ((string method, string target, string? body) in writes)
+        {
+            MemoryExchange answer = await lab.AskAsync(2, method, target, body);
+            await lab.DelayAsync(TimeSpan.FromSeconds(1));
+            string index = answer.Head!.Headers.Single(static header => header.Key == "SimGraph-Index").Value;
+            Assert.Equal((target, lab.Nodes[0].Status.AppliedIndex), (target, ulong.Parse(index, CultureInfo.InvariantCulture)));
+        }
+    });
+}
