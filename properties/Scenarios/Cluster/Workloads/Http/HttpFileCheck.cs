@@ -26,6 +26,7 @@ internal sealed class HttpFileCheck
 
     private readonly World _world;
     private readonly Func<HttpRequest, CancellationToken, Task<HttpReply>> _ask;
+    private readonly HttpCorrectionCheck _corrections;
     private readonly string _name;
     private readonly string _properties;
     private readonly List<FileImport> _imports = [];
@@ -35,6 +36,7 @@ internal sealed class HttpFileCheck
         _world = world;
         _ask = ask;
         _name = $"file-{client}";
+        _corrections = new HttpCorrectionCheck(world, client, ask);
 
         // Five of the largest texts exceed one import batch.
         IEnumerable<string> values = Values.Where(_ => random.Next(4) > 0)
@@ -53,8 +55,9 @@ internal sealed class HttpFileCheck
 
     private ulong ImportedAt => _imports.Max(static import => import.Index);
 
-    public Task StepAsync(Random random, CancellationToken stop) => random.Next(6) switch
+    public Task StepAsync(Random random, CancellationToken stop) => random.Next(8) switch
     {
+        6 or 7 => _corrections.StepAsync(random, stop),
         0 => CompareAsync(stop),
         1 => SendFaultyAsync(random, stop),
         _ when _imports[^1].Index == 0 => ImportAsync(_imports[^1], random, stop),
