@@ -21,12 +21,14 @@ public sealed class TaskScope : IAsyncDisposable
     private readonly TaskScope? _parent;
     private readonly CancellationTokenSource _stopping = new();
 
+    // Linked lists keep the order of the starts, and remove an entry in constant time.
     [LongLived(RetentionReason.RunningTasks)]
-    private readonly List<ScopedTask> _tasks = [];
+    private readonly LinkedList<ScopedTask> _tasks = [];
 
     [LongLived(RetentionReason.ChildScopes)]
-    private readonly List<TaskScope> _children = [];
+    private readonly LinkedList<TaskScope> _children = [];
 
+    private readonly LinkedListNode<TaskScope> _entryInParent;
     private readonly EndSignal _ended = new();
     private Exception? _firstFailure;
     private bool _closed;
@@ -46,6 +48,7 @@ public sealed class TaskScope : IAsyncDisposable
         ArgumentException.ThrowIfNullOrEmpty(path);
         _host = host;
         _parent = parent;
+        _entryInParent = new LinkedListNode<TaskScope>(this);
         Path = path;
         Stopping = _stopping.Token;
 
@@ -88,6 +91,7 @@ public sealed class TaskScope : IAsyncDisposable
         ArgumentException.ThrowIfNullOrEmpty(name);
         ArgumentNullException.ThrowIfNull(body);
         var task = new ScopedTask($"{Path}/{name}", sourceFile, sourceLine, _host.Clock.Elapsed(), Stopping);
+        var entry = new LinkedListNode<ScopedTask>(task);
         lock (_gate)
         {
             if (_closed)
@@ -95,18 +99,18 @@ public sealed class TaskScope : IAsyncDisposable
                 throw new ScopeStoppedException(Path, name);
             }
 
-            _tasks.Add(task);
+            _tasks.AddLast(entry);
         }
 
         // Outside the lock, because a host may run other work on this stack. A concurrent stop already sees the task and waits for it.
         try
         {
-            _ = _host.StartAsync(task, () => RunBodyAsync(task, body));
+            _ = _host.StartAsync(task, () => RunBodyAsync(entry, body));
         }
         catch
         {
             // The body will never run, so a stop must not wait for it.
-            Finished(task);
+            Finished(entry);
             throw;
         }
 
@@ -126,7 +130,7 @@ public sealed class TaskScope : IAsyncDisposable
                 throw new ScopeStoppedException(Path, name);
             }
 
-            _children.Add(child);
+            _children.AddLast(child._entryInParent);
         }
 
         return child;
@@ -176,7 +180,7 @@ public sealed class TaskScope : IAsyncDisposable
     /// <inheritdoc/>
     public async ValueTask DisposeAsync() => await StopAsync();
 
-    private async Task RunBodyAsync(ScopedTask task, Func<CancellationToken, Task> body)
+    private async Task RunBodyAsync(LinkedListNode<ScopedTask> entry, Func<CancellationToken, Task> body)
     {
         try
         {
@@ -190,13 +194,13 @@ public sealed class TaskScope : IAsyncDisposable
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            task.Failure = exception;
+            entry.Value.Failure = exception;
             RecordFailure(exception);
-            _host.ReportFailure(task, exception);
+            _host.ReportFailure(entry.Value, exception);
         }
         finally
         {
-            Finished(task);
+            Finished(entry);
         }
     }
 
@@ -240,13 +244,13 @@ public sealed class TaskScope : IAsyncDisposable
         EndIfDrained();
     }
 
-    private void Finished(ScopedTask task)
+    private void Finished(LinkedListNode<ScopedTask> entry)
     {
         // First, so that the completion of every task is visible when StopAsync returns.
-        task.Complete();
+        entry.Value.Complete();
         lock (_gate)
         {
-            _tasks.Remove(task);
+            _tasks.Remove(entry);
         }
 
         EndIfDrained();
@@ -256,7 +260,10 @@ public sealed class TaskScope : IAsyncDisposable
     {
         lock (_gate)
         {
-            _children.Remove(child);
+            if (child._entryInParent.List is not null)
+            {
+                _children.Remove(child._entryInParent);
+            }
         }
 
         EndIfDrained();
