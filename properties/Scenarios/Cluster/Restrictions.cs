@@ -21,6 +21,37 @@ internal static class Restrictions
     public static Exemption NeededFounder { get; } = New(
         "needed-founder", "While the others may need a founder to elect a leader, it may lose its disk, but must then start again.");
 
+    public static Exemption LastCopy { get; } = New(
+        "last-copy",
+        "Only a minority loses data. Damage is silent, so no operator removes or wipes members beside it. No system keeps data without "
+            + "a copy.");
+
+    public static Exemption LeaseClocks { get; } = New(
+        "lease-clocks", "With leases, no clock drifts beyond the configured bound or stops. No lease is safe on such a clock.");
+
+    public static Exemption KnownAddresses { get; } = New(
+        "known-addresses",
+        "Without discovery, a node knows only the addresses of its options and its log. No system finds a peer if all those are outdated.");
+
+    public static Exemption NetworkCapacity { get; } = New(
+        "network-capacity", "Commands and load fit the network. No system replicates more than its links carry before its timeouts.");
+
+    public static Exemption WorkableLimits { get; } = New(
+        "workable-limits", "Low limits still admit all clients, peers and requests. No system serves what it is configured to refuse.");
+
+    public static Exemption AcknowledgeAll { get; } = New(
+        "acknowledge-all", "A write that must succeed beside a faulty member waits for a quorum. It cannot be acknowledged by all.");
+
+    public static Exemption OutcomeNeeded { get; } = New(
+        "outcome-needed", "A write whose outcome the workload needs or checks is not asynchronous, because such a write returns none.");
+
+    public static Exemption MeasurableProgress { get; } = New(
+        "measurable-progress",
+        "While progress is required, a client sends only what the check counts, and with timeouts that a healthy cluster can meet.");
+
+    public static Exemption ClonesEnd { get; } = New(
+        "clones-end", "Clones end with the faults. While two processes claim one identity, no view of the members is the right one.");
+
     /// <summary>The properties above, which are initialized before this one.</summary>
     public static ImmutableArray<Exemption> All { get; } =
         [.. typeof(Restrictions).GetProperties().Select(static property => property.GetValue(null)).OfType<Exemption>()];

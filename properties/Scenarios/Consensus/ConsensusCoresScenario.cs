@@ -75,6 +75,7 @@ public sealed class ConsensusCoresScenario : WorldScenario<ConsensusPlan>, IProt
     {
         var cluster = new CoreCluster(plan, harness.Probes, plan.Clocks, trace) { Played = played, World = world };
         Exemption.Show(Restrictions.All, world);
+        Restrictions.LeaseClocks.AppliesIf(plan.HasLeases, world);
         try
         {
             foreach (CoreStep step in plan.Listed ?? new CoreSchedule(plan, cluster).Steps())

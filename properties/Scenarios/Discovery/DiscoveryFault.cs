@@ -17,7 +17,7 @@ public sealed record DiscoveryFault(TimeSpan At, MachineFaultKind Kind, int Node
     {
     }
 
-    /// <summary>Whether the fault cuts links. Only one such fault is active at a time.</summary>
+    /// <summary>Whether the fault cuts links.</summary>
     public bool IsOfLinks => Kind is CutOff or Split or OneWayCut;
 
     internal static FaultList Supported { get; } = new(

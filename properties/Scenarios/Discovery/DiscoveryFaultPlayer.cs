@@ -19,7 +19,6 @@ internal sealed class DiscoveryFaultPlayer(
         int amount = Math.Abs(line.Amount);
         return line.Kind switch
         {
-            Crash or PowerLoss or Stop or Wipe when node.IsHeldDown => Task.CompletedTask,
             Clone => CloneAsync(node, line.Duration, cancellationToken),
             ClockJump => InjectAsync(ClockJump, line.Amount * 1000),
 
@@ -51,18 +50,10 @@ internal sealed class DiscoveryFaultPlayer(
 
         foreach (Machine other in fault.Kind is CutFromPeers or Split or OneWayCut ? fault.Others : [])
         {
-            truth.Cut(machine, other);
-            end += () => truth.Heal(machine, other);
+            end += truth.Cut(machine, other);
         }
 
         return end;
-    }
-
-    protected override Action HoldOff(Fault fault, Machine machine)
-    {
-        DiscoveryNode node = Of(nodes, machine);
-        node.IsHeldDown = true;
-        return base.HoldOff(fault, machine) + (() => node.IsHeldDown = false);
     }
 
     protected override async Task StopAsync(Machine machine)

@@ -40,9 +40,6 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     /// <summary>Whether it has lost its disk under its present identity.</summary>
     public bool IsWiped { get; set; }
 
-    /// <summary>True while the script keeps it off.</summary>
-    public bool IsHeldDown { get; set; }
-
     /// <summary>The running service; null while the machine is off or it has not started.</summary>
     public DiscoveryService? Service { get; private set; }
 

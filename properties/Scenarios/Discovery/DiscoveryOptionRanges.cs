@@ -7,6 +7,7 @@ namespace SimGraph.Properties.Discovery;
 internal static class DiscoveryOptionRanges
 {
     public const string EventsMax = "Service.EventsMax";
+    public const string FencesMax = "Table.FencesMax";
 
     public static OptionRanges<MemberTableOptions> Table { get; } = new OptionRanges<MemberTableOptions>("Table")
         .Milliseconds("HeartbeatInterval", 400, 1_000, static (options, time) => options with { HeartbeatInterval = time })

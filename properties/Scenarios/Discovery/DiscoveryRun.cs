@@ -4,6 +4,7 @@
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
+using SimGraph.Properties.Cluster;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
@@ -32,6 +33,9 @@ internal sealed class DiscoveryRun : PhasedRun
         // A script may come from a plan with more nodes.
         _plan = plan with { Faults = [.. plan.Faults.Select(fault => fault with { Node = fault.Node % plan.Nodes })] };
         _truth = new DiscoveryTruth(world);
+        Exemption.Show([Restrictions.ClonesEnd, Restrictions.WorkableLimits], world);
+        bool hasFewFences = plan.Options.Any(static one => one.Name == DiscoveryOptionRanges.FencesMax);
+        Restrictions.WorkableLimits.AppliesIf(plan.HasFullTables || plan.HasFewConnections || hasFewFences, world);
         ChoiceSite clocks = world.Site("discovery.machine-clock");
         for (int i = 0; i < plan.Nodes; i++)
         {
@@ -66,16 +70,15 @@ internal sealed class DiscoveryRun : PhasedRun
         BootAll();
         faults.Run("look", CheckNodesAsync);
         faults.Run("name", UpdateNameAsync);
-        faults.Run("machines", token => PlayAsync(faults, ofLinks: false, token));
-        faults.Run("links", token => PlayAsync(faults, ofLinks: true, token));
+        faults.Run("script", token => PlayAsync(faults, token));
     }
 
     protected override void Heal()
     {
         _truth.ForgetCuts();
         World.Network.Names.Set(DiscoveryNode.Name, "n1");
+        Restrictions.ClonesEnd.AppliesIf(_player.Clones.Exists(static clone => clone.Machine.IsOn), World);
         _player.Clones.ForEach(static clone => clone.Crash());
-        _nodes.ForEach(static node => node.IsHeldDown = false);
         base.Heal();
     }
 
@@ -135,22 +138,14 @@ internal sealed class DiscoveryRun : PhasedRun
         }
     }
 
-    private async Task PlayAsync(TaskScope scope, bool ofLinks, CancellationToken cancellationToken)
+    private async Task PlayAsync(TaskScope scope, CancellationToken cancellationToken)
     {
         TimeSpan start = World.Now;
-        foreach (DiscoveryFault fault in _plan.Faults.Where(fault => fault.IsOfLinks == ofLinks))
+        foreach (DiscoveryFault fault in _plan.Faults)
         {
             await Harness.Clock.DelayAsync(start + fault.At - World.Now, cancellationToken);
             DiscoveryFault.Supported.Report(Machines[fault.Node], fault.Kind, fault.Duration, fault);
-            if (ofLinks)
-            {
-                // Link faults must not overlap, because the truth records one cut for each link.
-                await _player.PlayAsync(fault, cancellationToken);
-            }
-            else
-            {
-                scope.Run("fault", token => _player.PlayAsync(fault, token));
-            }
+            scope.Run("fault", token => _player.PlayAsync(fault, token));
         }
     }
 

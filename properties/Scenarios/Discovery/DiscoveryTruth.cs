@@ -10,7 +10,7 @@ namespace SimGraph.Properties.Discovery;
 internal sealed class DiscoveryTruth(World world)
 {
     private readonly List<DiscoveryProcess> _processes = [];
-    private readonly SortedDictionary<(int Observer, int Subject), long[]> _cuts = [];
+    private readonly List<LinkCut> _cuts = [];
 
     public DiscoveryProcess Started(Machine machine, MemberRecord record)
     {
@@ -34,17 +34,14 @@ internal sealed class DiscoveryTruth(World world)
     public DiscoveryProcess? Find(MemberRecord record) => _processes.FindLast(
         process => process.Record.Epoch <= record.Epoch && process.Record.IsSameProcess(record with { Epoch = process.Record.Epoch }));
 
-    /// <summary>Cuts a link. A cut in one direction counts for both machines, because an exchange needs both directions.</summary>
-    public void Cut(Machine first, Machine second)
+    /// <summary>
+    /// Cuts a link until the returned action is called. A cut in one direction counts for both machines, because an exchange needs both.
+    /// </summary>
+    public Action Cut(Machine first, Machine second)
     {
-        _cuts.TryAdd((first.Index, second.Index), ReadClocks());
-        _cuts.TryAdd((second.Index, first.Index), ReadClocks());
-    }
-
-    public void Heal(Machine first, Machine second)
-    {
-        _cuts.Remove((first.Index, second.Index));
-        _cuts.Remove((second.Index, first.Index));
+        var cut = new LinkCut(first, second, ReadClocks());
+        _cuts.Add(cut);
+        return () => _cuts.Remove(cut);
     }
 
     public void ForgetCuts() => _cuts.Clear();
@@ -53,7 +50,7 @@ internal sealed class DiscoveryTruth(World world)
     public long? SilentSince(Machine observer, DiscoveryProcess subject)
     {
         long? ended = subject.EndedAt?[observer.Index];
-        long? cut = _cuts.TryGetValue((observer.Index, subject.Machine.Index), out long[]? clocks) ? clocks[observer.Index] : null;
+        long? cut = _cuts.Find(one => one.Separates(observer, subject.Machine))?.Since[observer.Index];
         return ended is null || cut < ended ? cut ?? ended : ended;
     }
 
@@ -67,5 +64,10 @@ internal sealed class DiscoveryTruth(World world)
         }
 
         return clocks;
+    }
+
+    private sealed record LinkCut(Machine First, Machine Second, long[] Since)
+    {
+        public bool Separates(Machine one, Machine other) => (First, Second) == (one, other) || (First, Second) == (other, one);
     }
 }

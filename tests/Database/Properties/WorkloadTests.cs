@@ -22,7 +22,7 @@ public sealed class WorkloadTests
             from first in WorkloadKinds.All
             from second in WorkloadKinds.All
             let runs = plans.Count(plan => first.IsIn(plan) && second.IsIn(plan))
-            let reason = WorkloadKinds.WhyExcluded(first, second)
+            let reason = WorkloadKinds.WhyExcluded(first, second)?.Reason
             where runs > 0 != string.IsNullOrWhiteSpace(reason)
             select $"{first.Name} and {second.Name}: {runs} runs, excluded because '{reason}'";
 

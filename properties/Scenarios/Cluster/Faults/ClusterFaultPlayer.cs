@@ -36,7 +36,6 @@ internal sealed class ClusterFaultPlayer(
             case StopOnHungDisk when node.IsStopping:
                 World.Count("cluster.hangs-during-stops");
                 break;
-            case Stop or StopOnHungDisk or StopWhileStarting when node.ClockCrawls || node.IsHeldDown:
             case DnsFailure when !plan.Network.ResolvesNames:
             case Suspend when !node.Machine.IsOn || node.Machine.IsPaused:
             case StartTwice when node.IsGone:

@@ -54,17 +54,17 @@ internal sealed class FaultInjector(ClusterRun run, TaskScope scope)
         }
     }
 
-    /// <summary>Sweeps reach the machines of the workloads too, and add no fault that a workload cannot tolerate.</summary>
+    /// <summary>Sweeps reach the machines of the workloads too, unless a workload forbids all faults.</summary>
     private void StartTriggers()
     {
         Machine[] nodes = [.. Cluster.Nodes.Select(static node => node.Machine)];
-        MachineFaultKind[] intolerable = [.. WorkloadKinds.IntolerableIn(Plan)];
+        bool isForbidden = WorkloadKinds.FaultsForbiddenBy(Plan)?.AppliesIf(true, World) is true;
 
         // A cut between the members does not reach the machines of a workload.
         IEnumerable<MachineFaultKind> swept = run.Programs.Machines.Any()
             ? ClusterFaults.Swept.Append(MachineFaultKind.CutOff) : ClusterFaults.Swept;
-        new TriggeredFaults(run.Platform.Clock, run.Machines, scope) { SweptKinds = [.. swept.Except(intolerable)] }
-            .Start([.. Plan.Triggers.Where(one => IsSwept(one) && !intolerable.Contains(one.Kind))], InjectAsync, ClusterFaults.All.KeyOf);
+        new TriggeredFaults(run.Platform.Clock, run.Machines, scope) { SweptKinds = isForbidden ? [] : [.. swept] }
+            .Start([.. Plan.Triggers.Where(one => IsSwept(one) && !isForbidden)], InjectAsync, ClusterFaults.All.KeyOf);
         new TriggeredFaults(run.Platform.Clock, nodes, scope) { SweptKinds = [] }
             .Start([.. Plan.Triggers.Where(static one => !IsSwept(one))], InjectAsync, ClusterFaults.All.KeyOf);
     }

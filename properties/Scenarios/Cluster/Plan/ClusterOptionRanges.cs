@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Cluster.Plan;
@@ -14,6 +15,7 @@ internal static class ClusterOptionRanges
     public const string StopLimit = "Replica.StopLimit";
     public const string SnapshotBytesMax = "Replica.SnapshotBytesMax";
 
+    private const string DialAddresses = "Replica.DialAddresses";
     private const int FrameHeadBytes = 64 * 1024;
     private const int WriteBytesMax = 2 * 1024 * 1024;
 
@@ -69,16 +71,18 @@ internal static class ClusterOptionRanges
     public static ImmutableArray<PlannedOption> Draw(Func<string, int, int> draw) =>
         [.. Replica.Draw(draw), .. Tree.Draw(draw), .. Discovery.Draw(draw), .. Client.Draw(draw)];
 
-    public static ReplicaOptions Apply(ReplicaOptions options, ClusterPlan plan)
+    public static ReplicaOptions Apply(ReplicaOptions options, ClusterPlan plan, World world)
     {
         ReplicaOptions drawn = Replica.Apply(options, plan.Options);
 
         // The largest write must cross a healthy network in time.
         TimeSpan write = 2 * (plan.Network.LatencyBase + plan.Network.LatencyJitter) * (WriteBytesMax / plan.Network.WindowBytes);
+        TimeSpan least = write < options.WriteLimit ? write : options.WriteLimit;
+        bool dialsMovingNodes = plan.Sets(DialAddresses) && (plan.UsesSecondPort || plan.Finding is not null);
         return drawn with
         {
-            WriteLimit = drawn.WriteLimit > write ? drawn.WriteLimit : write < options.WriteLimit ? write : options.WriteLimit,
-            DialAddresses = plan.UsesSecondPort || plan.Finding is not null ? options.DialAddresses : drawn.DialAddresses,
+            WriteLimit = Restrictions.NetworkCapacity.AppliesIf(drawn.WriteLimit < least, world) ? least : drawn.WriteLimit,
+            DialAddresses = Restrictions.KnownAddresses.AppliesIf(dialsMovingNodes, world) ? options.DialAddresses : drawn.DialAddresses,
             State = options.State with { Tree = Tree.Apply(options.State.Tree, plan.Options) },
             Discovery = options.Discovery is { } discovery ? Discovery.Apply(discovery, plan.Options) : null,
         };

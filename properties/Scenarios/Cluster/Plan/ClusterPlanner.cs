@@ -52,8 +52,8 @@ public sealed class ClusterPlanner
         var separate = new SeparateDraws(_profile, Draw);
         Preset? preset = ClusterPresets.All.FirstOrDefault(one => Draw(one.Name, one.OneIn) == 1);
         plan = AddMistakes(separate.AddRecovery(preset?.Draw(plan, _profile, Draw) ?? separate.AddTo(plan)));
-        plan = preset?.ExcludesWorkloads is null ? WorkloadKinds.AddOptional(plan, _choices, _profile) : plan;
-        return WorkloadKinds.WithoutIntolerable(plan);
+        plan = preset?.ExcludesWorkloads is { } why ? plan.Under(why) : WorkloadKinds.AddOptional(plan, _choices, _profile);
+        return WorkloadKinds.FaultsForbiddenBy(plan) is null ? plan : plan with { Faults = [], Triggers = [] };
     }
 
     /// <summary>Draws a plan without discovery or moving nodes. The caller changes its shape before the faults are drawn.</summary>
@@ -112,7 +112,7 @@ public sealed class ClusterPlanner
         }
 
         bool leases = Draw("leases", 2) == 0;
-        return plan with
+        return plan.Under(Restrictions.LeaseClocks, leases) with
         {
             Changes = changes,
             Spares = changes.Count == 0 ? 0 : 2 + Draw("operator.spares", 2),
@@ -159,12 +159,8 @@ public sealed class ClusterPlanner
         };
     }
 
-    /// <summary>
-    /// In a quarter of the runs without maneuvers, nodes use discovery and may restart at other addresses. That would disturb the timing of
-    /// a maneuver.
-    /// </summary>
-    private ClusterPlan AddFinding(ClusterPlan plan) =>
-        _profile != Profiles.Performance && plan.Maneuvers.Count == 0 && Draw("finding", 4) == 0
+    /// <summary>In a quarter of the runs, nodes use discovery and may restart at other addresses.</summary>
+    private ClusterPlan AddFinding(ClusterPlan plan) => _profile != Profiles.Performance && Draw("finding", 4) == 0
         ? plan with { Finding = new FindingPlan(Draw("finding.by-number", 2) == 0, Draw("finding.move", 3) * 50) }
         : plan;
 

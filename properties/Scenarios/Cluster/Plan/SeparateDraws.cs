@@ -62,8 +62,11 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private ClusterPlan AddSites(ClusterPlan plan) =>
         IsCalm(plan) ? plan : SiteFaults.AddTo(AddStarvation(plan), profile, draw);
 
-    private ClusterPlan AddUsage(ClusterPlan plan) =>
-        new UsageDraws(draw).AddTo(plan with { EvictsSessions = plan.Faults.Count > 0 && draw("sessions.evicted", 10) == 1 });
+    private ClusterPlan AddUsage(ClusterPlan plan)
+    {
+        bool evicts = plan.Faults.Count > 0 && draw("sessions.evicted", 10) == 1;
+        return new UsageDraws(draw).AddTo(plan.Under(Restrictions.WorkableLimits, evicts) with { EvictsSessions = evicts });
+    }
 
     /// <summary>With one key in each chunk, a snapshot transfer can be interrupted at many points.</summary>
     public ClusterPlan AddOptions(ClusterPlan plan) => plan with
@@ -86,18 +89,17 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
 
         int connections = (plan.Clients * (plan.SharesConnections ? 2 : 1)) + (plan.Changes.Count > 0 ? 2 : 0)
             + (plan.EvictsSessions ? 1 : 0);
-        return plan with
-        {
-            Limits = new LimitPlan(
-                Low("inbox", 1, 4), Low("outbox", 1, 4096), Low("pipelined", 1, 2), Low("clients", connections, 1), Low("handshakes", 1, 3),
-                (plan.ElectionTimeout * 2) + TimeSpan.FromMilliseconds(draw("limits.idle", 10_000))),
-        };
+        var limits = new LimitPlan(
+            Low("inbox", 1, 4), Low("outbox", 1, 4096), Low("pipelined", 1, 2), Low("clients", connections, 1), Low("handshakes", 1, 3),
+            (plan.ElectionTimeout * 2) + TimeSpan.FromMilliseconds(draw("limits.idle", 10_000)));
+        return plan.Under(Restrictions.WorkableLimits, limits.ClientConnections > 0) with { Limits = limits };
 
         int Low(string name, int least, int spread) => draw($"limits.{name}", 2) * (least + draw($"limits.{name}.value", spread));
     }
 
-    private ClusterPlan AddMoves(ClusterPlan plan) =>
-        plan with { NodesMove = !IsCalm(plan) && plan is { Finding: null, Changes.Count: 0 } && draw("separate.moves", 3) == 1 };
+    /// <summary>A node that the operator has added has no list of members from which it could learn their new addresses.</summary>
+    private ClusterPlan AddMoves(ClusterPlan plan) => IsCalm(plan) || plan.Finding is not null || draw("separate.moves", 3) != 1 ? plan
+        : plan.Changes.Count > 0 ? plan.Under(Restrictions.KnownAddresses) : plan with { NodesMove = true };
 
     /// <summary>Adds each kind to one run in six under swarm, and to all runs under brutal and lite.</summary>
     private ClusterPlan AddFaults(ClusterPlan plan)
@@ -171,7 +173,9 @@ internal sealed class SeparateDraws(string profile, Func<string, int, int> draw)
     private ClusterPlan AddSizes(ClusterPlan plan)
     {
         int largest = (int)Math.Min(LargeBytesMax, plan.CommandBytesMax);
-        if (largest < LargeBytesMin || draw("sizes", 6) != 0)
+        bool isDrawn = draw("sizes", 6) == 0;
+        plan = plan.Under(Restrictions.NetworkCapacity, isDrawn && largest < LargeBytesMax);
+        if (!isDrawn || largest < LargeBytesMin)
         {
             return plan;
         }

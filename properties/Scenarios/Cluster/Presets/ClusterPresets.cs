@@ -9,16 +9,13 @@ internal static class ClusterPresets
 {
     public static ImmutableArray<Preset> All { get; } =
     [
-        new("handover", 25, Starvations.Handover)
-        {
-            ExcludesWorkloads = "The handover has a deadline, and a member first lets its other components finish their requests.",
-        },
-        new("state-stalls", 20, Starvations.OfLeadersState) { ExcludesWorkloads = "Any further fault would excuse an election." },
+        new("handover", 25, Starvations.Handover) { ExcludesWorkloads = Restrictions.TimedHandover },
+        new("state-stalls", 20, Starvations.OfLeadersState),
         new("starve.pairs", 6, Starvations.WithSecondFaults),
         new("damage", 10, DamagedFiles.Draw),
         new("divergent-logs", 12, DivergentLogs.Draw),
         new("turnover", 12, Turnover.Draw),
-        new("slow-links", 20, SlowLinks.Draw) { ExcludesWorkloads = "Further writers would exceed the bandwidth that a follower needs." },
+        new("slow-links", 20, SlowLinks.Draw) { ExcludesWorkloads = Restrictions.NetworkCapacity },
         new("interrupted-snapshots", 12, InterruptedSnapshots.Draw),
         new("deposed-leaders", 12, DeposedLeaders.Draw),
         new("full-disks", 12, StorageUpkeep.OnFullDisks),

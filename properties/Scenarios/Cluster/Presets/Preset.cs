@@ -9,5 +9,5 @@ namespace SimGraph.Properties.Cluster.Presets;
 internal sealed record Preset(string Name, int OneIn, Func<ClusterPlan, string, Func<string, int, int>, ClusterPlan> Draw)
 {
     /// <summary>Why the preset gets no optional workloads; null if it may get any.</summary>
-    public string? ExcludesWorkloads { get; init; }
+    public Exemption? ExcludesWorkloads { get; init; }
 }

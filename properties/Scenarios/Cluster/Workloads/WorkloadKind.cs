@@ -2,7 +2,6 @@ using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication;
 using SimGraph.Replication.Node;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Properties.Cluster.Workloads;
 
@@ -18,11 +17,11 @@ internal sealed record WorkloadKind(string Name, Func<ClusterPlan, bool> IsIn, F
     /// <summary>Another workload that must run too, even if the plan has nothing for it.</summary>
     public WorkloadKind? Requires { get; init; }
 
-    /// <summary>The workloads that no plan combines with this one, each with the reason.</summary>
-    public IReadOnlyList<(WorkloadKind Other, string Reason)> Excludes { get; init; } = [];
+    /// <summary>The workloads that no plan combines with this one.</summary>
+    public IReadOnlyList<(WorkloadKind Other, Exemption Restriction)> Excludes { get; init; } = [];
 
-    /// <summary>The faults under which the workload's checks would be wrong. Neither the planner nor a sweep adds them.</summary>
-    public Func<ClusterPlan, IEnumerable<MachineFaultKind>> Intolerable { get; init; } = static _ => [];
+    /// <summary>Why neither the planner nor a sweep may add a fault to a plan; null if they may.</summary>
+    public Func<ClusterPlan, Exemption?> ForbidsFaults { get; init; } = static _ => null;
 
     /// <summary>The clients that it adds. Each takes a session and a connection, so low limits of those must leave room for it.</summary>
     public Func<ClusterPlan, int> Clients { get; init; } = static _ => 0;

@@ -10,7 +10,6 @@ using SimGraph.Properties.Fanout;
 using SimGraph.Properties.Http;
 using SimGraph.Replication;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Workloads;
@@ -35,11 +34,12 @@ internal static class WorkloadKinds
         All.Where(kind => kind.IsIn(plan) || All.Any(other => other.Requires == kind && other.IsIn(plan)));
 
     /// <summary>Why no plan has both workloads; null if one may.</summary>
-    public static string? WhyExcluded(WorkloadKind first, WorkloadKind second) =>
+    public static Exemption? WhyExcluded(WorkloadKind first, WorkloadKind second) =>
         first.Excludes.Where(one => one.Other == second).Concat(second.Excludes.Where(one => one.Other == first))
-            .Select(static one => one.Reason).FirstOrDefault();
+            .Select(static one => one.Restriction).FirstOrDefault();
 
-    public static IEnumerable<MachineFaultKind> IntolerableIn(ClusterPlan plan) => Of(plan).SelectMany(kind => kind.Intolerable(plan));
+    public static Exemption? FaultsForbiddenBy(ClusterPlan plan) =>
+        Of(plan).Select(kind => kind.ForbidsFaults(plan)).FirstOrDefault(static why => why is not null);
 
     public static int ClientsIn(ClusterPlan plan) => Of(plan).Sum(kind => kind.Clients(plan));
 
@@ -48,34 +48,40 @@ internal static class WorkloadKinds
     {
         foreach (WorkloadKind kind in choices.Draw("workloads", OptionalOneIn) == 1 ? All : [])
         {
-            bool isPossible = !kind.IsIn(plan) && !All.Any(other => other.IsIn(plan) && WhyExcluded(kind, other) is not null);
-            if (isPossible && kind.AddTo is { } add && choices.Draw($"workloads.{kind.Name}", 2) == 1)
+            if (!kind.IsIn(plan) && kind.AddTo is { } add && choices.Draw($"workloads.{kind.Name}", 2) == 1)
             {
-                plan = MakeRoom(add(plan, choices, profile), kind);
+                Exemption? excluded = All.Where(other => other.IsIn(plan)).Select(other => WhyExcluded(kind, other))
+                    .FirstOrDefault(static why => why is not null);
+                plan = excluded is null ? MakeRoom(add(plan, choices, profile), kind) : plan.Under(excluded);
             }
         }
 
         return plan;
     }
 
-    /// <summary>Removes the faults that a workload of the plan cannot tolerate.</summary>
-    public static ClusterPlan WithoutIntolerable(ClusterPlan plan) => IntolerableIn(plan).ToHashSet() is { Count: > 0 } kinds
-        ? plan.Under(Restrictions.TimedHandover) with
-        {
-            Faults = [.. plan.Faults.Where(fault => !kinds.Contains(fault.Kind))],
-            Triggers = [.. plan.Triggers.Where(fault => !kinds.Contains(fault.Kind))],
-        }
-        : plan;
-
     /// <summary>Raises the low limits of a plan by what a workload needs, and replaces a default that it cannot tolerate.</summary>
-    private static ClusterPlan MakeRoom(ClusterPlan plan, WorkloadKind kind) => plan with
+    private static ClusterPlan MakeRoom(ClusterPlan plan, WorkloadKind kind)
     {
-        Limits = plan.Limits is { ClientConnections: > 0 } limits
-            ? limits with { ClientConnections = limits.ClientConnections + kind.Clients(plan) } : plan.Limits,
-        Sizes = plan.Sizes is { } sizes && sizes.RequestBytesMax < kind.CommandBytes ? sizes with { LogCommands = 0 } : plan.Sizes,
-        Acknowledgements = plan.Acknowledgements is { } levels && kind.IntolerableDefaults.Contains(levels.Default)
-            ? levels with { Default = WriteAcknowledgement.Quorum } : plan.Acknowledgements,
-        Network = plan.CommandBytesMax < kind.CommandBytes
-            ? plan.Network with { WindowBytes = new NetworkOptions().WindowBytes } : plan.Network,
-    };
+        if (plan.Limits is { ClientConnections: > 0 } limits)
+        {
+            plan = plan with { Limits = limits with { ClientConnections = limits.ClientConnections + kind.Clients(plan) } };
+        }
+
+        if (plan.Sizes is { LogCommands: > 0 } sizes && sizes.RequestBytesMax < kind.CommandBytes)
+        {
+            plan = plan.Under(Restrictions.WorkableLimits) with { Sizes = sizes with { LogCommands = 0 } };
+        }
+
+        if (plan.Acknowledgements is { } levels && kind.IntolerableDefaults.Contains(levels.Default))
+        {
+            Exemption why = levels.Default == WriteAcknowledgement.All ? Restrictions.AcknowledgeAll : Restrictions.OutcomeNeeded;
+            plan = plan.Under(why) with { Acknowledgements = levels with { Default = WriteAcknowledgement.Quorum } };
+        }
+
+        return plan.CommandBytesMax >= kind.CommandBytes ? plan
+            : plan.Under(Restrictions.NetworkCapacity) with
+            {
+                Network = plan.Network with { WindowBytes = new NetworkOptions().WindowBytes },
+            };
+    }
 }

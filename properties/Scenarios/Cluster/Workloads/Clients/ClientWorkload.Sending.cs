@@ -47,14 +47,21 @@ internal sealed partial class ClientWorkload
     /// <summary>Null selects the overload without a level. Setup commands use a quorum, because the workload depends on them.</summary>
     private WriteAcknowledgement? NextAcknowledgement(GraphAction? action)
     {
-        if (options.Acknowledgements is not { } plan || action is null)
+        if (options.Acknowledgements is not { } plan)
         {
-            return options.Acknowledgements is null ? null : WriteAcknowledgement.Quorum;
+            return null;
+        }
+
+        if (Restrictions.OutcomeNeeded.AppliesIf(action is null, world))
+        {
+            return WriteAcknowledgement.Quorum;
         }
 
         // Both that overload and ClusterDefault use the default of the nodes.
         int drawn = _acknowledgements!.Next(100);
-        return (AvoidsAll || world.Hold.IsActive) && plan.Of(drawn) != WriteAcknowledgement.Asynchronous ? WriteAcknowledgement.Quorum
+        WriteAcknowledgement level = plan.Of(drawn) == WriteAcknowledgement.ClusterDefault ? plan.Default : plan.Of(drawn);
+        return Restrictions.AcknowledgeAll.AppliesIf(level == WriteAcknowledgement.All && (AvoidsAll || world.Hold.IsActive), world)
+            ? WriteAcknowledgement.Quorum
             : drawn < plan.DefaultPercent / 2 ? null : plan.Of(drawn);
     }
 

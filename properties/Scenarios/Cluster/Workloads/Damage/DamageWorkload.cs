@@ -10,17 +10,17 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
 {
     public static WorkloadKind Kind { get; } = new("damage", static plan => plan.Damage.Count > 0, static run => new DamageWorkload(run))
     {
-        AddTo = static (plan, choices, _) => plan.Nodes < 3 ? plan : plan with { Damage = PlannedDamage.Draw(choices.Draw) },
+        AddTo = static (plan, choices, _) =>
+            plan.Nodes < 3 ? plan.Under(Restrictions.LastCopy) : plan with { Damage = PlannedDamage.Draw(choices.Draw) },
         Requires = OperatorWorkload.Kind,
-        Excludes =
-        [
-            (OperatorWorkload.Kind,
-                "Damage is silent, so the operator may remove or wipe the other holders of an entry. No system keeps data without a copy."),
-        ],
+        Excludes = [(OperatorWorkload.Kind, Restrictions.LastCopy)],
     };
 
-    public override void Start(TaskScope faults) =>
+    public override void Start(TaskScope faults)
+    {
+        Restrictions.LastCopy.AppliesIf(true, World);
         faults.Run("damage", new FileDamage(World, Run.Platform, Run.Plan, Cluster, Run.Player).PlayAsync);
+    }
 
     /// <summary>
     /// A damaged node must work like any other until it reports the damage, and the cluster must work beside it afterwards. Then the

@@ -24,7 +24,7 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
 
     private const int PatienceElectionTimeouts = 8;
     private const int VotersMin = 3;
-    private const int CrawlPartsPerMillion = -900_000;
+    private const int CrawlPartsPerMillion = (1_000_000 / ClusterNode.CrawlFactor) - 1_000_000;
 
     private (TimeSpan Start, TimeSpan End) _stall;
 

@@ -1,6 +1,5 @@
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Runtime.Tasks;
-using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Properties.Cluster.Workloads.Maneuvers;
 
@@ -10,8 +9,7 @@ internal sealed class ManeuverWorkload(ClusterRun run) : Workload(run)
     public static WorkloadKind Kind { get; } = new(
         "maneuvers", static plan => plan.Maneuvers.Count > 0, static run => new ManeuverWorkload(run))
     {
-        // A handover has a deadline, which any further fault of the leader, its successor or their link can make it miss.
-        Intolerable = static plan => plan.Maneuvers.Any(static one => one.IsHandover) ? Enum.GetValues<MachineFaultKind>() : [],
+        ForbidsFaults = static plan => plan.Maneuvers.Any(static one => one.IsHandover) ? Restrictions.TimedHandover : null,
     };
 
     public override void Start(TaskScope faults) =>
