@@ -49,6 +49,10 @@ internal static class Restrictions
         "measurable-progress",
         "While progress is required, a client sends only what the check counts, and with timeouts that a healthy cluster can meet.");
 
+    public static Exemption BriefStalls { get; } = New(
+        "brief-stalls",
+        "Random stalls of a read replica's disk are shorter than its stop limit. A disk call cannot be cancelled, so the stop would fail.");
+
     public static Exemption ClonesEnd { get; } = New(
         "clones-end", "Clones end with the faults. While two processes claim one identity, no view of the members is the right one.");
 

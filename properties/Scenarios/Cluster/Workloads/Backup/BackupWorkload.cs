@@ -49,6 +49,7 @@ internal sealed class BackupWorkload : Workload
 
     public override Task BeginRecoveryAsync()
     {
+        Restrictions.MeasurableProgress.AppliesIf(true, World);
         _keeper.PatientSince = World.Now;
         return Task.CompletedTask;
     }

@@ -28,6 +28,7 @@ internal sealed class GraphCommandWorkload : Workload, IMachineProgram
     {
         Machine = run.Programs.AddMachine("g1");
         run.Programs.Add(this);
+        Restrictions.OutcomeNeeded.AppliesIf(run.Plan.Acknowledgements is not null, World);
     }
 
     public static WorkloadKind Kind { get; } = new(

@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Presets;
 using SimGraph.Properties.Cluster.Workloads;
@@ -43,7 +44,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile)
     public ClusterPlan AddTo(ClusterPlan cluster)
     {
         HttpPlan plan = AddFaults(Complete(DrawShape() with { SafetyTime = cluster.SafetyTime }) with { Members = 1 });
-        return cluster with
+        return cluster.Under(Restrictions.NetworkCapacity, plan.LargeElements) with
         {
             StopLimit = plan.StopLimit,
             Http = plan with
@@ -110,7 +111,7 @@ internal sealed class HttpPlanner(PlanChoices choices, string profile)
         };
     }
 
-    private HttpPlan AddStalls(HttpPlan plan) => plan.LargeElements || Draw("stalls", 8) != 1 ? plan : plan with
+    private HttpPlan AddStalls(HttpPlan plan) => Draw("stalls", 8) != 1 ? plan : plan with
     {
         StallLimit = TimeSpan.FromSeconds(1),
 

@@ -2,6 +2,7 @@
 // `outcome-unknown` or incomplete, and was not applied otherwise. Its counter shows whether that was true.
 
 using System.Text.Json;
+using SimGraph.Properties.Cluster;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
@@ -67,7 +68,7 @@ internal sealed class HttpVisitor(
         }
 
         // Progress is measured in increments. A slow reader may rarely get to send one, and a busy service does not refuse requests fairly.
-        if (world.Now > plan.SafetyTime + MixedWorkloadTimeMax || world.Hold.IsActive)
+        if (Restrictions.MeasurableProgress.AppliesIf(world.Now > plan.SafetyTime + MixedWorkloadTimeMax || world.Hold.IsActive, world))
         {
             return IncrementAsync(node, stop);
         }

@@ -14,6 +14,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Network;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
@@ -38,6 +39,10 @@ internal sealed class HttpWorkload : Workload
         : base(run)
     {
         _plan = run.Plan.Http! with { SafetyTime = run.Plan.SafetyTime };
+
+        // The planner gives these runs no large elements, and no small limits.
+        Restrictions.NetworkCapacity.AppliesIf(_plan.Files && _plan.Network.WindowBytes < new NetworkOptions().WindowBytes, World);
+        Restrictions.WorkableLimits.AppliesIf(_plan.Imports || _plan.Files, World);
         _auditOptions = new AuditOptions { FileBytesMax = _plan.AuditFileBytes };
         _audit = new HttpAuditCheck(World, _auditOptions, _plan.NeedsTokens);
         _graph = new CommittedGraph(Cluster);

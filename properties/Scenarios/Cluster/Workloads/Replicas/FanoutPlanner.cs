@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Presets;
 using SimGraph.Properties.Cluster.Workloads;
@@ -38,7 +39,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
     {
         FanoutPlan shape = DrawShape(cluster.SafetyTime) with { Members = 1 };
         FanoutPlan plan = AddSlowTransfers(AddFaults(shape));
-        return cluster with
+        return cluster.Under(Restrictions.WorkableLimits, plan.EvictsSessions) with
         {
             StopLimit = plan.StopLimit,
             Replicas = plan with
@@ -62,8 +63,7 @@ internal sealed class FanoutPlanner(PlanChoices choices, string profile)
         PendingMax = Pendings.Min(),
     };
 
-    // With slow disks, a write could exceed the timeout at any time, even during a stop.
-    private FanoutPlan AddFullDisks(FanoutPlan plan) => plan.Disk.StallPartsPerMillion > 0 || Draw("stalls", 5) != 1 ? plan : plan with
+    private FanoutPlan AddFullDisks(FanoutPlan plan) => Draw("stalls", 5) != 1 ? plan : plan with
     {
         StallLimit = TimeSpan.FromMilliseconds(400),
         Faults = StallFaults.AddTo(plan.Faults, plan.SafetyTime, plan.Members + plan.Replicas, Draw),

@@ -54,6 +54,7 @@ internal sealed class ReplicaWorkload : Workload
         _plan = run.Plan.Replicas! with { Network = run.Plan.Network };
         _checker = new FanoutChecker(World, Cluster.Commits);
         _nameLatency = World.Network.Names.Latency;
+        Restrictions.BriefStalls.AppliesIf(_plan.Disk.StallPartsPerMillion > 0, World);
         AddNames();
         AddFollowers();
         AddWriters();
@@ -196,7 +197,8 @@ internal sealed class ReplicaWorkload : Workload
     public override async Task EndWritesAsync()
     {
         // Once one writer has stopped, there are enough sessions for the others.
-        FanoutWriter[] staying = [.. _writers.SkipLast(_plan.EvictsSessions && _writers.Count > 1 ? 1 : 0)];
+        bool lacksSession = Restrictions.WorkableLimits.AppliesIf(_plan.EvictsSessions && _writers.Count > 1, World);
+        FanoutWriter[] staying = [.. _writers.SkipLast(lacksSession ? 1 : 0)];
         await Run.Programs.EndAsync(Writers.Skip(staying.Length), Run.Plan.StopLimit);
         await Run.WaitForProgressAsync(() => staying.Select(static writer => writer.Acknowledged), "fanout.no-progress");
         await Run.Programs.EndAsync(Writers, Run.Plan.StopLimit);
@@ -290,7 +292,8 @@ internal sealed class ReplicaWorkload : Workload
         return PublisherComponent.OptionsOf(node.Machine.Name, Cluster) with
         {
             DataCentres = _plan.OtherCentre ? [centre] : [],
-            AcceptsForwardedWrites = !_plan.FirstRefusesForwards || _plan.Members < 3 || node != Cluster.Nodes[0],
+            AcceptsForwardedWrites = !_plan.FirstRefusesForwards || node != Cluster.Nodes[0]
+                || Restrictions.WorkableLimits.AppliesIf(_plan.Members < 3, World),
             BeatInterval = _plan.ReportInterval,
             Health = new HealthOptions
             {
