@@ -26,6 +26,13 @@ internal static class Restrictions
         "Only a minority loses data. Damage is silent, so no operator removes or wipes members beside it. No system keeps data without "
             + "a copy.");
 
+    public static Exemption SettledMembership { get; } = New(
+        "settled-membership", "A disk is lost only while no change or election is open. Until then, nobody knows what a minority is.");
+
+    public static Exemption CutBesideLostDisk { get; } = New(
+        "cut-beside-lost-disk",
+        "Cores that lose disks cut no logs. Without the lost voter no election is unanimous, and only `cluster` has --accept-cut-log.");
+
     public static Exemption LeaseClocks { get; } = New(
         "lease-clocks", "With leases, no clock drifts beyond the configured bound or stops. No lease is safe on such a clock.");
 

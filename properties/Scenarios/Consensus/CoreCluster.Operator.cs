@@ -76,7 +76,8 @@ internal sealed partial class CoreCluster
 
         // While a disk is lost, a forced mistake would end the cluster. Like a real node, the leader asks for an entry that is newer.
         CoreNode? lost = WithoutDisk(leader.Core!.Membership);
-        change = change with { IsForced = step.Number > 0 && (lost is null || (lost.Id == id && step.Kind == CoreStepKind.Remove)) };
+        bool isRisky = lost is not null && (lost.Id != id || step.Kind != CoreStepKind.Remove);
+        change = change with { IsForced = step.Number > 0 && !Restrictions.LastCopy.AppliesIf(isRisky, World) };
         MembershipDecision decision = lost is null ? MembershipDecision.Begun : leader.Core.PreviewChange(change, _lastIndexAtLoss + 1);
         decision = decision == MembershipDecision.Begun ? leader.Core.TryChangeMembership(change, out _) : decision;
         _probes.Sometimes(lost is not null && decision == MembershipDecision.WouldLoseQuorum, "consensus.mistaken-change-refused");
@@ -86,13 +87,21 @@ internal sealed partial class CoreCluster
     }
 
     /// <summary>The other voters must be a quorum of the only membership that can still decide.</summary>
-    private bool MayLoseDisk(CoreNode victim) =>
-        _folders > 0 && Checker.IsNewestTermCommitted
-        && Checker.NewestLeader?.Core is { Role: ConsensusRole.Leader } leader && leader.MembershipIndex <= leader.CommitIndex
-        && leader.Membership.Find(victim.Id) is { } member && WithoutDisk(leader.Membership) is null
-        && (leader.Membership.Voters.Length >= 3 || !leader.Membership.IsVoter(victim.Id))
-        && !Restrictions.UnrecordedFolder.AppliesIf(member.Incarnation == 0, World)
-        && !Restrictions.WipedFounders.AppliesIf(WipesFirstMajority(victim), World);
+    private bool MayLoseDisk(CoreNode victim)
+    {
+        ConsensusCore? leader = Checker.IsNewestTermCommitted ? Checker.NewestLeader?.Core : null;
+        bool isSettled = leader is { Role: ConsensusRole.Leader } && leader.MembershipIndex <= leader.CommitIndex;
+        if (_folders == 0 || Restrictions.SettledMembership.AppliesIf(!isSettled, World)
+            || leader!.Membership.Find(victim.Id) is not { } member)
+        {
+            return false;
+        }
+
+        int keeping = leader.Membership.Voters.Count(voter => voter.Id != victim.Id && Nodes[voter.Id.Value - 1].Is(voter));
+        return !Restrictions.LastCopy.AppliesIf(keeping <= leader.Membership.Voters.Length / 2, World)
+            && !Restrictions.UnrecordedFolder.AppliesIf(member.Incarnation == 0, World)
+            && !Restrictions.WipedFounders.AppliesIf(WipesFirstMajority(victim), World);
+    }
 
     /// <summary>Whether most voters would be wiped in a membership that cannot tell wiped folders from new ones.</summary>
     private bool WipesFirstMajority(CoreNode victim) => Nodes.Select(static node => node.Recoverable().Membership)
@@ -122,15 +131,13 @@ internal sealed partial class CoreCluster
         return Start(slot);
     }
 
-    /// <summary>
-    /// Any log may be torn, but only one node of at least three voters loses entries. Runs with lost disks have no cuts, because without
-    /// the lost voter no election is unanimous; the scenario cluster has the operator's remedy.
-    /// </summary>
+    /// <summary>Any log may be torn, but only one node of at least three voters loses entries.</summary>
     private bool CutLog(CoreStep step)
     {
         CoreNode victim = Nodes[step.Nodes.First];
         bool isMinority = victim.Recoverable().Membership.Voters.Length >= 3 && Nodes.All(node => node == victim || node.Lost.IsEmpty);
-        if (_folders > 0 || (step.Number > 0 && !isMinority))
+        if (Restrictions.CutBesideLostDisk.AppliesIf(_folders > 0, World)
+            || Restrictions.LastCopy.AppliesIf(step.Number > 0 && !isMinority, World))
         {
             return false;
         }

@@ -147,12 +147,12 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         {
             Membership members = await administrator.DescribeAsync(stop);
             await NameWrongVoterAsync(platform, administrator, members, change, stop);
-            if (members.Voters.FirstOrDefault(voter => NodeOf(voter).IsGone) is { } dead)
+            if (Repairs(change) && members.Voters.FirstOrDefault(voter => NodeOf(voter).IsGone) is { } dead)
             {
                 await administrator.RemoveAsync(dead.Id, force: change.Ordinal % 2 == 0, stop);
                 Done("removed the dead", dead);
             }
-            else if (WithoutDisk is { } renewed)
+            else if (Repairs(change) && WithoutDisk is { } renewed)
             {
                 await RenewAsync(administrator, members, renewed, change, stop);
             }
@@ -161,7 +161,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
                 await MoveToWrongAddressAsync(administrator, members, change, stop);
                 return;
             }
-            else if (Moving is null)
+            else if (!Restrictions.KnownAddresses.AppliesIf(Moving is not null, world))
             {
                 await ChangeAsync(platform, administrator, await SettleAsync(administrator, members, change, stop), change, stop);
             }
@@ -180,7 +180,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     private async Task ChangeAsync(
         IPlatform platform, CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
     {
-        Member[] present = [.. members.Voters.Where(voter => !NodeOf(voter).IsAbsent)];
+        Member[] present = [.. members.Voters.Where(voter => NodeOf(voter) is { IsAbsent: false, IsGone: false, LostFolder: 0 })];
         Member[] choices = change.Kind == ChangeKind.Remove || present.Length == 0 ? [.. members.Voters] : present;
         Member chosen = Array.Find(choices, voter => change.IsFollowUp && voter.Id == _previous)
             ?? choices[change.Ordinal % choices.Length];
@@ -191,33 +191,35 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             case ChangeKind.Grow:
                 await GrowAsync(administrator, members, change, stop);
                 break;
-            case ChangeKind.Replace when isDispensable && MayDestroy(node, present, members):
+            case ChangeKind.Replace when !Restrictions.LastCopy.AppliesIf(!isDispensable, world) && MayDestroy(node, present, members):
                 node.Lose();
                 await NameWrongVoterAsync(platform, administrator, members, change, stop);
                 await administrator.RemoveAsync(chosen.Id, stop);
                 Done("removed the dead", chosen);
                 await GrowAsync(administrator, members, change, stop);
                 break;
-            case ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk when isDispensable && MayLoseDisk(chosen):
+            case ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk
+                when !Restrictions.LastCopy.AppliesIf(!isDispensable, world) && MayLoseDisk(chosen):
                 node.LoseDisk(chosen.Incarnation);
                 MoveIf(change.Kind == ChangeKind.MoveToNewDisk, node);
                 await NameWrongVoterAsync(platform, administrator, members, change, stop);
-                await RenewAsync(administrator, members, node, change, stop);
+                await (Repairs(change) ? RenewAsync(administrator, members, node, change, stop)
+                    : ChangeAsync(platform, administrator, members, change with { Kind = ChangeKind.ReplaceDisk }, stop));
                 break;
             case ChangeKind.Move:
                 MoveIf(true, node);
                 break;
-            case ChangeKind.Leave when Absent is null && isDispensable:
+            case ChangeKind.Leave when change.IsMistaken || (Absent is null && isDispensable):
                 node.IsAbsent = true;
                 node.Machine.Crash();
                 Done("took off", chosen);
                 break;
-            case ChangeKind.Remove when members.Voters.Length >= 2:
-                CrashIf(change.IsMistaken, members.Voters.First(voter => voter.Id != chosen.Id));
+            case ChangeKind.Remove:
+                CrashIf(change.IsMistaken, members.Voters.FirstOrDefault(voter => voter.Id != chosen.Id) ?? chosen);
                 await administrator.RemoveAsync(chosen.Id, stop);
                 Done("removed", chosen);
                 break;
-            case ChangeKind.RemoveLeader when members.Voters.Length >= 2 && cluster.Leader is { } leader && members.IsVoter(leader.Id):
+            case ChangeKind.RemoveLeader when cluster.Leader is { } leader && members.IsVoter(leader.Id):
                 CrashIf(change.IsMistaken, chosen);
                 await administrator.RemoveAsync(leader.Id, stop);
                 Done("removed the leader", members.Find(leader.Id)!);
@@ -270,12 +272,16 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     }
 
     /// <summary>Before it takes a machine away, the operator must know the voters. A change without effect cancels open requests.</summary>
-    private static async Task<Membership> SettleAsync(
+    private async Task<Membership> SettleAsync(
         CheckedAdministrator administrator, Membership members, PlannedChange change, CancellationToken stop)
     {
         bool takesMachine = change.Kind is ChangeKind.Replace or ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk or ChangeKind.Leave;
-        return takesMachine && administrator.HasOpenChange ? await administrator.PromoteAsync(members.Voters[0].Id, stop) : members;
+        return Restrictions.SettledMembership.AppliesIf(takesMachine && administrator.HasOpenChange, world)
+            ? await administrator.PromoteAsync(members.Voters[0].Id, stop) : members;
     }
+
+    /// <summary>A third of the changes repair no lost voter. If they lose a disk, they go on until a bare quorum is left.</summary>
+    private static bool Repairs(PlannedChange change) => change.Ordinal / 8 % 3 != 2;
 
     private void CrashIf(bool condition, Member member)
     {
@@ -316,11 +322,12 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     /// <summary>The node whose move is not committed yet. There is at most one, so that it can reach the others.</summary>
     private ClusterNode? Moving => cluster.Nodes.FirstOrDefault(static node => node.HasUnreportedMove);
 
-    /// <summary>The node that has lost its disk and is not replaced yet. There is at most one.</summary>
+    /// <summary>A node that has lost its disk and is not replaced yet.</summary>
     private ClusterNode? WithoutDisk => cluster.Nodes.FirstOrDefault(static node => node.LostFolder != 0);
 
     private bool MayLoseDisk(Member victim) => !Restrictions.UnrecordedFolder.AppliesIf(victim.Incarnation == 0, world)
-        && !Restrictions.WipedFounders.AppliesIf(cluster.Founders is [var sole] && sole.Id == victim.Id, world);
+        && !Restrictions.WipedFounders.AppliesIf(
+            cluster.Founders.Count(node => node.Id == victim.Id || node.LostFolder != 0) > cluster.Founders.Count / 2, world);
 
     private bool MayDestroy(ClusterNode victim, Member[] present, Membership members) => !Restrictions.NeededFounder.AppliesIf(
         cluster.NeedsAbsentFounder([.. present.Select(NodeOf).Where(node => node != victim)], members.Voters.Length), world);
