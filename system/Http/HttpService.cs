@@ -12,6 +12,7 @@ using Microsoft.Extensions.Logging;
 using SimGraph.Http.Access;
 using SimGraph.Http.Audit;
 using SimGraph.Http.Endpoints;
+using SimGraph.Http.Imports;
 using SimGraph.Http.Json;
 using SimGraph.Http.Monitoring;
 using SimGraph.Http.Routing;
@@ -23,7 +24,6 @@ using SimGraph.Runtime.Time;
 using SimGraph.Storage.Audit;
 using SimGraph.Storage.Budgets;
 using SimGraph.Storage.Graph;
-using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http;
 
@@ -218,7 +218,7 @@ public sealed class HttpService
     private IEnumerable<Route> QueryRoutes(LocalGraph local, ChangeFeed changes)
     {
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
-        var queries = new GraphQueries(_scope, _options.Queries with { HiddenLabel = ImportRecord.Label }, changes);
+        var queries = new GraphQueries(_scope, ImportRecordFilter.HideIn(_options.Queries), changes);
         return new QueryEndpoints(local, queries, pool).Routes
             .Concat(new ExportEndpoints(local, _options).Routes)
             .Concat(new ChangeEndpoints(local, _cluster, changes, _platform.Clock, _options.BeatInterval).Routes);

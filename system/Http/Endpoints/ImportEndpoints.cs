@@ -18,13 +18,15 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
 
     public IEnumerable<Route> Routes =>
     [
-        new("POST", "/import", ImportAsync) { Parameters = ["format", "label", "name"], IsStream = true },
+        new("POST", "/import", ImportAsync) { Parameters = ["format", "label", "name", "earlier"], IsStream = true },
         new("GET", "/imports", ListAsync),
     ];
 
     private async Task ImportAsync(HttpCall call)
     {
         FileFormat format = ExportEndpoints.FormatOf(call);
+        EarlierElements? earlier = call.Text("earlier") is null ? null
+            : call.Choice("earlier", ("delete", EarlierElements.Delete), ("keep", EarlierElements.Keep));
         var running = new RunningImport(call.Text("name"));
         var connection = new PooledConnection(clients, platform.Probes);
         int slot = TakeSlot(running);
@@ -35,7 +37,11 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
             {
                 ImportFile[] files = await upload.ReceiveAsync(call, format, running);
                 await call.BeginChangeAsync();
-                var importer = new GraphImporter([connection], running, options.ImportBatchSize) { IdBytesMax = options.ImportIdBytesMax };
+                var importer = new GraphImporter([connection], running, options.ImportBatchSize)
+                {
+                    IdBytesMax = options.ImportIdBytesMax,
+                    Earlier = earlier,
+                };
                 summary = await importer.ImportAsync(files, call.Text("name"), call.Cancellation);
             }
 

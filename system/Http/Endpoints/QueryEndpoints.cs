@@ -4,7 +4,6 @@ using SimGraph.Http.Routing;
 using SimGraph.Http.Search;
 using SimGraph.Query;
 using SimGraph.Storage.Graph;
-using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Http.Endpoints;
 
@@ -56,7 +55,7 @@ internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, Wor
         {
             writer.WriteNumber("index", view.Index);
             writer.WriteStartObject("labels");
-            foreach ((string label, long count) in counts.Where(static count => count.Key != ImportRecord.Label))
+            foreach ((string label, long count) in counts)
             {
                 writer.WriteNumber(label, count);
             }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using SimGraph.Query;
 using SimGraph.Storage.Graph;
 using SimGraph.Transfer.Importing;
 
@@ -12,6 +13,10 @@ internal sealed class ImportRecordFilter
 {
     /// <summary>The completed records that the latest request has seen, which need not be read again.</summary>
     private ImmutableHashSet<ElementId> _completed = [];
+
+    /// <summary>Makes the queries of a snapshot omit the same elements.</summary>
+    public static QueryOptions HideIn(QueryOptions options) =>
+        options with { HiddenLabel = RecordFormat.Label, IsHiddenNode = RecordFormat.IsRecord, IsHiddenLoop = RecordFormat.IsMarker };
 
     /// <summary>Counts the nodes with the query's label or, if it has none, all nodes except import records.</summary>
     public async Task<long> CountAsync(CountNodes query, Func<GraphQuery, Task<GraphAnswer>> ask)

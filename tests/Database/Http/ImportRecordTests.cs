@@ -11,6 +11,7 @@ public sealed class ImportRecordTests
     [InlineData("/nodes", null, """{"nodes":["TASK"]}""")]
     [InlineData("/nodes?limit=1", null, """{"nodes":[],"next":"/nodes?after=RECORD""")]
     [InlineData("/nodes?property=done&is=true", null, """{"nodes":["TASK"]}""")]
+    [InlineData("/edges", null, """{"edges":["LOOP"]}""")]
     [InlineData("/scan", null, "\"results\":1,")]
     [InlineData("/labels", null, """{"task":1}""")]
     [InlineData("/query", """{"nodes":{}}""", "\"results\":1,")]
@@ -29,14 +30,38 @@ public sealed class ImportRecordTests
         // The record of an unfinished import has self-loops like these.
         foreach (string node in (string[])[task, record])
         {
-            string loop = $$"""{"from":"{{node}}","to":"{{node}}","type":"lane-0"}""";
-            Assert.Equal(201, (await lab.AskAsync(1, "POST", "/edges", loop)).Status);
+            string loop = $$$"""{"create-edge":{"from":"{{{node}}}","to":"{{{node}}}","type":"lane-0"}}""";
+            string guard = $$$"""{"remove-node-property":{"node":"{{{node}}}","key":"none"}}""";
+            Assert.Equal(200, (await lab.AskAsync(1, "POST", "/commands", $$"""{"operations":[{{guard}},{{loop}}]}""")).Status);
         }
+
+        string own = (await lab.AskAsync(1, "GET", $"/nodes/{task}/neighbours")).Json
+            .GetProperty("neighbours")[0].GetProperty("edge").GetString()!;
 
         MemoryExchange answer = await lab.AskAsync(1, query is null ? "GET" : "POST", target, query);
 
-        Assert.Contains(expected.Replace("TASK", task).Replace("RECORD", record), answer.Text, StringComparison.Ordinal);
+        Assert.Contains(
+            expected.Replace("TASK", task).Replace("RECORD", record).Replace("LOOP", own), answer.Text, StringComparison.Ordinal);
     });
+
+    [Theory]
+    [InlineData("/count", null, """{"nodes":2}""")]
+    [InlineData("/nodes", null, ",\"MINE\"]")]
+    [InlineData("/scan", null, "\"results\":2,")]
+    [InlineData("/labels", null, """{"simgraph-import":1,"task":1}""")]
+    [InlineData("/export", null, "\"nodes\":2,")]
+    [InlineData("/query", """{"nodes":{}}""", "\"results\":2,")]
+    [InlineData("/query", """{"nodes":{},"count":true}""", """{"count":2}""")]
+    public void A_node_of_a_client_may_have_the_label_of_records(string target, string? query, string expected) => HttpLab.Run(
+        1, async lab =>
+        {
+            await lab.AskAsync(1, "POST", "/import?format=csv&label=task", "done:boolean\ntrue\n");
+            MemoryExchange mine = await lab.AskAsync(1, "POST", "/nodes", """{"labels":["simgraph-import"],"properties":{"import":"x"}}""");
+
+            MemoryExchange answer = await lab.AskAsync(1, query is null ? "GET" : "POST", target, query);
+
+            Assert.Contains(expected.Replace("MINE", mine.Json.GetProperty("node").GetString()), answer.Text, StringComparison.Ordinal);
+        });
 
     private static async Task<string> FindAsync(HttpLab lab, string label) =>
         (await lab.AskAsync(1, "GET", $"/nodes?label={label}")).Json.GetProperty("nodes")[0].GetString()!;
