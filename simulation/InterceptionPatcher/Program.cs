@@ -3,10 +3,16 @@
 using SimGraph.InterceptionPatcher;
 using SimGraph.Simulation.Kernel.Interception;
 
-if (args is not ([_] or [_, "--self-contained"]))
+if (args is not ([_] or [_, "--self-contained" or "--remove"]))
 {
-    Console.Error.WriteLine("usage: SimGraph.InterceptionPatcher PROGRAM.deps.json [--self-contained]");
+    Console.Error.WriteLine("usage: SimGraph.InterceptionPatcher PROGRAM.deps.json [--self-contained | --remove]");
     return 1;
+}
+
+if (args is [var published, "--remove"])
+{
+    DependencyFile.Update(published, assets: null);
+    return 0;
 }
 
 // The package SimGraph.Coyote alone must not change how simulations run. Only Coyote tests work in a self-contained project.

@@ -5,12 +5,15 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>Describes how code escaped from the simulation, and what to use instead.</summary>
 internal static class EscapeAdvice
 {
-    public const string RunsUnchanged = "such code runs unchanged under `simgraph test`";
+    public const string RunsUnchanged = $"such code {InOrdinaryTest}";
+
+    // The machines of a scenario do not exist for that command.
+    private const string InOrdinaryTest = "runs under `simgraph test`, in an ordinary test without a scenario";
 
     private const string NeedsPackage =
         $"The package {PatchedRuntime.Package} simulates the timers and the thread pool of .NET, on the system that builds the tests";
 
-    private const string NeedsThreads = "code that needs real threads runs unchanged under `simgraph test`";
+    private const string NeedsThreads = $"code that needs real threads {InOrdinaryTest}";
 
     /// <summary>The advice for code that starts threads or work items itself.</summary>
     public const string InsteadOfThreads = $"use TaskScope.Run or Task.Run; {NeedsThreads}";
