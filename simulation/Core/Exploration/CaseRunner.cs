@@ -1,6 +1,7 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -31,7 +32,7 @@ internal sealed class CaseRunner(IScenario scenario, ExplorerOptions options)
         }
     }
 
-    public static Violation Thrown(Exception exception) => ScenarioFailure.Of(exception, 0, TimeSpan.Zero);
+    public static Violation Thrown(Exception exception) => LocalSecrets.OfProcess.Hide(ScenarioFailure.Of(exception, 0, TimeSpan.Zero))!;
 
     private bool IsRunTwice(ulong key) => StableHash.Mix(key ^ TwiceSalt) % 100 < (ulong)options.RunTwicePercent;
 

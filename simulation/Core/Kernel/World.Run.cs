@@ -145,7 +145,7 @@ public sealed partial class World
         Steps = Scheduler.Steps,
         EventsFired = Scheduler.EventsFired,
         VirtualTime = Now,
-        Violation = Violation,
+        Violation = Violation is null ? null : Trace.Secrets?.Values.Hide(Violation) ?? Violation,
         Stopped = stopped,
         Faults = new SortedDictionary<string, long>(_faults, StringComparer.Ordinal),
         Probes = Probes.Snapshot(),

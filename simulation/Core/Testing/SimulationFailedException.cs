@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -8,9 +9,9 @@ namespace SimGraph.Simulation.Testing;
 public sealed class SimulationFailedException : Exception
 {
     internal SimulationFailedException(string message, Violation? violation, ulong? seed)
-        : base(message)
+        : base(SafeText.Of(LocalSecrets.OfProcess.Hide(message)))
     {
-        Violation = violation;
+        Violation = SecretValues.Hide(violation, LocalSecrets.Hide);
         Seed = seed;
     }
 

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -8,6 +9,7 @@ internal static class TestOutput
     /// <summary>NUnit, MSTest and TUnit attach the console to the test. xunit 3 has an output of its own instead.</summary>
     public static void WriteLine(string line)
     {
+        line = LocalSecrets.OfProcess.Hide(line);
         Console.WriteLine(line);
         Type? context = Type.GetType("Xunit.TestContext, xunit.v3.core", throwOnError: false);
         object? current = context?.GetProperty("Current", BindingFlags.Public | BindingFlags.Static)?.GetValue(null);

@@ -7,6 +7,7 @@
 using System.Text;
 using Microsoft.Extensions.Logging;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Trace;
 
@@ -41,6 +42,9 @@ public sealed class TraceRecorder
 
     /// <summary>The number of the latest event.</summary>
     internal long LastNumber => _number;
+
+    /// <summary>They are hidden in the events and in the violation. For hosted programs the driver does that.</summary>
+    internal LocalSecrets? Secrets => _world.Options.HostsPrograms ? null : field ??= new();
 
     internal ITraceObserver? Observer { get; set; }
 
@@ -138,9 +142,14 @@ public sealed class TraceRecorder
 
         Scheduler scheduler = _world.Scheduler;
         long number = ++_number;
-        _listener?.Invoke(new TraceRecord(
-            number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,
-            second, text) { Payload = payload, IsFromServer = isFromServer, Stack = stack, Level = level });
+        if (_listener is not null)
+        {
+            var happened = new TraceRecord(
+                number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,
+                second, text) { Payload = payload, IsFromServer = isFromServer, Stack = stack, Level = level };
+            _listener(Secrets?.Values.Hide(happened) ?? happened);
+        }
+
         scheduler.CurrentCause = number;
     }
 }

@@ -1,5 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Stops.Components;
 
@@ -36,8 +37,11 @@ internal static class UserCounters
     public static bool HasStopMetWork(CampaignReport report) => report.Counters.GetValueOrDefault(Premises.Prefix + NoCallSucceeded) > 0;
 
     /// <summary>Keeps the exception of the first call of a plan, to explain a campaign in which no call succeeds.</summary>
-    public static void CountFirstFailure(World world, Exception exception) =>
-        world.Count($"{FirstCallThrew}{exception.GetType().Name}: {exception.Message.Split('\r', '\n')[0]}");
+    public static void CountFirstFailure(World world, Exception exception)
+    {
+        string message = Secrets.Hide(world.Trace.Secrets?.Values.Hide(exception.Message) ?? exception.Message);
+        world.Count($"{FirstCallThrew}{exception.GetType().Name}: {message.Split('\r', '\n')[0]}");
+    }
 
     /// <summary>Returns the most frequent exception of a first call; null if there was none.</summary>
     public static string? UsualFailureIn(CampaignReport report) => report.Counters

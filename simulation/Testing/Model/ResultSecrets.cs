@@ -8,6 +8,7 @@ using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Hosting.Requests.Substitution;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Testing.Model;
 

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Testing.Model;
 

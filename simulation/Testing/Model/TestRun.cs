@@ -5,6 +5,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Testing.Model;
 

@@ -7,6 +7,7 @@ using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Substitution;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Testing.Model;
 

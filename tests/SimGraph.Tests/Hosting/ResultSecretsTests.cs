@@ -4,6 +4,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -18,6 +18,7 @@ internal static class RealResources
             world, "opens a real socket",
             "use HttpClient or IPlatform.Network, call AddSimulation on a host, or give a GrpcChannel an HttpClientHandler"),
         InterceptedCall.OpenFile when second is not FileAccess.Read => RefuseFile(world, first),
+        InterceptedCall.OpenFile => world.Trace.Secrets?.AddFile(first as string),
         InterceptedCall.ChangeFile => RefuseFile(world, first),
 #pragma warning disable RS0030 // Only the real folder shows whether the call changes anything.
         InterceptedCall.CreateFolder when !Directory.Exists((string?)first) => RefuseFile(world, first),

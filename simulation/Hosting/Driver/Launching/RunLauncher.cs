@@ -10,6 +10,7 @@ using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Driver.Launching;
 

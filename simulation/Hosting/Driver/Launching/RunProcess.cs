@@ -7,6 +7,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Driver.Launching;
 

@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Channel;
 

@@ -5,6 +5,7 @@ using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Network;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Plans;
 

@@ -10,7 +10,6 @@ namespace SimGraph.Hosting.Model.Plans;
 internal sealed partial class PlanSecrets
 {
     private const int FileBytesMax = 1 << 16;
-    private const int NumberLengthMax = 3;
 
     private readonly IReadOnlyDictionary<string, string> _environment;
     private readonly PlanSetting[] _settings;
@@ -25,14 +24,14 @@ internal sealed partial class PlanSecrets
         HostedService[] services = [.. plans.SelectMany(static plan => plan.System.Services)];
         IEnumerable<string> values =
         [
-            .. _settings.SelectMany(static one => SecretsOf(one.Name, one.Value)),
-            .. _environment.SelectMany(static one => SecretsOf(one.Key, one.Value)),
+            .. _settings.SelectMany(static one => SecretValues.In(one.Name, one.Value)),
+            .. _environment.SelectMany(static one => SecretValues.In(one.Key, one.Value)),
             .. services.SelectMany(static one => one.Volumes)
                 .Where(static one => one.Target.StartsWith("/run/secrets/", StringComparison.Ordinal))
                 .SelectMany(static one => LinesOf(one.Source)),
         ];
         string[] names = [.. services.SelectMany(static one => new[] { one.Name, Path.GetFileName(one.Program.Path) })];
-        Values = new SecretValues(values, names).WithFiles(plans.SelectMany(static plan => SettingsPaths.Of(plan.System)).Distinct());
+        Values = new SecretValues(values, names).WithFiles(plans.SelectMany(static plan => HostedSecrets.FilesOf(plan.System)).Distinct());
     }
 
     /// <summary>Matches what <see cref="Conceal"/> writes. The groups are the name of the variable and the check of its value.</summary>
@@ -40,9 +39,6 @@ internal sealed partial class PlanSecrets
     public static partial Regex Reference { get; }
 
     public SecretValues Values { get; }
-
-    [GeneratedRegex(@",(?=\s*\w+=)")]
-    private static partial Regex CommaBeforeOption { get; }
 
     public HostedPlan Conceal(HostedPlan plan)
     {
@@ -88,17 +84,6 @@ internal sealed partial class PlanSecrets
         }
     }
 
-    public static IEnumerable<string> SecretsOf(string name, string value)
-    {
-        // Options about passwords, and the paths of keys, are not secret themselves.
-        bool isPlain = bool.TryParse(value, out _) || (value.Length <= NumberLengthMax && value.All(char.IsAsciiDigit))
-            || (value is ['/' or '.', ..] && Path.HasExtension(value));
-
-        // The last value of a connection string may have spaces, and Redis separates its options with commas.
-        IEnumerable<string> within = Secrets.FindIn(value).Concat(Secrets.FindIn($"{CommaBeforeOption.Replace(value, ";")};"));
-        return Secrets.IsNameOfSecret(name) && !isPlain ? within.Prepend(value) : within;
-    }
-
     // A mounted secret may be binary.
     private static string[] LinesOf(string? path)
     {
@@ -119,7 +104,7 @@ internal sealed partial class PlanSecrets
     private static string ShellNameOf(string name) =>
         (name is [>= '0' and <= '9', ..] ? "_" : null) + string.Concat(name.Select(static c => char.IsAsciiLetterOrDigit(c) ? c : '_'));
 
-    private bool IsSecret(PlanSetting one) => SecretsOf(one.Name, one.Value).Any() || Values.Hide(one.Value) != one.Value;
+    private bool IsSecret(PlanSetting one) => SecretValues.In(one.Name, one.Value).Any() || Values.Hide(one.Value) != one.Value;
 
     // The variable that has the value now is the one that the user will set again.
     private string VariableOf(PlanSetting setting)

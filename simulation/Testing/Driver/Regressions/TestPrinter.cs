@@ -5,6 +5,7 @@ using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Testing.Driver.Regressions;
 

@@ -10,6 +10,7 @@ using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Screenings;
 using SimGraph.Hosting.Testing.Guest.Faults;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Testing.Guest.Applications;
 
@@ -58,7 +59,7 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
 
         KeyValuePair<string, string?>[] settings = _program.Run(control.Settings);
         _secretsOfFiles ??= SecretValues.None.WithFiles(SettingsFiles);
-        IEnumerable<string> secrets = settings.SelectMany(static one => PlanSecrets.SecretsOf(one.Key, $"{one.Value}"));
+        IEnumerable<string> secrets = settings.SelectMany(static one => SecretValues.In(one.Key, $"{one.Value}"));
         SecretValues? given = null;
         string Hide(string text) => (given ??= new(secrets)).Hide(_secretsOfFiles.Hide(text));
         exchange = exchange with

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SourceExcerpt;
 

@@ -9,6 +9,7 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
+using SimGraph.Simulation.Trace.Messages;
 using static SimGraph.Hosting.Model.Channel.ChannelMarks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Channel;

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Model.Plans;
+namespace SimGraph.Simulation.Trace.Messages;
 
 // Programs and decoders escape and shorten texts before the driver sees them. Encoders differ in what they escape, so the text is
 // unescaped, instead of listing each spelling of a secret. An index of short substrings finds the pieces that a cut has left.

@@ -2,14 +2,12 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using System.Xml;
 using System.Xml.Linq;
-using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Simulation.TextFiles;
-using SimGraph.Simulation.Trace.Messages;
-using YamlDotNet.Core;
-using YamlDotNet.RepresentationModel;
 using Setting = (string Name, string Value);
 
-namespace SimGraph.Hosting.Model.Plans;
+#pragma warning disable RS0030 // The settings are on the real disk.
+
+namespace SimGraph.Simulation.Trace.Messages;
 
 // Each format is flattened to names such as `Stripe:ApiKey`, as the configuration of .NET does it. A malformed file is read line by line,
 // because the error of the application may quote it.
@@ -17,8 +15,13 @@ namespace SimGraph.Hosting.Model.Plans;
 internal static partial class SettingsFile
 {
     private const int BytesMax = 1 << 20;
-    private const int DepthMax = 32, SettingsMax = 20_000;
+    private const int SettingsMax = 20_000;
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture;
+
+    private static readonly JsonDocumentOptions Lenient = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
+
+    /// <summary>Returns null if the text is malformed. The library has no parser for YAML, and reads it line by line.</summary>
+    public delegate IEnumerable<Setting>? Reader(string text);
 
     [GeneratedRegex("""
         ^[ \t]*\[(?<section>[^\]\n]+)\]
@@ -40,7 +43,7 @@ internal static partial class SettingsFile
     private static partial Regex Identifier { get; }
 
     /// <summary>Returns nothing if the file cannot be read.</summary>
-    public static IEnumerable<string> SecretsIn(string path)
+    public static IEnumerable<string> SecretsIn(string path, Reader? readYaml)
     {
         try
         {
@@ -48,7 +51,7 @@ internal static partial class SettingsFile
             var file = new FileInfo(path);
             file = file.LinkTarget is null ? file : (FileInfo)file.ResolveLinkTarget(returnFinalTarget: true)!;
             return file is { Exists: true, Length: > 0 and <= BytesMax }
-                ? SecretsIn(Path.GetFileName(path), TextFile.Join(TextFile.Lines(path)))
+                ? SecretsIn(Path.GetFileName(path), TextFile.Join(TextFile.Lines(path)), readYaml)
                 : [];
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or TextFileException)
@@ -57,13 +60,13 @@ internal static partial class SettingsFile
         }
     }
 
-    private static IEnumerable<string> SecretsIn(string file, string text)
+    private static IEnumerable<string> SecretsIn(string file, string text, Reader? readYaml)
     {
         bool isPrivate = file is "http-client.private.env.json" or "http-client.env.json.user" or "secrets.json";
-        return Read(file, text).SelectMany(setting => SecretsOf(setting, isPrivate));
+        return Read(file, text, readYaml).SelectMany(setting => SecretsOf(setting, isPrivate));
     }
 
-    private static IEnumerable<string> SecretsOf(Setting setting, bool isPrivate)
+    public static IEnumerable<string> SecretsOf(Setting setting, bool isPrivate = false)
     {
         // In an array or a wrapper, as in `ApiKey:Value`, the name of the section counts.
         (string name, string value) = (setting.Name, setting.Value.Trim());
@@ -72,7 +75,7 @@ internal static partial class SettingsFile
 
         // A setting such as `LookupKey` often names a column or a header.
         bool isIdentifier = !Secrets.AreMentionedIn(name) && Identifier.IsMatch(value);
-        IEnumerable<string> named = isIdentifier ? [] : PlanSecrets.SecretsOf(name, value);
+        IEnumerable<string> named = isIdentifier ? [] : SecretValues.In(name, value);
 
         // A section such as `Auth` also has issuers and addresses, so only its random parts are secret.
         bool isSuspect = isPrivate || Secrets.AreMentionedIn(name) || Confidential.IsMatch(name);
@@ -81,16 +84,16 @@ internal static partial class SettingsFile
         return named.Concat(parts.Where(static part => SecretSearch.LooksRandom(part)));
     }
 
-    private static Setting[] Read(string file, string text)
+    private static Setting[] Read(string file, string text, Reader? readYaml)
     {
         try
         {
             IEnumerable<Setting> settings = (Path.GetExtension(file), text.TrimStart()) switch
             {
                 (_, ['<', ..] xml) => InXml(XElement.Parse(xml)),
-                (".json" or ".jsonc" or ".user", _) when JsonValues.Parse(text) is { } json =>
+                (".json" or ".jsonc" or ".user", _) when JsonElement.Parse(text, Lenient) is var json =>
                     json.ValueKind == JsonValueKind.Object ? InJson(json, string.Empty) : [],
-                (".yaml" or ".yml", _) => InYaml(text),
+                (".yaml" or ".yml", _) when readYaml?.Invoke(text) is { } yaml => yaml,
                 (".http" or ".rest", _) => InLines(text, HttpLine),
                 _ when SettingsPaths.IsDotEnv(file) => DotEnv.Read(text),
                 _ when SettingsPaths.IsSingleSecret(file) => [(file.Replace(".txt", null, StringComparison.Ordinal), text)],
@@ -98,7 +101,7 @@ internal static partial class SettingsFile
             };
             return [.. settings.Take(SettingsMax)];
         }
-        catch (Exception exception) when (exception is XmlException or InvalidOperationException or ArgumentException or YamlException)
+        catch (Exception exception) when (exception is XmlException or InvalidOperationException or ArgumentException or JsonException)
         {
             return [.. InLines(text, Line)];
         }
@@ -129,21 +132,6 @@ internal static partial class SettingsFile
         string name = $"{element.Parent?.Name.LocalName}:{label?.Value ?? element.Name.LocalName}";
         return element.Attributes().Where(one => one != label).Select(one => ($"{name}:{one.Name.LocalName}", one.Value))
             .Append((name, element.HasElements ? string.Empty : element.Value));
-    }
-
-    private static IEnumerable<Setting> InYaml(string text)
-    {
-        var stream = new YamlStream();
-        stream.Load(new StringReader(text));
-        return stream.Documents.SelectMany(static document => Walk(document.RootNode, string.Empty, depth: 0));
-
-        // Aliases can form a cycle.
-        static IEnumerable<Setting> Walk(YamlNode node, string name, int depth) => (depth < DepthMax ? node : null) switch
-        {
-            YamlMappingNode map => map.Children.SelectMany(member => Walk(member.Value, $"{name}:{member.Key}", depth + 1)),
-            YamlSequenceNode items => items.Children.SelectMany(item => Walk(item, name, depth + 1)),
-            _ => [(name, (node as YamlScalarNode)?.Value ?? string.Empty)],
-        };
     }
 
     private static IEnumerable<Setting> InLines(string text, Regex line)

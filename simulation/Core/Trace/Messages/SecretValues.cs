@@ -1,18 +1,15 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
-using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Model.Plans;
+namespace SimGraph.Simulation.Trace.Messages;
 
 /// <summary>The secrets that programs were given. They are hidden in whatever leaves a run, with or without their names.</summary>
 /// <param name="values">Those that are not distinctive are ignored.</param>
 /// <param name="names">Names that reports need, such as those of services. A value within one of them is ignored too.</param>
-internal sealed class SecretValues(IEnumerable<string> values, params string[] names)
+internal sealed partial class SecretValues(IEnumerable<string> values, params string[] names)
 {
-    private const int VariedLength = 4;
+    private const int VariedLength = 4, NumberLengthMax = 3;
     private const int WordLengthMax = 15, PhraseLengthMin = 12;
 
     private readonly string[] _values =
@@ -32,6 +29,9 @@ internal sealed class SecretValues(IEnumerable<string> values, params string[] n
     /// <summary>The files of settings from which some of the secrets come.</summary>
     public IReadOnlyList<string> Files { get; private init; } = [];
 
+    [GeneratedRegex(@",(?=\s*\w+=)")]
+    private static partial Regex CommaBeforeOption { get; }
+
     private SecretSearch Search => field ??= new SecretSearch(_values);
 
     /// <summary>Whether a value is unlikely to occur by chance. Hiding every "postgres" or "true" would make reports unreadable.</summary>
@@ -45,17 +45,37 @@ internal sealed class SecretValues(IEnumerable<string> values, params string[] n
         return !isPlaceholder && (isLongerThanWord || isPhrase || looksLikePassword);
     }
 
+    /// <summary>Returns the secrets in a variable, an argument or a setting.</summary>
+    public static IEnumerable<string> In(string name, string value)
+    {
+        // Options about passwords, and the paths of keys, are not secret themselves.
+        bool isPlain = bool.TryParse(value, out _) || (value.Length <= NumberLengthMax && value.All(char.IsAsciiDigit))
+            || (value is ['/' or '.', ..] && Path.HasExtension(value));
+
+        // The last value of a connection string may have spaces, and Redis separates its options with commas.
+        IEnumerable<string> within = Secrets.FindIn(value).Concat(Secrets.FindIn($"{CommaBeforeOption.Replace(value, ";")};"));
+        return Secrets.IsNameOfSecret(name) && !isPlain ? within.Prepend(value) : within;
+    }
+
+    public static Violation? Hide(Violation? violation, Func<string, string> hide) => violation is null ? null : violation with
+    {
+        Sections = [.. violation.Sections.Select(section => section with { Text = hide(section.Text) })],
+        Detail = violation.Detail is { } detail ? hide(detail) : null,
+    };
+
     /// <summary>Adds the secrets of some <see cref="SettingsFile"/>s, which need not exist.</summary>
-    public SecretValues WithFiles(params IEnumerable<string> paths) => paths.Aggregate(this, static (known, path) =>
-        known._withFiles.GetOrAdd($"{File.GetLastWriteTimeUtc(path).Ticks} {path}", _ => known.Read(path)));
+    public SecretValues WithFiles(IEnumerable<string> paths, SettingsFile.Reader? readYaml) => paths.Aggregate(this, (known, path) =>
+#pragma warning disable RS0030 // The settings are on the real disk.
+        known._withFiles.GetOrAdd($"{File.GetLastWriteTimeUtc(path).Ticks} {path}", _ => known.Read(path, readYaml)));
+#pragma warning restore RS0030
+
+    public SecretValues With(IEnumerable<string> more, IReadOnlyList<string>? files = null) =>
+        new SecretValues([.. _values, .. more], names) { Files = files ?? Files } is var all && all._values.Length > _values.Length
+            ? all : this;
 
     public string Hide(string text) => IsEmpty ? text : Search.Replace(text, static _ => Secrets.Mask);
 
-    public Violation? Hide(Violation? violation) => violation is null ? null : violation with
-    {
-        Sections = [.. violation.Sections.Select(section => section with { Text = Hide(section.Text) })],
-        Detail = violation.Detail is { } detail ? Hide(detail) : null,
-    };
+    public Violation? Hide(Violation? violation) => Hide(violation, Hide);
 
     public RunResult Hide(RunResult result) => result with { Violation = Hide(result.Violation) };
 
@@ -84,16 +104,6 @@ internal sealed class SecretValues(IEnumerable<string> values, params string[] n
         _ => Regex.Escape($"{character}"),
     };
 
-    /// <summary>Hides them in the names of calls. See <see cref="Requests.Calls.CallNames"/> for how a replay finds those.</summary>
-    public RequestTrial Hide(RequestTrial trial) => trial with
-    {
-        Call = Hide(trial.Call),
-        SecondSwitch = trial.SecondSwitch is { } second ? second with { Call = Hide(second.Call) } : null,
-    };
-
-    private SecretValues Read(string path)
-    {
-        var all = new SecretValues([.. _values, .. SettingsFile.SecretsIn(path)], names) { Files = [.. Files, path] };
-        return all._values.Length > _values.Length ? all : this;
-    }
+    private SecretValues Read(string path, SettingsFile.Reader? readYaml) =>
+        With(SettingsFile.SecretsIn(path, readYaml), [.. Files, path]);
 }

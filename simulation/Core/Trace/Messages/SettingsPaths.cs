@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Model.Programs;
+#pragma warning disable RS0030 // The settings are on the real disk.
 
-namespace SimGraph.Hosting.Model.Plans;
+namespace SimGraph.Simulation.Trace.Messages;
 
 // Files with conventional names are found before a run. Any other file counts from the moment that a program opens it, because only the
 // program's code knows that `config/payments.json` has settings. A search of the whole repository would also find its test data.
@@ -25,39 +25,14 @@ internal static class SettingsPaths
     public static bool IsSingleSecret(ReadOnlySpan<char> name) => Path.GetExtension(name) is "" or ".txt" or ".key"
         && (Has(name, "key") || Has(name, "secret") || Has(name, "password") || Has(name, "token") || Has(name, "ConnectionString"));
 
-    /// <summary>Lists the conventional files in and above the folders of a system's programs, and beside its Compose file.</summary>
-    public static IEnumerable<string> Of(HostedSystem system)
-    {
-        IEnumerable<string?> ofPrograms = system.Services.Where(static one => !one.IsNative)
-            .SelectMany(static one => new[] { Path.GetDirectoryName(one.Program.Path), one.Program.WorkingFolder });
-        string[] volumes = [.. system.Services.SelectMany(static one => one.Volumes).Select(static one => one.Source).OfType<string>()];
-        IEnumerable<string> folders =
-        [
-            .. ofPrograms.OfType<string>().Where(Directory.Exists).Distinct().SelectMany(UpToRepository),
-            .. system.Files.Take(1).Select(static compose => Path.GetDirectoryName(Path.GetFullPath(compose))!),
-            .. volumes,
-        ];
-        return folders.Distinct().SelectMany(ConventionalIn).Concat(volumes).Where(MayHaveSettings);
-    }
-
     private static bool Has(ReadOnlySpan<char> text, string part) => text.Contains(part, StringComparison.OrdinalIgnoreCase);
 
-    private static IEnumerable<string> UpToRepository(string folder)
-    {
-        folder = Path.GetFullPath(folder);
-        int rootLength = SourceTree.Of(folder) is { } root ? $"/{root}".Length : folder.Length;
-        for (string? above = folder; above?.Length >= rootLength; above = Path.GetDirectoryName(above))
-        {
-            yield return above;
-        }
-    }
-
-    private static IEnumerable<string> ConventionalIn(string folder) => !Directory.Exists(folder) ? [] :
+    public static IEnumerable<string> ConventionalIn(string folder) => !Directory.Exists(folder) ? [] :
     [
         .. Directory.GetFiles(folder, "*", new EnumerationOptions { AttributesToSkip = FileAttributes.None })
             .Where(static path => Path.GetFileName(path) is var name && (IsDotEnv(name) || Has(name, "settings") || Has(name, ".env.json")))
             .Order(StringComparer.Ordinal),
-        LaunchProfile.PathIn(folder),
+        Path.Join(folder, "Properties", "launchSettings.json"),
         Path.Join(folder, ".vscode", "settings.json"),
     ];
 }

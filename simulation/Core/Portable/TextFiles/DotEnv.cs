@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Simulation.TextFiles;
 
 /// <summary>Reads a <c>.env</c> file. It skips the lines that it does not understand, as the editors do.</summary>
 internal static partial class DotEnv

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Model.Plans;
+namespace SimGraph.Simulation.Trace.Messages;
 
 /// <summary>A text without the escapes of URLs, JSON, HTML and SQL, whose characters know their positions in the original.</summary>
 internal sealed partial class UnescapedText(string text, List<int>? origins = null)
