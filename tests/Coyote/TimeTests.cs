@@ -33,6 +33,10 @@ public sealed class TimeTests
         },
         Failures.Few);
 
+    [Fact]
+    public void The_clock_has_a_past() =>
+        CoyoteTest.Run(static _ => Task.FromResult(Guid.CreateVersion7(DateTimeOffset.UtcNow.AddDays(-1))), Failures.Few);
+
     [Theory]
     [InlineData("delay", 1000, true)]
     [InlineData("delay", 1001, false)]

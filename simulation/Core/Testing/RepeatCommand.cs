@@ -20,9 +20,19 @@ internal static class RepeatCommand
     /// <summary>Returns the command, prefixed with assignments of environment variables.</summary>
     public static string With(TestName test, params (string Name, string Value)[] variables)
     {
-        bool isXunit = AppDomain.CurrentDomain.GetAssemblies().Any(static assembly => assembly.GetName().Name == XunitRunner);
+        // A program of xunit has two runners, and only Microsoft.Testing.Platform loads extensions.
+        string[] loaded = [.. AppDomain.CurrentDomain.GetAssemblies().Select(static assembly => $"{assembly.GetName().Name}")];
+        bool isPlatform = loaded.Any(static name => name.StartsWith("Microsoft.Testing.Extensions.", StringComparison.Ordinal));
         string? entry = Assembly.GetEntryAssembly()?.GetName().Name;
-        string command = Of(test, entry, Environment.ProcessPath, Environment.GetCommandLineArgs(), isXunit);
+        string[] arguments = Environment.GetCommandLineArgs();
+        string command = Of(test, entry, Environment.ProcessPath, arguments, loaded.Contains(XunitRunner), isPlatform);
+
+        // The program of xunit has no option against an empty selection. In PowerShell, the variable would stay set for other programs.
+        if (command.Contains(" -method ", StringComparison.Ordinal) && !OperatingSystem.IsWindows())
+        {
+            variables = [.. variables, (TestProcess.HooksName, typeof(RepeatCommand).Assembly.GetName().Name!)];
+        }
+
         IEnumerable<string> assignments = variables.Select(static variable => OperatingSystem.IsWindows()
             ? PowerShellSyntax.Assign(variable.Name, variable.Value)
             : $"{variable.Name}={Quoted(variable.Value)} ");
@@ -34,28 +44,50 @@ internal static class RepeatCommand
     /// <param name="process">The path of the executable.</param>
     /// <param name="arguments">The command line, starting with the program.</param>
     /// <param name="isXunit">Whether xunit v3, which has its own filter options, runs the test.</param>
-    public static string Of(TestName test, string? entry, string? process, string[] arguments, bool isXunit)
+    /// <param name="isPlatform">Whether Microsoft.Testing.Platform runs it.</param>
+    public static string Of(TestName test, string? entry, string? process, string[] arguments, bool isXunit, bool isPlatform = false)
     {
-        // VSTest has its own host process, which starts xunit programs with a response file.
+        // VSTest has its own host process, which starts xunit programs with a response file. By default it accepts an empty selection, and
+        // without the project, the other projects of a solution would be such.
+        string project = test.Project is { } file ? $"{Quoted(file)} " : string.Empty;
         if (entry is "testhost" or "testhost.x86" || arguments is [_, "@@", ..])
         {
-            return $"dotnet test --filter \"{test.Filter}\"";
+            return $"dotnet test {project}--filter {QuotedFilter(test.Filter)} -- RunConfiguration.TreatNoTestsAsError=true"
+                + (test.IsExplicit ? " xUnit.Explicit=on" : null);
         }
 
-        if (arguments.Contains("--server"))
+        string filter = isXunit ? $"--filter-method \"{test.XunitPattern}\"{(test.IsExplicit ? " --explicit on" : null)}"
+            : test.TreeNode is { } node ? $"--treenode-filter \"{node}\"" : $"--filter {QuotedFilter(test.Filter)}";
+        if (arguments.Contains("--server") || arguments.Contains("--internal-msbuild-node"))
         {
-            return isXunit ? $"dotnet test -- --filter-method \"{test.XunitPattern}\"" : $"dotnet test -- --filter \"{test.Filter}\"";
+            return $"dotnet test {(project is not "" && arguments.Contains("dotnettestcli") ? $"--project {project}" : null)}-- {filter}";
         }
 
         string program = Path.GetFileNameWithoutExtension(process) == "dotnet"
             ? $"dotnet {Quoted(arguments[0])}"
             : Quoted(process ?? arguments[0]);
-        return isXunit ? $"{program} -method \"{test.XunitPattern}\"" : string.Join(' ', [program, .. arguments.Skip(1).Select(Quoted)]);
+        return isPlatform ? $"{program} {filter}"
+            : isXunit ? $"{program} -method \"{test.XunitPattern}\"{(test.IsExplicit ? " -explicit on" : null)}"
+            : string.Join(' ', [program, .. arguments.Skip(1).Select(Quoted)]);
     }
+
+    /// <summary>Makes this process fail unless a test reaches an entry point.</summary>
+    public static void RequireTest() => AppDomain.CurrentDomain.ProcessExit += static (_, _) =>
+    {
+        if (!TestName.HasBeenAsked)
+        {
+            Console.Error.WriteLine("error: this command has selected no test that uses SimGraph. Has the test been renamed or skipped?");
+            Environment.ExitCode = 1;
+        }
+    };
 
     private static RunCommands OfRun((string Name, string Value) run, TestName test) =>
         new(With(test, run), With(test, run, (TestVariables.BreakName, "{step}")));
 
+    // Within double quotes, an interactive shell expands "!".
+    private static string QuotedFilter(string filter) => filter.Contains('!', StringComparison.Ordinal) ? $"'{filter}'" : $"\"{filter}\"";
+
     private static string Quoted(string argument) => OperatingSystem.IsWindows() ? PowerShellSyntax.Quote(argument)
-        : argument.Contains(' ', StringComparison.Ordinal) ? $"\"{argument}\"" : argument;
+        : argument.AsSpan().ContainsAny("\"$`\\!") ? $"'{argument.Replace("'", @"'\''", StringComparison.Ordinal)}'"
+        : argument.Any(" '()&|;<>*?#".Contains) ? $"\"{argument}\"" : argument;
 }

@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Text.RegularExpressions;
 using SimGraph.Simulation.Testing.Discovery;
 
 namespace SimGraph.Simulation.Testing;
@@ -6,37 +7,97 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>A test, as the filter of a test runner selects it.</summary>
 /// <param name="Method">The name of its method.</param>
 /// <param name="Class">The full name of the class that runs it; null if that is unknown.</param>
-internal sealed record TestName(string Method, string? Class = null)
+internal sealed partial record TestName(string Method, string? Class = null)
 {
-    /// <summary>The other tests whose full names contain this one's; null if the runner's name for it is exactly its full name.</summary>
-    private IEnumerable<string>? LongerNames { get; init; }
+    /// <summary>Whether any test of this process has reached an entry point.</summary>
+    public static bool HasBeenAsked { get; private set; }
+
+    /// <summary>The project file; null if it is not above the assembly.</summary>
+    public string? Project => Tests is null ? null : ProjectOf(Tests);
+
+    /// <summary>Whether xunit runs it only with a further option.</summary>
+    public bool IsExplicit { get; init; }
+
+    /// <summary>The filter of TUnit; null for other frameworks.</summary>
+    public string? TreeNode { get; init; }
 
     /// <summary>The value of <c>dotnet test --filter</c>.</summary>
-    public string Filter => Class is null ? $"FullyQualifiedName~{Method}"
-        : LongerNames is null ? $"FullyQualifiedName={XunitPattern}"
-        : string.Join('&', LongerNames.Select(static name => $"FullyQualifiedName!~{name}").Prepend($"FullyQualifiedName~{XunitPattern}"));
+    public string Filter
+    {
+        get => field ?? (Class is null ? $"FullyQualifiedName~{Method}" : $"FullyQualifiedName={XunitPattern}");
+        private init;
+    }
 
     public string XunitPattern => $"{Class ?? "*"}.{Method}";
 
-    /// <summary>Returns the test on the stack. The direct caller may be a method that several tests share.</summary>
-    /// <param name="caller">The name to use if no test is on the stack.</param>
+    private Assembly? Tests { get; init; }
+
+    [GeneratedRegex(@"[\w.+-]+")]
+    private static partial Regex Word { get; }
+
+    /// <summary>Returns the running test. The direct caller may be a method that several tests share.</summary>
+    /// <param name="caller">The name to use if the test is unknown.</param>
     public static TestName OfCaller(string caller)
     {
-        if (TestMethod.OnStack() is not { } test)
+        // After an await in a shared method, only the framework knows the test.
+        HasBeenAsked = true;
+        object? xunit = Read("Xunit.TestContext, xunit.v3.core", "Current", "TestMethod");
+        object? nunit = Read("NUnit.Framework.TestContext, nunit.framework", "CurrentContext", "Test");
+        if ((TestMethod.OnStack() ?? Read(xunit, "Method") ?? Read(nunit, "Method", "MethodInfo")) is not MethodInfo test
+            || !TestMethod.IsTest(test))
         {
             return new TestName(caller);
         }
 
-        // NUnit appends the arguments to a name, and its adapter cannot parse a filter with the opening bracket alone.
-        var name = new TestName(test.Name, ClassOf(test)?.FullName);
-        bool isNUnit = test.CustomAttributes.Any(static one => one.AttributeType.Namespace == "NUnit.Framework");
-        IEnumerable<string> longer = TestMethod.In(test.Module.Assembly)
-            .Select(static other => $"{other.Class.FullName}.{other.Method.Name}")
-            .Where(other => other != name.XunitPattern && other.Contains(name.XunitPattern, StringComparison.Ordinal)).Distinct();
-        return isNUnit && test.GetParameters().Length > 0 ? name with { LongerNames = longer } : name;
+        Type? type = Read(xunit, "TestClass", "Class") as Type ?? ClassOf(test);
+        bool Uses(string framework) => test.CustomAttributes.Any(one => one.AttributeType.Namespace == framework);
+        var name = new TestName(test.Name, type is { IsGenericType: false } ? type.FullName : null)
+        {
+            Tests = (type?.Module ?? test.Module).Assembly,
+            IsExplicit = xunit is not null && test.CustomAttributes.Any(static one => one.Named("Explicit") is true),
+            TreeNode = Uses("TUnit.Core") ? $"/*/*/{(type is { IsNested: false } ? type.Name : "*")}/{test.Name}" : null,
+        };
+        return Read(nunit, "MethodName") as string == test.Name && Read(nunit, "FullName") is string full
+            ? name with { Filter = FilterOfNUnit(full, test) } : name;
     }
 
     public override string ToString() => Method;
+
+    // The name has the arguments of the fixture and of the row. Shells, MSBuild and the adapter each garble some of their characters, so
+    // such a name is selected by its words, without the other tests that have them.
+    internal static string FilterOfNUnit(string name, MethodInfo test)
+    {
+        if (Word.Replace(name, string.Empty).All(static sign => sign is '(' or ')'))
+        {
+            return $"FullyQualifiedName={name.Replace("(", @"\(", StringComparison.Ordinal).Replace(")", @"\)", StringComparison.Ordinal)}";
+        }
+
+        IEnumerable<string> longer = TestMethod.In(test.Module.Assembly).Select(static other => other.Method.Name)
+            .Where(other => other != test.Name && other.StartsWith(test.Name, StringComparison.Ordinal));
+        return string.Join('&', Word.Matches(name).Select(static word => $"FullyQualifiedName~{word}")
+            .Concat(longer.Select(static other => $"FullyQualifiedName!~.{other}")).Distinct());
+    }
+
+    /// <summary>Follows properties from an object, or from the type with this name.</summary>
+    private static object? Read(object? start, params string[] properties) => properties.Aggregate(
+        start is string type ? Type.GetType(type, throwOnError: false) : start,
+        static (owner, name) =>
+            Array.Find((owner as Type ?? owner?.GetType())?.GetProperties() ?? [], one => one.Name == name)?.GetValue(owner));
+
+#pragma warning disable RS0030 // The project is on the real disk.
+    private static string? ProjectOf(Assembly tests)
+    {
+        for (string? folder = Path.GetDirectoryName(tests.Location); Directory.Exists(folder); folder = Path.GetDirectoryName(folder))
+        {
+            if (Directory.GetFiles(folder, $"{tests.GetName().Name}.??proj", new EnumerationOptions()) is [var only])
+            {
+                return only;
+            }
+        }
+
+        return null;
+    }
+#pragma warning restore RS0030
 
     // A stack does not show which of several derived classes runs an inherited test.
     private static Type? ClassOf(MethodInfo test) => TestMethod.TypesOf(test.Module.Assembly)

@@ -13,6 +13,7 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>Repeats runs of the current test in a new process, which finds the scenario by invoking that test.</summary>
 internal static class TestProcess
 {
+    public const string HooksName = "DOTNET_STARTUP_HOOKS";
     private const string ChildName = "SIMGRAPH_REPEATS_TEST";
 
     public static bool IsChild => Environment.GetEnvironmentVariable(ChildName) is not null;
@@ -31,7 +32,7 @@ internal static class TestProcess
         }
 
         var start = new ProcessStartInfo(dotnet, ["exec", test!.Module.Assembly.Location]);
-        start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(TestProcess).Assembly.Location;
+        start.Environment[HooksName] = typeof(TestProcess).Assembly.Location;
         start.Environment[ChildName] = "1";
         return new ProcessComparison(scenario, start, DeclarerOf(test), test.Name, identity.ToString())
             .Apply(report, CancellationToken.None);
@@ -40,8 +41,6 @@ internal static class TestProcess
     /// <summary>The work of the child.</summary>
     public static void Serve()
     {
-        // A program that the test starts must not inherit the hook.
-        Environment.SetEnvironmentVariable("DOTNET_STARTUP_HOOKS", null);
         RepeatingProcess.Serve(static request =>
         {
             RepeatReply? reply = null;
@@ -51,13 +50,16 @@ internal static class TestProcess
             int EqualRunsOf(RepeatReply one) => one.Position < 0 ? request.Runs.Count : one.Position;
             void Keep(RepeatReply next) => reply = reply is null || EqualRunsOf(next) > EqualRunsOf(reply) ? next : reply;
 
-            IEnumerable<TestMethod> tests = TestMethod.In(Assembly.GetEntryAssembly()!)
-                .Where(test => DeclarerOf(test.Method) == request.Scenario[0] && test.Method.Name == request.Scenario[1]);
+            TestMethod[] tests = [.. TestMethod.In(Assembly.GetEntryAssembly()!)
+                .Where(test => DeclarerOf(test.Method) == request.Scenario[0] && test.Method.Name == request.Scenario[1])];
+
+            // An only class or row is the one that the parent runs. Of several, it is unknown whether the user has named a skipped one.
             foreach (TestMethod test in tests)
             {
-                List<object?[]> rows = [];
-                problem = TestDiscovery.ProblemOf(() => rows = TestRows.Of(test)) ?? problem;
-                foreach (object?[] row in rows.TakeWhile(_ => reply is not { Position: < 0 }))
+                List<(object?[] Values, bool IsSkipped)> rows = [];
+                problem = TestDiscovery.ProblemOf(() => rows = tests.Length > 1 && Skips.Cover(test) ? [] : TestRows.Of(test)) ?? problem;
+                foreach ((object?[] row, _) in rows.Where(row => rows.Count == 1 || !row.IsSkipped)
+                    .TakeWhile(_ => reply is not { Position: < 0 }))
                 {
                     problem = TestDiscovery.ProblemOf(() => Invoke(test, row, request, Keep)) ?? problem;
                 }

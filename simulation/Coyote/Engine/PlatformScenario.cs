@@ -8,6 +8,7 @@ using SimGraph.Coyote.Hooks;
 using SimGraph.Coyote.Platform;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Suites;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Coyote.Engine;
 
@@ -20,21 +21,22 @@ internal sealed class PlatformScenario
     /// <summary>Explores a test. The signature has only types that the original and the rewritten copy of this assembly share.</summary>
     /// <returns>The seed and the report of a failure, or null and the summary of a pass.</returns>
     internal static (uint? FailedSeed, bool IsLiveness, string Text) Explore(
-        Delegate scenario, Assembly program, string method, string name, int schedules, int steps, TimeSpan longestStall)
+        Delegate scenario, Assembly program, string method, string name, int schedules, int steps, TimeSpan longestStall,
+        Func<string, string> commandsOf)
     {
+        LocalSecrets.AddProgram(Path.GetDirectoryName(program.Location)!);
         var options = new CoyoteTestOptions { StepLimit = steps, LongestStall = longestStall };
         var seeds = new ScheduleSeeds(method, CoyoteReplay.Current?.Asked.Trace);
         var limits = new CoyoteLimits { UnfairSteps = (uint)steps / 5, PromiseSteps = (uint)steps, Steps = 2 * (uint)steps };
         var search = new ScheduleSearch(
             program, method, name, () => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario, seeds.Next(), options), limits)
         {
-            Explain = bug => BugReport.Of(bug, steps),
+            Explain = bug => BugReport.Of(LocalSecrets.Hide(bug), steps),
             Seeds = seeds,
             WarmsUpReplays = true,
         };
         CoyoteOutcome outcome = Run(search, (uint)schedules);
-        string replay = $"simgraph repro \"{outcome.TraceFile}\" --assembly \"{program.Location}\"{Environment.NewLine}"
-            + $"To debug it, run this test with {CoyoteTrace.ReplayVariable} set to that trace.";
+        string replay = outcome.TraceFile is { } trace ? commandsOf(trace) : string.Empty;
         return outcome.Failure(name, replay) is { } failure
             ? (outcome.Seed, outcome.Bug is null || CoyoteTrace.IsLiveness(outcome.Bug), failure)
             : (null, false, $"{name}: {SummaryOf(outcome)}");

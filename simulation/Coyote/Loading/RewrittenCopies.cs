@@ -62,7 +62,7 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
         object?[] arguments =
         [
             captured.Copy(scenario, "the function"), test.Program, test.Method, test.Name, options.Schedules, options.StepLimit,
-            options.LongestStall,
+            options.LongestStall, new Func<string, string>(test.CommandsOf),
         ];
         MethodInfo explore = CounterpartOf(typeof(PlatformScenario))
             .GetMethod(nameof(PlatformScenario.Explore), BindingFlags.NonPublic | BindingFlags.Static)!;

@@ -1,6 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Reflection;
+using SimGraph.Simulation.Suites;
+using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Testing.Discovery;
 
 namespace SimGraph.Coyote.Loading;
@@ -14,6 +16,12 @@ internal sealed record TestIdentity(Assembly Program, string Method, string Name
     private const int ArgumentLengthMax = 30;
     private const BindingFlags Members = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
 
+    /// <summary>The test as its runner knows it.</summary>
+    private TestName Test { get; init; } = new(Method);
+
+    /// <summary>Whether only its framework can create the class or the arguments, so that the tool cannot find this very case.</summary>
+    private bool NeedsFramework { get; init; }
+
     internal static TestIdentity Of(Delegate scenario, string caller)
     {
         // The stack lacks the test method after an await, or if the JIT compiler has made a tail call.
@@ -24,7 +32,19 @@ internal sealed record TestIdentity(Assembly Program, string Method, string Name
         test ??= Array.Find(type.GetMethods(Members), method => method.Name == caller);
         string method = test?.Name ?? caller;
         return new TestIdentity(
-            type.Assembly, $"{type.FullName}.{method}", $"{type.Name}.{method}{OrdinalOf(scenario)}{ArgumentsOf(test, scenario.Target)}");
+            type.Assembly, $"{type.FullName}.{method}", $"{type.Name}.{method}{OrdinalOf(scenario)}{ArgumentsOf(test, scenario.Target)}")
+        {
+            Test = TestName.OfCaller(caller),
+            NeedsFramework = test is not null && !TestInstance.IsSelfContained(new TestMethod(type, test)),
+        };
+    }
+
+    /// <summary>Returns the commands that replay a trace.</summary>
+    internal string CommandsOf(string trace)
+    {
+        string inTest = RepeatCommand.With(Test, (CoyoteTrace.ReplayVariable, trace));
+        return NeedsFramework ? inTest
+            : $"simgraph repro \"{trace}\" --assembly \"{Program.Location}\"{Environment.NewLine}To debug it in its test: {inTest}";
     }
 
     private static Type WrittenTypeOf(Type type) => type is { Name: ['<', ..], DeclaringType: { } outer } ? WrittenTypeOf(outer) : type;

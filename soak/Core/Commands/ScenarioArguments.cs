@@ -28,7 +28,6 @@ internal sealed class ScenarioArguments(IReadOnlyList<IScenario> own)
 
         // The default scenario is a built-in one, so it does not apply to another assembly.
         bool isNamed = parsed.GetResult(Scenario) is { Implicit: false };
-        var choice = ScenarioChoice.OfAssembly(path, parsed.InvocationConfiguration.Error);
-        return choice with { Name = isNamed ? parsed.GetValue(Scenario) : null };
+        return ScenarioChoice.OfAssembly(path, parsed.InvocationConfiguration.Error, isNamed ? parsed.GetValue(Scenario) : null);
     }
 }

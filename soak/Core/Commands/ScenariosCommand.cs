@@ -1,6 +1,7 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Scenarios;
+using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak.Commands;
 
@@ -17,7 +18,8 @@ internal static class ScenariosCommand
             List<(string Name, string Description)> rows = ScenarioNames.Rows(what.Of(parsed).All, parsed.GetValue(listsAll));
             if (rows is [])
             {
-                throw new UsageException(MinimalInstallation.Lacks("the built-in scenarios"));
+                throw parsed.GetValue(what.Assembly) is { } path
+                    ? ScenarioAssembly.HasNoScenario(path) : new UsageException(MinimalInstallation.Lacks("the built-in scenarios"));
             }
 
             int width = rows.Max(static row => row.Name.Length);

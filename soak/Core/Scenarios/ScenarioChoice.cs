@@ -9,9 +9,9 @@ namespace SimGraph.Soak.Scenarios;
 internal sealed record ScenarioChoice(IReadOnlyList<IScenario> Classes, string? Name)
 {
     /// <summary>The scenarios of a user's tests. Finding them runs those tests, so a command about a class does not ask for them.</summary>
-    public Lazy<IReadOnlyList<TestScenario>> Tests { get; init; } = new(static () => []);
+    public AssemblyTests Tests { get; init; } = new(static () => [], [], notes: null);
 
-    public IReadOnlyList<IScenario> All => [.. Classes, .. Tests.Value];
+    public IReadOnlyList<IScenario> All => [.. Classes, .. Tests.With(Name)];
 
     /// <summary>Whether the projects of a recording run as they were last built.</summary>
     public bool SkipsBuild { get; init; }
@@ -26,10 +26,10 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> Classes, string? 
     };
 
     /// <inheritdoc cref="ScenarioAssembly.Load"/>
-    public static ScenarioChoice OfAssembly(string path, TextWriter? notes = null)
+    public static ScenarioChoice OfAssembly(string path, TextWriter? notes = null, string? name = null)
     {
-        (IScenario[] classes, Lazy<IReadOnlyList<TestScenario>> tests) = ScenarioAssembly.Load(path, notes);
-        return new ScenarioChoice(classes, Name: null) { Tests = tests };
+        (IScenario[] classes, AssemblyTests tests) = ScenarioAssembly.Load(path, notes, name);
+        return new ScenarioChoice(classes, name) { Tests = tests };
     }
 
     /// <summary>Returns a scenario that is ready to run. The one that an earlier call has returned must no longer run.</summary>
@@ -37,7 +37,7 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> Classes, string? 
     public IScenario Open(string name)
     {
         IScenario scenario = Find(name);
-        foreach (TestScenario other in Tests.IsValueCreated ? Tests.Value.Where(test => test != scenario) : [])
+        foreach (TestScenario other in Tests.Scenarios.Where(test => test != scenario))
         {
             other.Close();
         }
@@ -57,12 +57,12 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> Classes, string? 
         ?? Open(artifact.Scenario);
 
     /// <inheritdoc cref="TestScenario.Adopt"/>
-    public RunArtifact Adopt(RunArtifact recording) => IsClass(Name ?? recording.Scenario) || Tests.Value is []
+    public RunArtifact Adopt(RunArtifact recording) => IsClass(Name ?? recording.Scenario) || Tests.With(Name ?? recording.Scenario) is []
         ? recording : TestScenario.Adopt(recording, All, Name is null ? null : Find(Name));
 
-    public bool Has(string name) => IsClass(name) || Tests.Value.Any(test => test.Name == name);
+    public bool Has(string name) => IsClass(name) || Tests.With(name).Any(test => test.Name == name);
 
     private bool IsClass(string name) => Classes.Any(one => one.Name == name);
 
-    private IScenario Find(string name) => ScenarioNames.Find(IsClass(name) ? Classes : All, name);
+    private IScenario Find(string name) => ScenarioNames.Find(IsClass(name) ? Classes : [.. Classes, .. Tests.With(name)], name);
 }

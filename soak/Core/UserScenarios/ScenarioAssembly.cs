@@ -8,8 +8,8 @@ using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Processes;
-using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Testing.Discovery;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.UserScenarios;
@@ -21,23 +21,24 @@ internal static class ScenarioAssembly
     /// <summary>Returns the public scenario classes, ordered by name, and on demand the scenarios of the tests.</summary>
     /// <param name="path">The assembly.</param>
     /// <param name="notes">Receives a line for each test whose scenario cannot be used; null to drop them.</param>
+    /// <param name="name">The scenario that the user has named, if any.</param>
     /// <exception cref="UsageException">There is no such assembly, it cannot be used, or it has no scenarios.</exception>
-    public static (IScenario[] Classes, Lazy<IReadOnlyList<TestScenario>> Tests) Load(string path, TextWriter? notes)
+    public static (IScenario[] Classes, AssemblyTests Tests) Load(string path, TextWriter? notes, string? name)
     {
-        (Assembly assembly, IScenario[] classes) = OpenClasses(path);
-        Lazy<IReadOnlyList<TestScenario>> tests = new(() => ScenariosOf(Collect(path, assembly, notes), classes));
-        return classes is [] && tests.Value is [] ? throw HasNoScenario(path) : (classes, tests);
+        (IScenario[] classes, AssemblyTests tests) = OpenTests(path, notes);
+        bool isEmpty = classes is [] && tests.With(name) is [] && !tests.Collected.Any(static test => test.IsSkipped);
+        return isEmpty ? throw HasNoScenario(path) : (classes, tests);
     }
 
     public static UsageException HasNoScenario(string path) =>
         Problem($"{path} has no scenario: no test that calls SimulationTest.Run, and no {ScenarioClass}");
 
     /// <summary>Like <see cref="Load"/>, but accepts an assembly without scenarios, and adds the tests that run something else.</summary>
-    public static (IReadOnlyList<IScenario> Scenarios, IReadOnlyList<CollectedTest> Others) Read(string path, TextWriter? notes)
+    public static (IReadOnlyList<IScenario> Scenarios, IReadOnlyList<CollectedTest> Others) Read(
+        string path, TextWriter? notes, string[] names)
     {
-        (Assembly assembly, IScenario[] classes) = OpenClasses(path);
-        IReadOnlyList<CollectedTest> tests = Collect(path, assembly, notes);
-        return ([.. classes, .. ScenariosOf(tests, classes)], [.. tests.Where(static test => test.Subject is not (null or IScenario))]);
+        (IScenario[] classes, AssemblyTests tests) = OpenTests(path, notes);
+        return ([.. classes, .. tests.With(names)], [.. tests.Collected.Where(static test => test.Subject is not (null or IScenario))]);
     }
 
     /// <summary>The path that the user gave for a scenario's assembly; null for a built-in scenario.</summary>
@@ -63,31 +64,11 @@ internal static class ScenarioAssembly
     /// <exception cref="UsageException">There is no such assembly, or it cannot be used.</exception>
     public static Type[] ExportedTypes(string path) => Loading(path, Open(path).GetExportedTypes);
 
-    private static (Assembly Assembly, IScenario[] Classes) OpenClasses(string path)
+    private static (IScenario[] Classes, AssemblyTests Tests) OpenTests(string path, TextWriter? notes)
     {
         Assembly assembly = Open(path);
-        return (assembly, ClassesOf(Loading(path, assembly.GetExportedTypes), path));
-    }
-
-    private static IReadOnlyList<CollectedTest> Collect(string path, Assembly assembly, TextWriter? notes)
-    {
-        IReadOnlyList<CollectedTest> tests = Loading(path, () => TestDiscovery.Collect(assembly));
-        foreach (var problem in tests.Where(static test => test.Problem is not null).DistinctBy(static test => (test.Test, test.Problem)))
-        {
-            notes?.WriteLine($"Left out: the test {problem.Name}, because {problem.Problem}");
-        }
-
-        return tests;
-    }
-
-    /// <summary>A test that only passes one of the classes adds no scenario.</summary>
-    private static TestScenario[] ScenariosOf(IReadOnlyList<CollectedTest> tests, IScenario[] classes)
-    {
-        static (Type, ScenarioIdentity) KeyOf(IScenario scenario) => (scenario.GetType(), ScenarioIdentity.Of(scenario));
-
-        HashSet<(Type, ScenarioIdentity)> known = [.. classes.Select(KeyOf)];
-        return [.. tests.Where(test => test.Subject is IScenario passed && !known.Contains(KeyOf(passed)))
-            .Select(static test => TestScenario.Of(test, (IScenario)test.Subject!))];
+        IScenario[] classes = ClassesOf(Loading(path, assembly.GetExportedTypes), path);
+        return (classes, new AssemblyTests(() => Loading(path, () => TestDiscovery.Collect(assembly)), classes, notes));
     }
 
     private static IScenario[] ClassesOf(Type[] types, string path)
@@ -121,6 +102,7 @@ internal static class ScenarioAssembly
                 throw Problem($"{path} {mismatch}");
             }
 
+            LocalSecrets.AddProgram(Path.GetDirectoryName(file)!);
             var context = new ScenarioLoadContext(path, dependencies);
 
             // Loading by name must also find the user's assemblies, because they are part of a build's identity.
@@ -174,7 +156,7 @@ internal static class ScenarioAssembly
         }
         catch (TargetInvocationException exception)
         {
-            throw Problem($"{path}: the constructor of {type.FullName} failed: {exception.InnerException!.Message}");
+            throw Problem($"{path}: the constructor of {type.FullName} failed: {LocalSecrets.Hide(exception.InnerException!.Message)}");
         }
     }
 

@@ -29,7 +29,7 @@ internal static class CoyoteTestsCommand
     private static void Run(string assembly, string[] methods)
     {
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);
-        foreach (CollectedTest found in ScenarioAssembly.Read(assembly, notes: null).Others)
+        foreach (CollectedTest found in ScenarioAssembly.Read(assembly, notes: null, methods).Others)
         {
             if (found.Subject is not SuiteTest test || !(methods is [] ? IsExplored(found) : methods.Contains(test.Method)))
             {

@@ -153,7 +153,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
     {
-        IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? Load(path, parsed.InvocationConfiguration.Error) : own;
+        IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? Load(path, parsed) : own;
         return parsed.GetRequiredValue(_tests) is not [] ? []
             : parsed.GetValue(_scenario) is { Length: > 0 } names
             ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => ScenarioNames.Find(all, name)))]
@@ -268,9 +268,10 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
             : throw new UsageException(error);
     }
 
-    private IReadOnlyList<IScenario> Load(string assembly, TextWriter error)
+    private IReadOnlyList<IScenario> Load(string assembly, ParseResult parsed)
     {
-        (IReadOnlyList<IScenario> scenarios, IReadOnlyList<CollectedTest> others) = ScenarioAssembly.Read(assembly, error);
+        (IReadOnlyList<IScenario> scenarios, IReadOnlyList<CollectedTest> others) =
+            ScenarioAssembly.Read(assembly, parsed.InvocationConfiguration.Error, parsed.GetValue(_scenario) ?? []);
         _hasCoyoteTests = others.Any(CoyoteTestsCommand.IsExplored) && !scenarios.Any(static one => one.Name == TestSuite.Coyote.Name);
         return scenarios is [] && !_hasCoyoteTests ? throw ScenarioAssembly.HasNoScenario(assembly) : scenarios;
     }

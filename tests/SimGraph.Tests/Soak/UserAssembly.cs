@@ -12,17 +12,19 @@ internal static class UserAssembly
     public static string Write(string folder, params string[] scenarios) => Write(folder, "My.Tests", version: null, scenarios);
 
     /// <summary>Writes an assembly whose class Mine has the <see cref="UserTests"/>, and what another process needs to load it.</summary>
-    public static string WriteTests(string folder, params string[] scenarios)
+    public static string WriteTests(string folder, params string[] scenarios) => WriteTests<UserTests>(folder, scenarios);
+
+    public static string WriteTests<TTests>(string folder, params string[] scenarios)
     {
         var assembly = new PersistedAssemblyBuilder(new AssemblyName("My.Tests"), typeof(object).Assembly);
         ModuleBuilder module = assembly.DefineDynamicModule("My.Tests");
         DefineScenarios(module, scenarios);
-        TypeBuilder type = module.DefineType("Mine", TypeAttributes.Public, typeof(UserTests));
+        TypeBuilder type = module.DefineType("Mine", TypeAttributes.Public, typeof(TTests));
         ILGenerator code =
             type.DefineConstructor(MethodAttributes.Public, CallingConventions.Standard, [typeof(ITestOutputHelper)]).GetILGenerator();
         code.Emit(OpCodes.Ldarg_0);
         code.Emit(OpCodes.Ldarg_1);
-        code.Emit(OpCodes.Call, typeof(UserTests).GetConstructors(BindingFlags.NonPublic | BindingFlags.Instance)[0]);
+        code.Emit(OpCodes.Call, typeof(TTests).GetConstructors(BindingFlags.NonPublic | BindingFlags.Instance)[0]);
         code.Emit(OpCodes.Ret);
         type.CreateType();
 

@@ -3,13 +3,15 @@ using System.Reflection;
 
 namespace SimGraph.Simulation.Testing.Discovery;
 
-/// <summary>Reads the attributes of test frameworks without creating them.</summary>
+/// <summary>Reads the attributes of test frameworks.</summary>
 internal static class AttributeNames
 {
+    public static bool Is(this CustomAttributeData attribute, params ReadOnlySpan<string> names) => attribute.AttributeType.Is(names);
+
     /// <summary>Whether the attribute or one of its base classes has one of the names, which lack the suffix "Attribute".</summary>
-    public static bool Is(this CustomAttributeData attribute, params ReadOnlySpan<string> names)
+    public static bool Is(this Type attribute, params ReadOnlySpan<string> names)
     {
-        for (Type? type = attribute.AttributeType; type is not null; type = type.BaseType)
+        for (Type? type = attribute; type is not null; type = type.BaseType)
         {
             if (names.Contains(type.Name.Split("Attribute")[0]))
             {
@@ -31,6 +33,17 @@ internal static class AttributeNames
 
     public static object? Named(this CustomAttributeData attribute, string name) =>
         attribute.NamedArguments.Where(one => one.MemberName == name).Select(static one => ValueOf(one.TypedValue)).FirstOrDefault();
+
+    public static object Create(this CustomAttributeData attribute)
+    {
+        object created = attribute.Constructor.Invoke([.. attribute.ConstructorArguments.Select(ValueOf)]);
+        foreach (CustomAttributeNamedArgument named in attribute.NamedArguments)
+        {
+            (named.MemberInfo as PropertyInfo)?.SetValue(created, ValueOf(named.TypedValue));
+        }
+
+        return created;
+    }
 
     private static object? ValueOf(CustomAttributeTypedArgument argument)
     {

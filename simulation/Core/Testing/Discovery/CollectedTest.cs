@@ -14,6 +14,12 @@ internal sealed record CollectedTest(TestMethod Test, string Name)
     /// <summary>The number of subjects that the case has handed over before this one.</summary>
     public int Position { get; init; }
 
+    /// <summary>Whether it has not been invoked, because its framework may skip it.</summary>
+    public bool IsSkipped { get; init; }
+
+    /// <summary>Whether it stands for all cases of a skipped test, whose rows have not been read.</summary>
+    public bool HasUnreadRows { get; init; }
+
     /// <summary>Why the test has no subject.</summary>
     public string? Problem { get; init; }
 

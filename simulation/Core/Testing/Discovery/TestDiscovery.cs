@@ -1,5 +1,6 @@
 // A test's scenario is a lambda that may capture the test's arguments, so only running the test can create it. The IL shows which tests
 // reach an entry point. Only these are invoked, and the entry point then hands its subject to the collector instead of running it.
+// A skipped test is invoked only if the user names it.
 //
 // The chosen test is invoked again, to run its scenario. A command that runs one scenario class invokes no test; only soak does so even
 // then.
@@ -9,6 +10,7 @@ using System.Globalization;
 using System.Reflection;
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Testing.Discovery;
 
@@ -16,6 +18,8 @@ namespace SimGraph.Simulation.Testing.Discovery;
 internal static partial class TestDiscovery
 {
     private const int ArgumentsLengthMax = 60;
+    private const string Skipped = "the test is skipped";
+    private const string OnlyByName = "it is skipped, explicit or conditional; it runs only if --scenario has this name";
 
     public static readonly TimeSpan CaseTimeMax = TimeSpan.FromMinutes(1);
 
@@ -26,15 +30,27 @@ internal static partial class TestDiscovery
     public static IReadOnlyList<CollectedTest> Collect(Assembly assembly)
     {
         var search = new EntryPointSearch(assembly);
-        var counts = new Dictionary<string, int>(StringComparer.Ordinal);
-        return
-        [
-            .. from test in TestMethod.In(assembly)
-               where search.Reaches(test.Method)
-               from found in Collect(test)
-               let number = counts[found.Name] = counts.GetValueOrDefault(found.Name) + 1
-               select number == 1 ? found : found with { Name = FormattableString.Invariant($"{found.Name}+{number}") },
-        ];
+        return Numbered(TestMethod.In(assembly).Where(test => search.Reaches(test.Method)).SelectMany(Collect));
+    }
+
+    /// <summary>Replaces the skipped test or row that has this whole name with its subjects, and so invokes it.</summary>
+    public static IReadOnlyList<CollectedTest> WithNamed(IReadOnlyList<CollectedTest> tests, string name)
+    {
+        bool IsNamed(CollectedTest test)
+        {
+            (Type type, string method) = (test.Test.Class, test.Test.Method.Name);
+            bool isUnique = tests.All(other => other.Test == test.Test || other.Test.Method.Name != method);
+            string rest = test.Name[(type.Name.Length + 1)..];
+            string[] spellings = [test.Name, $"{type.FullName}.{rest}", isUnique ? rest : test.Name];
+            return spellings.Any(one => name.StartsWith(one, StringComparison.OrdinalIgnoreCase)
+                && (name[one.Length..] is "" or ['+', ..] || (name[one.Length] == '-' && test.HasUnreadRows)));
+        }
+
+        IEnumerable<CollectedTest> Admit(CollectedTest test) => !test.IsSkipped || !IsNamed(test) ? [test] : Numbered(
+            test.HasUnreadRows ? CasesOf(test with { IsSkipped = false, HasUnreadRows = false, Reservation = Skipped }).SelectMany(Admit)
+            : Collect(test with { IsSkipped = false, Reservation = Skipped }));
+
+        return tests.Any(test => !test.IsSkipped && test.Name == name) ? tests : [.. tests.SelectMany(Admit)];
     }
 
     /// <summary>Returns why an action has failed, or null.</summary>
@@ -51,16 +67,37 @@ internal static partial class TestDiscovery
         {
             Exception cause = exception is TargetInvocationException { InnerException: { } inner } ? inner : exception;
             return exception is NotSupportedException ? exception.Message
-                : $"it throws {cause.GetType().Name} outside its test framework: {cause.Message.Split('\r', '\n')[0]}";
+                : $"it throws {cause.GetType().Name} outside its test framework: {LocalSecrets.Hide(cause.Message).Split('\r', '\n')[0]}";
         }
     }
 
-    private static IEnumerable<CollectedTest> Collect(TestMethod test)
+    private static CollectedTest[] Numbered(IEnumerable<CollectedTest> tests)
     {
-        List<object?[]> rows = [];
-        return ProblemOf(() => rows = TestRows.Of(test)) is { } problem
-            ? [new CollectedTest(test, test.Name) { Problem = problem }]
-            : rows.SelectMany((row, index) => Collect(new CollectedTest(test, test.Name + SuffixOf(row, index)) { Row = row }));
+        var counts = new Dictionary<string, int>(StringComparer.Ordinal);
+        return
+        [
+            .. from found in tests
+               let number = counts[found.Name] = counts.GetValueOrDefault(found.Name) + 1
+               select number == 1 ? found : found with { Name = FormattableString.Invariant($"{found.Name}+{number}") },
+        ];
+    }
+
+    private static IEnumerable<CollectedTest> Collect(TestMethod method)
+    {
+        (var test, bool isSkipped) = (new CollectedTest(method, method.Name), false);
+        return ProblemOf(() => isSkipped = Skips.Cover(method)) is { } problem ? [test with { Problem = problem }]
+            : isSkipped ? [test with { IsSkipped = true, HasUnreadRows = true, Problem = OnlyByName }]
+            : CasesOf(test);
+    }
+
+    private static IEnumerable<CollectedTest> CasesOf(CollectedTest test)
+    {
+        List<(object?[] Values, bool IsSkipped)> rows = [];
+        return ProblemOf(() => rows = TestRows.Of(test.Test)) is { } problem ? [test with { Problem = problem }]
+            : from row in rows.Index()
+              let named = test with { Name = test.Name + SuffixOf(row.Item.Values, row.Index), Row = row.Item.Values }
+              from found in row.Item.IsSkipped ? [named with { IsSkipped = true, Problem = OnlyByName }] : Collect(named)
+              select found;
     }
 
     private static IEnumerable<CollectedTest> Collect(CollectedTest named)
@@ -95,11 +132,11 @@ internal static partial class TestDiscovery
             return [named with { Problem = $"it has not returned in {CaseTimeMax.TotalSeconds} s" }];
         }
 
-        string? reservation = problem is not null ? "the test asserts something about its run, such as a failure"
-            : named.Test.IsSkipped ? "the test is skipped" : null;
+        string? reservation = problem is not null ? "the test asserts something about its run, such as a failure" : named.Reservation;
         return subjects.IsEmpty
             ? [named with { Problem = problem ?? "it returns without running a scenario" }]
-            : subjects.Select((subject, position) => named with { Subject = subject, Position = position, Reservation = reservation });
+            : subjects.Select((subject, position) =>
+                named with { Subject = subject, Position = position, Problem = null, Reservation = reservation });
     }
 
     /// <summary>Names a row by its plain values, or by its position if it has other values or long ones.</summary>

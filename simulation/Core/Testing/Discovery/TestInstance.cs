@@ -34,6 +34,12 @@ internal sealed class TestInstance : IDisposable
         }
     }
 
+    /// <summary>Whether a test has only plain arguments, and its class needs nothing from the test framework.</summary>
+    public static bool IsSelfContained(TestMethod test) => !test.Class.GetMethods(Members).Any(IsSharedSetup)
+        && test.Class.GetConstructors().SelectMany(static one => one.GetParameters())
+            .All(static parameter => parameter.ParameterType.Name == "ITestOutputHelper")
+        && test.Method.GetParameters().All(static parameter => parameter.ParameterType.IsAssignableTo(typeof(IConvertible)));
+
     /// <summary>Runs the setup and the test to their end.</summary>
     public void Run(object?[] arguments)
     {

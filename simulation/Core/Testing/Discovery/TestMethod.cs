@@ -13,11 +13,6 @@ internal sealed record TestMethod(Type Class, MethodInfo Method)
 
     public string Name => $"{Class.Name}.{Method.Name}";
 
-    /// <summary>Whether the test framework leaves it out of an ordinary run.</summary>
-    public bool IsSkipped => Method.CustomAttributes.Concat(Class.CustomAttributes).Any(static attribute =>
-        attribute.Is("Ignore", "Explicit", "Skip") || attribute.NamedArguments.Any(static named =>
-            named is { MemberName: "Skip" or "Ignore", TypedValue.Value: string } or { MemberName: "Explicit", TypedValue.Value: true }));
-
     public static bool IsTest(MethodInfo method)
     {
         try

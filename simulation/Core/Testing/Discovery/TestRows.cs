@@ -11,27 +11,35 @@ internal static class TestRows
 {
     private const BindingFlags Statics = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Static | BindingFlags.FlattenHierarchy;
 
+    private static readonly string[] Inline = ["InlineData", "TestCase", "DataRow", "Arguments"];
+    private static readonly string[] OfMembers = ["MemberData", "ClassData", "TestCaseSource", "DynamicData", "MethodDataSource"];
+
     /// <summary>Returns the arguments of each case; one empty row for a test without parameters.</summary>
     /// <exception cref="NotSupportedException">Only the test framework can produce the rows.</exception>
-    public static List<object?[]> Of(TestMethod test)
+    public static List<(object?[] Values, bool IsSkipped)> Of(TestMethod test)
     {
         ParameterInfo[] parameters = test.Method.GetParameters();
-        List<object?[]> rows = [.. test.Method.CustomAttributes.SelectMany(attribute => RowsOf(attribute, test))];
-        return [.. rows.DefaultIfEmpty([]).Select(row => parameters.Select(parameter => ArgumentOf(parameter, row!)).ToArray())];
+        IEnumerable<(object?[] Values, bool IsSkipped)> rows =
+            test.Method.CustomAttributes.SelectMany(attribute => RowsOf(attribute, test)).DefaultIfEmpty(([], false));
+        return [.. rows.Select(row => (Array.ConvertAll(parameters, parameter => ArgumentOf(parameter, row.Values)), row.IsSkipped))];
     }
 
-    private static IEnumerable<object?[]> RowsOf(CustomAttributeData attribute, TestMethod test)
+    public static bool IsSource(Type attribute) => attribute.Is(Inline) || attribute.Is(OfMembers);
+
+    private static IEnumerable<(object?[] Values, bool IsSkipped)> RowsOf(CustomAttributeData attribute, TestMethod test)
     {
-        if (attribute.Is("InlineData", "TestCase", "DataRow", "Arguments"))
+        bool isSkipped = IsSource(attribute.AttributeType) && Skips.IsMarked(attribute.Create());
+        if (attribute.Is(Inline))
         {
-            return [attribute.Arguments()];
+            return [(attribute.Arguments(), isSkipped)];
         }
 
-        if (attribute.Is("MemberData", "ClassData", "TestCaseSource", "DynamicData", "MethodDataSource"))
+        if (attribute.Is(OfMembers))
         {
             object? data = DataOf(attribute, test);
-            IEnumerable<object?> items = data is IEnumerable many and not string ? many.Cast<object?>() : [data];
-            return items.Select(item => RowOf(item, test.Method.GetParameters()));
+            return from item in data is IEnumerable many and not string ? many.Cast<object?>() : [data]
+                   let row = RowOf(item, test.Method.GetParameters())
+                   select (row, isSkipped || (item is not null && !row.Contains(item) && Skips.IsMarked(item)));
         }
 
         return attribute.Is("Data") || attribute.AttributeType.GetInterfaces().Any(static one => one.Name.Contains("DataSource"))
