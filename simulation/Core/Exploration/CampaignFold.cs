@@ -9,17 +9,21 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
 {
     private const int SamplesMax = 16;
 
+    // A report runs its failure several times. That would take many minutes for a hang of more steps, which gets no story anyway.
+    private const long StepsOfLongHang = 5_000_000;
+
     private readonly List<RunSample> _samples = [];
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly Dictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
     private readonly Dictionary<(ViolationClass Class, string Signature, string? Strategy), ViolationGroup> _groups = [];
     private readonly RaceTally<RunCase> _races = new();
+    private readonly List<ulong> _unfinished = [];
     private ulong _hash;
     private long _runs;
     private long _sweeps;
     private long _runsTwice;
-    private long _unfinished;
+    private long _work;
     private long _steps;
     private long _repeatedSteps;
     private long _eventsFired;
@@ -27,6 +31,9 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
 
     /// <summary>True when a violation has ended the campaign; later seeds do not count.</summary>
     public bool Ended { get; private set; }
+
+    /// <summary>True when the runs so far have used the budget of work; later seeds do not count.</summary>
+    public bool IsSpent => _work >= options.Work;
 
     public CampaignReport Report(TimeSpan wallTime, TimeSpan cpuTime, bool interrupted) => new()
     {
@@ -36,7 +43,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         Runs = _runs,
         Sweeps = _sweeps,
         RunsTwice = _runsTwice,
-        Unfinished = _unfinished,
+        Unfinished = _unfinished.Count,
+        UnfinishedSeeds = [.. _unfinished.Distinct().Order()],
         Steps = _steps,
         RepeatedSteps = _repeatedSteps,
         EventsFired = _eventsFired,
@@ -60,17 +68,18 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
 
     public void Count(RunDigest run)
     {
-        if (Ended)
+        if (Ended || IsSpent)
         {
             return;
         }
 
         if (run.Unfinished)
         {
-            _unfinished++;
+            _unfinished.Add(run.Case.Seed);
             return;
         }
 
+        _work += run.Work;
         _runs += run.IsSweep ? 0 : 1;
         _sweeps += run.IsSweep ? 1 : 0;
         _hash = StableHash.Combine(_hash ^ run.Case.Seed, run.Result?.Hash ?? 0);
@@ -107,7 +116,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
     // Cancelled work that a stop has not awaited may occur in every run. It must not hide a worse failure of a later one. But a
     // campaign without any limit ends only at a violation.
     private bool IsLesser(Violation violation) =>
-        StopRule.IsOfCancelledWork(violation) && options is not { Seeds: null, Time: null, CpuTime: null };
+        StopRule.IsOfCancelledWork(violation) && options is not { Seeds: null, Time: null, CpuTime: null, Work: null };
 
     private void CountResult(RunResult result)
     {
@@ -138,6 +147,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         (ViolationClass Class, string Signature, string? Strategy) key =
             (violation.Class, ViolationSignature.Of(violation), run.Case.Strategy);
         RunSize size = run.Result is { } result ? RunSize.Of(result) : new RunSize(Faults: 0, violation.Step);
+        bool canRunAgain = run.Result is not null && violation.Name != StepWatchdog.ViolationName
+            && !(run.Case.IsPlain && violation is { Class: ViolationClass.Liveness, Step: > StepsOfLongHang });
         _groups[key] = _groups.TryGetValue(key, out ViolationGroup? group)
             ? group with
             {
@@ -154,9 +165,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
                 Runs = 1,
                 Simplest = (run.Case, violation, size),
                 Sample = RunSample.Of(run.Case, run.Result),
-                CanRunAgain = run.Result is not null && violation.Name != StepWatchdog.ViolationName,
-                ArtifactPath = options.Accepts(violation) || violation.Name == StepWatchdog.ViolationName ? null
-                    : artifacts.SaveAtOnce(run),
+                CanRunAgain = canRunAgain,
+                ArtifactPath = options.Accepts(violation) || !canRunAgain ? null : artifacts.SaveAtOnce(run),
             };
         Ended = !options.KeepGoing && !options.Accepts(violation) && !IsLesser(violation);
     }

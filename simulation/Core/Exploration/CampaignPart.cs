@@ -39,6 +39,8 @@ internal sealed class CampaignPart
     /// <summary>Whether one of its violations ends the campaign.</summary>
     public bool HasFailed => _fold.Ended;
 
+    public bool IsSpent => _fold.IsSpent;
+
     /// <summary>What its runs have used so far, also those in progress.</summary>
     public TimeSpan CpuTime { get; set; }
 

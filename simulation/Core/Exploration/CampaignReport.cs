@@ -25,7 +25,7 @@ public sealed record CampaignReport
     /// <summary>The number of seeds that were run a second time and compared.</summary>
     public required long RunsTwice { get; init; }
 
-    /// <summary>Runs that were started but abandoned because the campaign ended.</summary>
+    /// <summary>Runs that were started and have no verdict, because the campaign was cancelled.</summary>
     public required long Unfinished { get; init; }
 
     /// <summary>Total steps of all runs.</summary>
@@ -66,6 +66,9 @@ public sealed record CampaignReport
 
     /// <summary>Combined hash of all runs, in seed order.</summary>
     public required ulong Hash { get; init; }
+
+    /// <summary>The seeds of the <see cref="Unfinished"/> runs.</summary>
+    internal IReadOnlyList<ulong> UnfinishedSeeds { get; init; } = [];
 
     /// <summary>The number of sweeps. They are not part of <see cref="Runs"/>, but of all other counts.</summary>
     internal long Sweeps { get; init; }

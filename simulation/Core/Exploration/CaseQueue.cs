@@ -1,5 +1,5 @@
 // Runs count in the order of their cases, not of their completion, and none counts after a violation that ends the campaign. The report
-// for a number of cases therefore does not depend on the number of threads or their speed.
+// for a number of cases or an amount of work therefore does not depend on the number of threads or their speed.
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -18,7 +18,10 @@ internal sealed class CaseQueue(ICaseSource source, CampaignFold fold, ExplorerO
     private readonly Queue<CampaignRun> _unstarted = [];
     private long _left = options.Seeds ?? long.MaxValue;
 
-    public bool HasEnded => fold.Ended || source.IsFinished;
+    // Includes the runs that wait to be counted, so that no thread runs far beyond the budget while another has a slow run.
+    private long _completedWork;
+
+    public bool HasEnded => fold.Ended || fold.IsSpent || source.IsFinished;
 
     /// <summary>Returns null if no case can start now.</summary>
     public CampaignRun? Take()
@@ -28,7 +31,7 @@ internal sealed class CaseQueue(ICaseSource source, CampaignFold fold, ExplorerO
             return derived;
         }
 
-        if (_left == 0 || _pending.Count >= _pendingMax || source.Next() is not { } next)
+        if (_left == 0 || _completedWork >= options.Work || _pending.Count >= _pendingMax || source.Next() is not { } next)
         {
             return null;
         }
@@ -40,6 +43,7 @@ internal sealed class CaseQueue(ICaseSource source, CampaignFold fold, ExplorerO
     public void Complete(CampaignRun run, RunDigest digest)
     {
         run.Digest = digest;
+        _completedWork += digest.Work;
         while (TakeCompleted() is { } next)
         {
             foreach (RunCase derived in Count(next))

@@ -1,6 +1,8 @@
 // Runs many cases on many threads. Each run is single-threaded and owns its thread from start to finish, so the threads share only the
-// queue and the counters, under one lock. The calling thread supervises them: it ends the campaign on time, aborts runs that must stop, and
-// does not wait for a run that loops forever within a step. Such a background thread is abandoned, and the campaign fails with its seed.
+// queue and the counters, under one lock. The calling thread supervises them: it aborts runs that must stop, and does not wait for a run
+// that loops forever within a step. Such a background thread is abandoned, and the campaign fails with its seed.
+//
+// A limit on time only stops new runs. The runs that outlast it are the likeliest to hang, so each goes on until it has a verdict.
 //
 // Several scenarios share a campaign run by run: a free thread takes the one that has had the least of its share. Turns of one scenario at
 // a time would leave threads idle at the end of each turn, and would compile the scenarios one after the other.
@@ -263,14 +265,14 @@ public sealed class Explorer
     {
         lock (_gate)
         {
-            // Compiling all scenarios of a mix can take longer than a short limit.
-            TimeSpan grace = _options.Grace + (IsMix && IsStartingUp && !HasFailed ? _options.StartUpMax : TimeSpan.Zero);
-            _closed |= cancellation.IsCancellationRequested || threads.HasFailed || IsTimeUp(cpu, grace);
+            // The runs after a violation or beyond the budget of work do not count, so nothing waits for them.
+            _closed |= cancellation.IsCancellationRequested || threads.HasFailed || HasFailed || _parts.All(static part => part.IsSpent);
+            bool isOverdue = IsTimeUp(cpu, _options.Grace);
             foreach ((CampaignRun run, CampaignPart part) in _running.ToArray())
             {
                 bool isLate = run.Limit!.IsReached();
                 Violation? stuck = StepWatchdog.FindStuckRun(run.Thread!);
-                if (stuck is null && !run.Abort!.IsCancellationRequested && (_closed || isLate))
+                if (stuck is null && !run.Abort!.IsCancellationRequested && (_closed || isLate || isOverdue))
                 {
                     (run.Limit, run.IsTooLong) = (new WorkLimit(EndlessStep.Grace), !_closed);
                     run.Abort.Cancel();
@@ -299,7 +301,9 @@ public sealed class Explorer
     private RunDigest TooLong(RunCase tried) => new(tried)
     {
         Violation = new Violation(
-            ViolationClass.Harness, "harness.run-too-long", $"the run took more than {_options.RunTimeMax} of real time and was aborted",
+            ViolationClass.Harness, "harness.run-too-long",
+            $"the run took more than {(_options.Grace < _options.RunTimeMax ? _options.Grace : _options.RunTimeMax)} of real time and was "
+                + "aborted",
             0, TimeSpan.Zero),
     };
 }

@@ -6,8 +6,7 @@ namespace SimGraph.Simulation.Exploration;
 /// <summary>The seeds, profile and limits of a campaign.</summary>
 public sealed record ExplorerOptions
 {
-    private const int GracesForStartUp = 3;
-    private const double StartUpSecondsMax = 60;
+    private const double StartUpSecondsMax = 30;
 
     /// <summary>One of <see cref="Profiles"/>.</summary>
     public string Profile { get; init; } = Profiles.Swarm;
@@ -20,7 +19,7 @@ public sealed record ExplorerOptions
 
     /// <summary>
     /// The real time after which no new run starts; null for no limit. It counts from the end of the first run, which also compiles the
-    /// code. If that run is slow or hangs, it counts after three times <see cref="Grace"/> or a minute, whichever is shorter.
+    /// code. If that run is slow or hangs, it counts after 30 seconds or <see cref="Grace"/>, whichever is shorter.
     /// </summary>
     public TimeSpan? Time { get; init; }
 
@@ -45,8 +44,11 @@ public sealed record ExplorerOptions
     /// <summary>How long one run may take in real time, without the delays of a busy machine. Default 10 minutes.</summary>
     public TimeSpan RunTimeMax { get; init; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long in-flight runs may continue after the time or CPU time limit. Default 10 seconds.</summary>
-    public TimeSpan Grace { get; init; } = TimeSpan.FromSeconds(10);
+    /// <summary>A run fails as too long if it outlasts the time or CPU time limit by this much. Default 1 day.</summary>
+    public TimeSpan Grace { get; init; } = TimeSpan.FromDays(1);
+
+    /// <summary>The <see cref="RunDigest.Work"/> after which no further run counts; null for no limit.</summary>
+    internal long? Work { get; init; }
 
     /// <summary>Measures <see cref="Time"/>.</summary>
     internal TimeProvider Clock { get; init; } = TimeProvider.System;
@@ -55,8 +57,7 @@ public sealed record ExplorerOptions
     internal bool IsWarm { get; init; }
 
     /// <summary>How long <see cref="Time"/> waits for the first run to end.</summary>
-    internal TimeSpan StartUpMax =>
-        IsWarm ? TimeSpan.Zero : TimeSpan.FromSeconds(Math.Min(Grace.TotalSeconds * GracesForStartUp, StartUpSecondsMax));
+    internal TimeSpan StartUpMax => IsWarm ? TimeSpan.Zero : TimeSpan.FromSeconds(Math.Min(Grace.TotalSeconds, StartUpSecondsMax));
 
     /// <summary>Chooses the sweeps that run between the seeds; null for none. One campaign at a time may use it.</summary>
     internal ISweepPlanner? Sweeps { get; init; }

@@ -7,6 +7,8 @@ namespace SimGraph.Simulation.Exploration;
 /// <param name="Case">A copy of the source's case that repeats the run. If the run was given a plan, it has that plan.</param>
 internal sealed record RunDigest(RunCase Case)
 {
+    private const int WorkOfStart = 200;
+
     /// <summary>Null in a campaign without sweeps.</summary>
     public RunWindows? Windows { get; init; }
 
@@ -24,6 +26,9 @@ internal sealed record RunDigest(RunCase Case)
     public long RepeatedSteps { get; init; } = -1;
 
     public bool Unfinished { get => field || Result is { Stopped: true }; init; }
+
+    /// <summary>A measure of its cost that is the same on every computer: mostly its steps and events.</summary>
+    public long Work => WorkOfStart + (Result is { } result ? result.Steps + result.EventsFired + result.ExtraWork : 0);
 
     public bool IsSweep => Case.Swept is not null;
 }

@@ -42,6 +42,9 @@ public sealed record RunResult
     /// <summary>What the workload of a hosted run has reported, such as the results of tests.</summary>
     internal object? Workload { get; init; }
 
+    /// <summary>See <see cref="World.ExtraWork"/>.</summary>
+    internal long ExtraWork { get; init; }
+
     /// <summary>The positions in a hosted plan of the faults that have begun.</summary>
     internal IReadOnlyList<int> BegunFaults { get; init; } = [];
 

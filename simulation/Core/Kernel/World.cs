@@ -109,6 +109,9 @@ public sealed partial class World
 
     internal IReadOnlyDictionary<string, long> FaultCounts => _faults;
 
+    /// <summary>The cost of work that takes far longer than its steps, such as building a host, as a number of ordinary steps.</summary>
+    internal long ExtraWork { get; set; }
+
     internal SweptFaults Sweep { get; }
 
     internal FaultHold Hold { get; }

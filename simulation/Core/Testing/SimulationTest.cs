@@ -7,18 +7,15 @@ using SimGraph.Simulation.Strategies;
 namespace SimGraph.Simulation.Testing;
 
 /// <summary>
-/// Runs a scenario in any test framework, seed after seed, until the time is up or a run fails. Environment variables can select a single
+/// Runs a scenario in any test framework, seed after seed, until its budget is used or a run fails. Environment variables can select one
 /// run (<c>SIMGRAPH_SEED=34</c>, or <c>SIMGRAPH_REPLAY=FILE</c> for a shrunk one), break into a debugger at one of its steps
 /// (<c>SIMGRAPH_BREAK_AT=1200</c>), search for its cause (<c>SIMGRAPH_CAUSE=60s</c>), or allow more time (<c>SIMGRAPH_TIME=10m</c>).
 /// </summary>
 public static class SimulationTest
 {
-    private static readonly TimeSpan DefaultTime = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan DefaultTimeOfSchedules = TimeSpan.FromMinutes(1);
-
     /// <summary>Tests a scenario.</summary>
     /// <param name="scenario">The scenario. Its runs execute on several threads, so they must not share state.</param>
-    /// <param name="time">The time after which no new run starts. Default 5 seconds.</param>
+    /// <param name="time">The time after which no new run starts. Default: a fixed amount of work, the same on every computer.</param>
     /// <param name="options">Further options; null for the defaults.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
@@ -44,8 +41,7 @@ public static class SimulationTest
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
         if (!TryRunSelected(scenario, options, name, variables))
         {
-            TimeSpan? limit = variables.Time ?? time ?? (options.Seeds is null ? DefaultTime : null);
-            TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name).Run(limit)}");
+            TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name).Run(variables.Time ?? time)}");
         }
     }
 
@@ -53,7 +49,7 @@ public static class SimulationTest
     /// <param name="scenario">
     /// Called once per run, on several threads. It receives the world and the scenario's own platform, whose clock is exact.
     /// </param>
-    /// <param name="time">The time after which no new run starts. Default 5 seconds.</param>
+    /// <param name="time">The time after which no new run starts. Default: a fixed amount of work, the same on every computer.</param>
     /// <param name="options">Further options; null for the defaults.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <exception cref="SimulationFailedException">A run failed, or the test was inconclusive.</exception>
@@ -76,7 +72,7 @@ public static class SimulationTest
     /// <param name="scenario">The scenario.</param>
     /// <param name="preemptions">The bound. <see cref="ScheduleCoverage"/> defines a preemption.</param>
     /// <param name="seed">The seed of all runs.</param>
-    /// <param name="time">The test fails as inconclusive if it has not finished the bound by then. Default 1 minute.</param>
+    /// <param name="time">The test fails as inconclusive if it has not finished the bound by then. Default: a fixed amount of work.</param>
     /// <param name="options">Further options; null for the defaults. The runs do not overlap, and a schedule is not shrunk.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <returns>What was covered, which is also printed. It has no bound if an environment variable has selected a single run.</returns>
@@ -107,8 +103,7 @@ public static class SimulationTest
             return new ScheduleCoverage { Obstacle = "an environment variable has selected a single run" };
         }
 
-        ScheduleCoverage coverage =
-            new TimedTest(scenario, options, name).RunSchedules(preemptions, seed, variables.Time ?? time ?? DefaultTimeOfSchedules);
+        ScheduleCoverage coverage = new TimedTest(scenario, options, name).RunSchedules(preemptions, seed, variables.Time ?? time);
         TestOutput.WriteLine($"{name}: {coverage}");
         return coverage;
     }
@@ -117,7 +112,7 @@ public static class SimulationTest
     /// <param name="scenario">Called once per run. It receives the world and the scenario's own platform, whose clock is exact.</param>
     /// <param name="preemptions">The bound. <see cref="ScheduleCoverage"/> defines a preemption.</param>
     /// <param name="seed">The seed of all runs, which fixes everything except the order of ready tasks.</param>
-    /// <param name="time">The test fails as inconclusive if it has not finished the bound by then. Default 1 minute.</param>
+    /// <param name="time">The test fails as inconclusive if it has not finished the bound by then. Default: a fixed amount of work.</param>
     /// <param name="options">Further options; null for the defaults.</param>
     /// <param name="test">Name of the test method: filled in by the compiler.</param>
     /// <returns>What was covered, which is also printed. It has no bound if an environment variable has selected a single run.</returns>

@@ -19,7 +19,7 @@ public sealed record SimulationTestOptions
     public TimeSpan ShrinkTime { get; init; } = FailureAnalysis.DefaultShrinkTime;
 
     /// <summary>
-    /// The number of seeds that <c>Run</c> tries, from 1 upwards, so that every machine tests the same. It replaces the time.
+    /// The number of seeds that <c>Run</c> tries, from 1 upwards. Default: as many as fit into a fixed amount of work.
     /// </summary>
     public long? Seeds { get; init; }
 

@@ -10,16 +10,22 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Runs the campaign of a test within its time, and reports the first failure.</summary>
+/// <summary>Runs the campaign of a test within its budget, and reports the first failure.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, TestName test)
 {
+    /// <summary>The default budget, in <see cref="RunDigest.Work"/>. The scenarios of the guide need about five seconds for it.</summary>
+    private const long WorkOfSeeds = 2_000_000;
+
+    private const long WorkOfSchedules = 50 * WorkOfSeeds;
+
     /// <summary>Runs seeds from 1 upwards, and their sweeps. Returns a sentence about what has passed.</summary>
-    /// <param name="time">Null to run the number of seeds in the options.</param>
+    /// <param name="time">Null to run the number of seeds in the options, or else the default amount of work.</param>
     public string Run(TimeSpan? time)
     {
         ExplorerOptions limits = LimitsOf(time) with
         {
             Seeds = time is null ? options.Seeds : null,
+            Work = time is null && options.Seeds is null ? WorkOfSeeds : null,
             Sweeps = Sweep.PlannerFor(scenario, options.Profile),
         };
         var identity = ScenarioIdentity.Of(scenario);
@@ -34,12 +40,12 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
     }
 
     /// <summary>Runs every schedule of a seed up to a bound on preemptions.</summary>
-    public ScheduleCoverage RunSchedules(int preemptions, ulong seed, TimeSpan time)
+    public ScheduleCoverage RunSchedules(int preemptions, ulong seed, TimeSpan? time)
     {
         var source = new StrategySource(StrategyCatalog.CreateAll(StrategyCatalog.DepthFirst, new StrategyOptions(), preemptions), seed);
-        var explorer = new Explorer(scenario, LimitsOf(time) with { Jobs = 1 }, source);
+        var explorer = new Explorer(scenario, LimitsOf(time) with { Jobs = 1, Work = time is null ? WorkOfSchedules : null }, source);
         CampaignReport report = source.WithCoverage(explorer.Run(CancellationToken.None));
-        Judge(report, time);
+        Judge(report, time ?? report.WallTime);
         return report.Schedules! with { ProbesMissed = report.RequiredProbesMissed };
     }
 
@@ -48,7 +54,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         var limits = new ExplorerOptions { Time = time, Jobs = options.Jobs, Profile = options.Profile };
 
         // A run that is paused in a debugger can take arbitrarily long.
-        return Debugger.IsAttached ? limits with { Grace = TimeSpan.FromDays(1), RunTimeMax = TimeSpan.FromDays(1) } : limits;
+        return Debugger.IsAttached ? limits with { RunTimeMax = TimeSpan.FromDays(1) } : limits;
     }
 
     private void Judge(CampaignReport report, TimeSpan time)

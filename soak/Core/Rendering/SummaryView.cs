@@ -39,7 +39,7 @@ internal static class SummaryView
 
         CampaignReport sum = mix.Sum();
         GapText.Write(sum.Counters, terminal);
-        WriteVerdict(sum, mix.Shortcoming, isVerbose, console);
+        WriteVerdict(sum, mix.Reports, mix.Shortcoming, isVerbose, console);
     }
 
     private static void WriteDetails(CampaignReport report, bool hasTitle, Terminal terminal)
@@ -72,7 +72,7 @@ internal static class SummaryView
         double wallSeconds = Math.Max(0.001, report.WallTime.TotalSeconds);
         double cpuSeconds = Math.Max(0.001, report.CpuTime.TotalSeconds);
         double virtualSeconds = report.VirtualTime.TotalSeconds;
-        grid.AddRow("runs", Quantity.Count(report.Runs), $"{Quantity.Count(report.RunsTwice)} run twice and compared{Unfinished(report)}");
+        grid.AddRow("runs", Quantity.Count(report.Runs), $"{Quantity.Count(report.RunsTwice)} run twice and compared");
         if (report.Sweeps > 0)
         {
             grid.AddRow("sweeps", Quantity.Count(report.Sweeps), "further runs, each with a fault in a rare window");
@@ -105,9 +105,6 @@ internal static class SummaryView
 
         console.Write(grid);
     }
-
-    private static string Unfinished(CampaignReport report) =>
-        report.Unfinished > 0 ? $", {report.Unfinished} more abandoned at the end" : string.Empty;
 
     private static void WriteFaults(CampaignReport report, IAnsiConsole console)
     {
@@ -161,9 +158,10 @@ internal static class SummaryView
     }
 
     public static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console) =>
-        WriteVerdict(report, report.Shortcoming, isVerbose, console);
+        WriteVerdict(report, [report], report.Shortcoming, isVerbose, console);
 
-    private static void WriteVerdict(CampaignReport report, string? shortcoming, bool isVerbose, IAnsiConsole console)
+    private static void WriteVerdict(
+        CampaignReport report, IEnumerable<CampaignReport> parts, string? shortcoming, bool isVerbose, IAnsiConsole console)
     {
         console.WriteLine();
         if (shortcoming is not null)
@@ -174,6 +172,11 @@ internal static class SummaryView
         if (report.Interrupted)
         {
             console.MarkupLine("[yellow bold]Interrupted.[/] The figures are partial.");
+        }
+
+        foreach (CampaignReport part in parts.Where(static part => part.UnfinishedSeeds is not []))
+        {
+            console.WriteLine($"Unfinished seeds of {part.Scenario}: {string.Join(", ", part.UnfinishedSeeds)}");
         }
 
         if (report.Accepted.Count > 0)

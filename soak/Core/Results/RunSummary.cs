@@ -42,6 +42,9 @@ internal sealed record RunSummary
 
     public required bool Interrupted { get; init; }
 
+    /// <summary>The seeds whose runs an interrupt has left without a verdict; null if there are none.</summary>
+    public IReadOnlyList<ulong>? UnfinishedSeeds { get; init; }
+
     public required int ExitCode { get; init; }
 
     /// <summary>Why the campaign is inconclusive, or why the command did not finish.</summary>
@@ -79,6 +82,7 @@ internal sealed record RunSummary
         WallSeconds = report.WallTime.TotalSeconds,
         CpuSeconds = report.CpuTime.TotalSeconds,
         Interrupted = report.Interrupted,
+        UnfinishedSeeds = report.UnfinishedSeeds is [] ? null : report.UnfinishedSeeds,
         ExitCode = report.ExitCode,
         Shortcoming = report.Shortcoming,
         RequiredProbesMissed = report.RequiredProbesMissed,

@@ -110,9 +110,6 @@ internal static class WorkerCommand
             Sweeps = sweeps,
             CountsChildProcesses = scenario is HostedScenario,
             RunTimeMax = request.RunTimeout,
-
-            // Every run that begins is counted: it ends, or exceeds its limit. So the next turn neither skips nor repeats a seed.
-            Grace = request.RunTimeout + TimeSpan.FromMinutes(1),
         };
         CampaignReport report = Run(options);
 

@@ -26,7 +26,7 @@ internal static class LocalSchedule
         session.Elapsed = () => before + clock.Elapsed;
         foreach (Turn repetition in session.Repetitions())
         {
-            await RunTurnAsync(session, state.Turns, repetition, clock, cancellation);
+            await RunTurnAsync(session, state.Turns, repetition, clock, terminal);
         }
 
         await suites.RepeatFailuresAsync(cancellation);
@@ -55,7 +55,7 @@ internal static class LocalSchedule
                     Variant = state.History.NextVariant(subject),
                     Time = TurnOf(order.PartOf(subject)),
                 };
-                TurnResult result = await RunTurnAsync(session, state.Turns, turn, clock, cancellation);
+                TurnResult result = await RunTurnAsync(session, state.Turns, turn, clock, terminal);
                 order.Add(subject, result, clock.Elapsed - begun, hasNewFailure: await session.DiagnoseAsync(cancellation));
             }
 
@@ -67,12 +67,19 @@ internal static class LocalSchedule
         state.End();
     }
 
-    private static async Task<TurnResult> RunTurnAsync(
-        SoakSession session, long number, Turn turn, SessionClock clock, CancellationToken cancellation)
+    private static async Task<TurnResult> RunTurnAsync(SoakSession session, long number, Turn turn, SessionClock clock, Terminal terminal)
     {
         clock.BeginTurn(turn.Scenario, turn.Time ?? TimeSpan.Zero);
-        TurnResult result = await session.RunTurnAsync(number, turn, cancellation);
-        clock.EndTurn();
-        return result;
+        try
+        {
+            TurnResult result = await session.RunTurnAsync(number, turn, terminal.Interrupted);
+            clock.EndTurn();
+            return result;
+        }
+        catch (OperationCanceledException)
+        {
+            terminal.Out.WriteLine($"Unfinished seeds of {turn.Scenario}: from {turn.FromSeed}, with the profile {turn.Profile}");
+            throw;
+        }
     }
 }

@@ -114,22 +114,35 @@ public sealed class ExplorationCampaignTests
     }
 
     [Fact]
-    public void Endless_runs_are_abandoned_at_the_time_limit_and_prove_nothing()
-    {
-        CampaignReport report = new Explorer(Endless(), Options with { Time = TimeSpan.FromMilliseconds(1), Grace = TimeSpan.Zero })
-            .Run(Cancellation);
-        Assert.Equal((0L, false, 7), (report.Runs, report.Interrupted, report.ExitCode));
-        Assert.Equal("no run was completed: this proves nothing", report.Shortcoming);
-        Assert.InRange(report.Unfinished, 0, 2);
-    }
-
-    [Fact]
-    public void An_endless_run_is_abandoned_at_the_CPU_time_limit()
+    public void A_run_that_outlasts_its_grace_is_reported()
     {
         // Long enough for a run to start, although other tests consume CPU time in the same process.
         ExplorerOptions options = Options with { CpuTime = TimeSpan.FromMilliseconds(300), Grace = TimeSpan.Zero };
         CampaignReport report = new Explorer(Endless(), options).Run(Cancellation);
-        Assert.Equal((0L, 0, 7), (report.Runs, report.Violations.Count, report.ExitCode));
+        Assert.Equal((0L, 7), (report.Unfinished, report.ExitCode));
+        Assert.Equal(report.Runs == 0 ? [] : ["harness.run-too-long"], report.Violations.Select(static group => group.First.Name));
+    }
+
+    [Fact]
+    public void A_budget_of_work_selects_the_same_seeds_for_any_number_of_jobs()
+    {
+        CampaignReport Run(IScenario scenario, int jobs) =>
+            new Explorer(scenario, new ExplorerOptions { Work = 100_000, Jobs = jobs }).Run(Cancellation);
+
+        CampaignReport one = Run(ExplorationScenario.Sound(), jobs: 1), many = Run(ExplorationScenario.Sound(), jobs: 7);
+        Assert.InRange(one.Runs, 10, 1000);
+        Assert.Equal((one.Runs, one.Hash, 0L), (many.Runs, many.Hash, many.Unfinished));
+
+        // The second seed alone uses the budget. Other threads reach the later seeds first, which fail or never end.
+        var uneven = new ExplorationScenario("uneven", static async (world, _) =>
+        {
+            Assert.NotEqual(3ul, world.Options.Seed);
+            for (int step = 0; world.Options.Seed > 3 || (world.Options.Seed == 2 && step < 100_000); step++)
+            {
+                await Task.Yield();
+            }
+        });
+        Assert.All([Run(uneven, jobs: 1), Run(uneven, jobs: 4)], static report => Assert.Equal((2L, 0), (report.Runs, report.ExitCode)));
     }
 
     [Fact]
@@ -165,6 +178,7 @@ public sealed class ExplorationCampaignTests
         thread.Join();
         Assert.True(report!.Interrupted);
         Assert.Equal(130, report.ExitCode);
+        Assert.Contains(1ul, report.UnfinishedSeeds);
         Assert.Equal(0, explorer.Progress.Runs);
     }
 

@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Nightly;
@@ -28,19 +29,24 @@ public sealed class StartUpTimeTests
     }
 
     [Fact]
-    public void A_first_run_that_hangs_is_abandoned()
+    public void A_run_that_outlasts_the_time_gets_its_verdict()
     {
-        var scenario = new ExplorationScenario("endless", async (_, _) =>
+        // The campaign watches its runs twice after the time is up, and only then does this one reach its limit.
+        int watched = 0;
+        var scenario = new ExplorationScenario("endless", async (_, harness) =>
         {
-            // The longest start-up, the limit, and the grace.
-            _clock.Advance(30 + 5 + 10);
-            while (true)
+            _clock.Advance(3600);
+            for (int before = Volatile.Read(ref watched), steps = 0; steps < 5000; steps += Volatile.Read(ref watched) > before + 1 ? 1 : 0)
             {
                 await Task.Yield();
             }
+
+            await harness.Clock.DelayAsync(TimeSpan.FromDays(2), CancellationToken.None);
         });
-        CampaignReport report = Explore(scenario, isWarm: false);
-        Assert.Equal((0L, 1L, 7), (report.Runs, report.Unfinished, report.ExitCode));
+        var options = new ExplorerOptions { Time = Limit, Jobs = 1, Clock = _clock };
+        CampaignReport report = new Explorer(scenario, options) { Watcher = () => Interlocked.Increment(ref watched) }
+            .Run(TestContext.Current.CancellationToken);
+        Assert.Equal(("liveness.time-limit", 0L), (Assert.Single(report.Violations).First.Name, report.Unfinished));
     }
 
     [Fact]

@@ -11,6 +11,8 @@ namespace SimGraph.Simulation.Kernel.Interception;
 /// <summary>Sends the requests of <c>HttpClient</c> over the simulated network.</summary>
 internal sealed class InterceptedHttp
 {
+    private const int WorkOfConnection = 150;
+
     private static readonly FieldInfo Settings = RuntimeMembers.Field(typeof(SocketsHttpHandler), "_settings");
     private static readonly MethodInfo CloneSettings = RuntimeMembers.Method(Settings.FieldType, "CloneAndNormalize");
     private static readonly MethodInfo CloneFields = RuntimeMembers.Method(typeof(object), nameof(MemberwiseClone));
@@ -18,8 +20,11 @@ internal sealed class InterceptedHttp
     private readonly Dictionary<(Incarnation Process, object Handler), HttpMessageInvoker> _senders = [];
     private readonly HashSet<object> _copies = [];
 
-    public static ValueTask<Stream> ConnectAsync(Incarnation process, SocketsHttpConnectionContext context, CancellationToken token) =>
-        PooledConnection.OpenAsync(process, new NetworkAddress(context.DnsEndPoint.Host, context.DnsEndPoint.Port), token);
+    public static ValueTask<Stream> ConnectAsync(Incarnation process, SocketsHttpConnectionContext context, CancellationToken token)
+    {
+        process.World.ExtraWork += WorkOfConnection;
+        return PooledConnection.OpenAsync(process, new NetworkAddress(context.DnsEndPoint.Host, context.DnsEndPoint.Port), token);
+    }
 
     /// <summary>Returns the task of the response; null if the handler is a copy, which sends the request itself.</summary>
     public object? Send(Incarnation process, object handler, object request, CancellationToken token)

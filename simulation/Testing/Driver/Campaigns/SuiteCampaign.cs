@@ -138,7 +138,7 @@ internal sealed class SuiteCampaign(
         {
             Faults = faults.GetValueOrDefault(one.Test),
             Schedules = bounded.GetValueOrDefault(one)?.Coverage,
-            IsSetAside = one.IsSlow || bounded.GetValueOrDefault(one) is { IsSlow: true },
+            IsSetAside = one.IsSlow || source.SetAside.Contains(one.Test),
             LacksSeeds = !source.OmitsSeeds && one is { Runs: <= 1, HasMore: true },
         };
         return [.. source.OwnTests.Where(static test => test.Quiet is not null).Select(Of)];

@@ -143,6 +143,11 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
                 + "lower --preemptions, or allow more with --time or --cpu-time";
         }
 
+        if (Unfinished.Count(static test => test.IsSlow) + Tests.Count(static test => test.IsSetAside) is > 0 and int slow)
+        {
+            yield return $"{Counted(slow, "test")} had a run that was set aside as slow, and may hang. Allow more with --time or --cpu-time";
+        }
+
         if (MustBeComplete && Remainder is not null)
         {
             yield return "a limit has left work undone, which --fail-on incomplete forbids. Allow more with --time or --cpu-time";

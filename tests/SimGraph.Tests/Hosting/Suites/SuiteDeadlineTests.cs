@@ -39,6 +39,7 @@ public sealed class SuiteDeadlineTests : IDisposable
         Explore(suite);
 
         Assert.Equal(new UnfinishedTest("Shop.Tests", tests[1], IsSlow: true), Assert.Single(report.Unfinished));
+        Assert.Contains("1 test had a run that was set aside", report.Shortcoming, StringComparison.Ordinal);
         Assert.Equal([tests[1].Name], suite.NamedAsSlow.Distinct());
         Assert.All(report.Tests, static test => Assert.InRange(test.Runs, 100, 300));
         Assert.InRange(report.Elapsed.TotalSeconds, 50, 65);

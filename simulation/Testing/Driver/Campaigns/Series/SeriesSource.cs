@@ -83,6 +83,9 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     public bool OmitsSeeds => (options.OnlyTrials && !Searches.IsEmpty) || options.Routes is not [] || options.OnlyPreemptions
         || (options.InjectsFaults && assembly.Plan.Http is not null);
 
+    /// <summary>The tests of which a further run has been stopped as slow, and so has no verdict.</summary>
+    public HashSet<TestMethod> SetAside { get; } = [];
+
     public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
     /// <summary>The latest passing run that the campaign has repeated with another result; null if there is none.</summary>
@@ -106,7 +109,9 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     public void Watch()
     {
         bool isOverdue = options.StopsSlowRuns && _time.CheckOverdue();
-        _running.FindAll(run => isOverdue || run.WarmAge >= run.TimeLimit()).ForEach(static run => run.Stop());
+
+        // A further run has a limit of its own, at which it is reported. To stop it earlier would hide that it hangs.
+        _running.FindAll(run => (isOverdue && run.Share is null) || run.WarmAge >= run.TimeLimit()).ForEach(static run => run.Stop());
         Progressed?.Invoke(Progress);
     }
 
@@ -231,6 +236,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     {
         run.Series.Withdraw(run.Number, run.Age);
         run.Series.IsSlow |= run.WarmAge >= (run.TimeLimit() ?? RunTimeouts.Slow);
+        SetAside.UnionWith(run.Share is not null && run.Series.IsSlow ? run.Tests.Tests : []);
         if (_stage == Stage.Quiet && run.Series is SoloSeries test && _solos.Contains(test.Test))
         {
             _first.SetAside(test);
