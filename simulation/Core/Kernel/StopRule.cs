@@ -21,7 +21,7 @@ internal sealed class StopRule(Incarnation process)
 
     private const string CancelledWork = "cancelled work";
 
-    private Task[]? _background;
+    private HashSet<Task>? _background;
 
     /// <summary>Whether a violation only concerns cancelled work that a stop has not awaited.</summary>
     public static bool IsOfCancelledWork(Violation violation) => violation is { Class: ViolationClass.Leak, Detail: CancelledWork };

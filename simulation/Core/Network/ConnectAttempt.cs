@@ -74,6 +74,9 @@ internal sealed class ConnectAttempt : ScheduledEvent
         Acceptance,
     }
 
+    /// <summary>Its place among the attempts of its host.</summary>
+    public LinkedListNode<ConnectAttempt>? HostNode { get; set; }
+
     /// <summary>See <see cref="IKernelPort"/>.</summary>
     public object? Route { get; set; }
 

@@ -11,7 +11,7 @@ internal sealed class NetworkHost(Machine machine)
     private const int ListenersMax = 10_000;
     private readonly Dictionary<int, SimulatedListener> _listeners = [];
     private readonly List<SimulatedConnection> _ends = [];
-    private readonly List<ConnectAttempt> _attempts = [];
+    private readonly LinkedList<ConnectAttempt> _attempts = [];
     private readonly List<NetworkLink?> _links = [];
     private List<BytePipe> _held = [];
     private int _nextPort = EphemeralPortFirst;
@@ -83,9 +83,9 @@ internal sealed class NetworkHost(Machine machine)
         _ends.RemoveAt(_ends.Count - 1);
     }
 
-    public void Add(ConnectAttempt attempt) => _attempts.Add(attempt);
+    public void Add(ConnectAttempt attempt) => attempt.HostNode = _attempts.AddLast(attempt);
 
-    public void Remove(ConnectAttempt attempt) => _attempts.Remove(attempt);
+    public void Remove(ConnectAttempt attempt) => attempt.HostNode?.List?.Remove(attempt.HostNode);
 
     public SimulatedConnection[] SnapshotEnds() => [.. _ends];
 

@@ -10,6 +10,9 @@ internal sealed class AsyncMethods(Incarnation process)
     private const int PruneAtLeast = 64;
 
     private readonly List<(Task Task, SimulatedTask Owner)> _tasks = [];
+
+    // Built when it is first needed, which it never is for code that keeps its context.
+    private Dictionary<Task, SimulatedTask>? _owners;
     private int _pruneAt = PruneAtLeast;
 
     public void Add(Task task, SimulatedTask owner)
@@ -18,14 +21,26 @@ internal sealed class AsyncMethods(Incarnation process)
         {
             _tasks.RemoveAll(static entry => entry.Task.IsCompleted && TaskInternals.UnobservedExceptionOf(entry.Task) is null);
             _pruneAt = Math.Max(PruneAtLeast, 2 * _tasks.Count);
+            _owners = null;
         }
 
         _tasks.Add((task, owner));
+        _owners?[task] = owner;
     }
 
     public IEnumerable<Task> Tasks() => Current().Select(static entry => entry.Task);
 
-    public SimulatedTask? OwnerOf(Task task) => Current().FindLast(entry => entry.Task == task).Owner;
+    public SimulatedTask? OwnerOf(Task task)
+    {
+        List<(Task Task, SimulatedTask Owner)> tasks = Current();
+        if (_owners is null)
+        {
+            _owners = new(tasks.Count);
+            tasks.ForEach(entry => _owners[entry.Task] = entry.Owner);
+        }
+
+        return _owners.GetValueOrDefault(task);
+    }
 
     /// <summary>Whether a method of a running task awaits or keeps this task, or one that waits for it.</summary>
     public bool IsKept(Task task)
@@ -74,6 +89,7 @@ internal sealed class AsyncMethods(Incarnation process)
         }
 
         _tasks.RemoveAll(static entry => entry.Task.IsCompleted);
+        _owners = null;
     }
 
     // The run's thread may be growing the list, and then its array and its count do not fit for a moment.

@@ -12,16 +12,16 @@ internal sealed class UnobservedExceptions(World world)
 {
     private static readonly ConditionalWeakTable<Exception, StrongBox<bool>> Abandoned = Listen();
 
-    private readonly List<(Exception Exception, SimulatedTask Owner)> _suspects = [];
+    private readonly Dictionary<Exception, SimulatedTask> _suspects = new(ReferenceEqualityComparer.Instance);
 
     public void Suspect(Exception exception, SimulatedTask owner)
     {
         Abandoned.AddOrUpdate(exception, new StrongBox<bool>());
-        _suspects.Add((exception, owner));
+        _suspects.TryAdd(exception, owner);
     }
 
     /// <summary>Clears an exception that is thrown again, as by an await of its task.</summary>
-    public void Acquit(Exception exception) => _suspects.RemoveAll(suspect => suspect.Exception == exception);
+    public void Acquit(Exception exception) => _suspects.Remove(exception);
 
     public void Conclude()
     {
