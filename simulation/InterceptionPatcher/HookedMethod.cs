@@ -50,6 +50,12 @@ internal sealed record HookedMethod(Enum Call, string Type, string Name, int[] A
         new(GetVariable, "System.Environment", "GetEnvironmentVariable", [0], "String"),
         new(GetFolder, "System.Environment", "get_CurrentDirectory", []),
         new(GetFolder, "System.AppContext", "get_BaseDirectory", []),
+        new(ExitProcess, "System.Environment", "Exit", [0]),
+        new(FailFast, "System.Environment", "FailFast", [0], "String"),
+        new(FailFast, "System.Environment", "FailFast", [0], "String", "Exception"),
+
+        // A failed Debug.Assert ends here.
+        new(FailFast, "System.Environment", "FailFast", [0], "String", "Exception", "String"),
         new(StartThread, $"{Threading}.Thread", "StartCore", [0]),
         new(Sleep, $"{Threading}.Thread", "Sleep", [0], "Int32"),
         new(CreateHandle, "System.Runtime.InteropServices.SafeHandle", ".ctor", [0]),

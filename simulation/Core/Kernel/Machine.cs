@@ -264,7 +264,7 @@ public sealed class Machine
         }
     }
 
-    /// <summary>Ends a hosted program. The kernel closes any handles left open, as after a crash.</summary>
+    /// <summary>Ends a hosted program, or one that calls for its exit. The kernel closes any handles left open, as after a crash.</summary>
     internal void ExitHosted(Exception? failure) =>
         EndProcess(new ProcessExit(failure is null ? ProcessExitKind.Returned : ProcessExitKind.Failed, failure), TraceKind.Exit);
 
@@ -287,6 +287,11 @@ public sealed class Machine
     /// <summary>Exits the process when its main task has ended.</summary>
     internal void MainEnded(Incarnation process, Exception? failure)
     {
+        if (!process.IsAlive)
+        {
+            return;
+        }
+
         // As for a task in a scope, cancellation after a stop request counts as a clean stop.
         if (failure is null || (failure is OperationCanceledException && process.StopRequest.IsCancellationRequested))
         {
@@ -299,6 +304,12 @@ public sealed class Machine
             return;
         }
 
+        Abort(failure);
+    }
+
+    /// <summary>Ends the process with a failure, which is a violation unless the scenario expects it.</summary>
+    internal void Abort(Exception failure)
+    {
         if (!ExpectsFailure(failure))
         {
             World.Fail(Violation.OfUnhandled(failure, Name, "failed").WithSubject($"the program of {Name}"));

@@ -36,7 +36,7 @@ internal sealed class MainTask(
         Scheduler scheduler = machine.World.Scheduler;
         if (failure is null or OperationCanceledException && scheduler.Current == task)
         {
-            scheduler.AtEndOfStep = () => machine.MainEnded(task.Incarnation, failure);
+            scheduler.AtEndOfStep += () => machine.MainEnded(task.Incarnation, failure);
             return;
         }
 

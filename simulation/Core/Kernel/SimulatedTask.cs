@@ -19,6 +19,7 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
         Incarnation = incarnation;
         Path = path;
         Number = incarnation.World.Scheduler.NextTaskNumber();
+        FirstTurn = incarnation.World.Scheduler.Turn;
         ScheduleKey = StableHash.Combine(StableHash.Of(path), instance);
         SetWaitNotificationRequired();
     }
@@ -33,6 +34,9 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
 
     /// <summary>The task's index in creation order: small, and the same in identical runs.</summary>
     internal int Number { get; }
+
+    /// <summary>The <see cref="Scheduler.Turn"/> in which it was created.</summary>
+    internal long FirstTurn { get; }
 
     internal ulong ScheduleKey { get; }
 

@@ -1,3 +1,4 @@
+using System.Runtime.ExceptionServices;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.Trace;
@@ -7,6 +8,7 @@ namespace SimGraph.Simulation.Kernel;
 public sealed partial class World
 {
     private (Violation Violation, long Cause)? _lesser;
+    private long _turnOfExit = -1;
 
     /// <summary>Returns lines such as <c>n1 n2: follower</c> for the message of a violation. It must change nothing.</summary>
     internal Func<IEnumerable<string>>? DescribeState { get; set; }
@@ -17,6 +19,12 @@ public sealed partial class World
     /// <summary>Reports a violation at the current step and time.</summary>
     internal void Fail(Violation violation)
     {
+        // A real process would not have executed the code that unwinds after its exit.
+        if (_turnOfExit == Scheduler.Turn)
+        {
+            return;
+        }
+
         if (Violation is null && !_ended)
         {
             violation = violation with { Step = Scheduler.Steps, At = Now, Sections = [.. violation.Sections.Select(WithLineFeeds)] };
@@ -29,6 +37,30 @@ public sealed partial class World
         }
 
         Scheduler.Halt();
+    }
+
+    /// <summary>Ends a process that calls <c>Environment.Exit</c> or <c>FailFast</c>. The call must then throw the result.</summary>
+    /// <param name="process">The running process.</param>
+    /// <param name="call">The call with its argument, for reports.</param>
+    /// <param name="isClean">Whether the exit code is 0. Any other exit is a failure of the program.</param>
+    internal ProcessExitException Exit(Incarnation process, string call, bool isClean)
+    {
+        var exit = new ProcessExitException(call);
+        if (process.IsAlive)
+        {
+            ExceptionDispatchInfo.SetCurrentStackTrace(exit);
+            if (isClean && process.Machine != Harness)
+            {
+                process.Machine.ExitHosted(failure: null);
+            }
+            else
+            {
+                process.Machine.Abort(exit);
+            }
+        }
+
+        _turnOfExit = Scheduler.Turn;
+        return new ProcessExitException(call);
     }
 
     /// <summary>Reports a violation at the end of the run, unless another one has ended it.</summary>
@@ -62,12 +94,12 @@ public sealed partial class World
         }
     }
 
-    /// <summary>Reports a <c>BackgroundService</c> that has failed, unless the scenario expects the exception.</summary>
-    internal void ReportFailedService(Machine machine, string service, Exception exception)
+    /// <summary>Reports an exception that a framework has caught, unless the scenario expects it.</summary>
+    internal void ReportCaught(Machine machine, string source, Exception exception)
     {
         if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception)))
         {
-            Fail(Violation.OfUnhandled(exception, machine.Name, $"{service}.ExecuteAsync on {machine.Name} failed"));
+            Fail(Violation.OfUnhandled(exception, machine.Name, $"{source} on {machine.Name} failed"));
         }
     }
 

@@ -51,6 +51,7 @@ public sealed partial class World
         Tasks = options is { TracksTasks: true, HostsPrograms: false } && TrackingGap.Reason is null
             ? new(this, ActiveTaskHook.Instance!) : null;
         Interceptor = Tasks is not null && PatchedRuntime.IsLoaded ? new(this, Tasks) : null;
+        Trace.Observer = IsIntercepted ? new HarmfulFaults() : null;
         Sweep = new SweptFaults(this);
         Hold = new FaultHold(this);
         Network = new SimulatedNetwork(this, options.Network);

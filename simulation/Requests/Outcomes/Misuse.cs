@@ -20,7 +20,7 @@ internal static class Misuse
         || (exception.GetType() == typeof(InvalidOperationException)
             && exception.Source is "System.Linq" or "System.Collections" or "System.Private.CoreLib");
 
-    /// <summary>See <see cref="RequestError.IsUnrelated"/>.</summary>
+    /// <summary>See <c>RequestError.IsUnrelated</c>.</summary>
     /// <param name="exception">The exception that has failed a request.</param>
     /// <param name="all">All exceptions of its execution.</param>
     public static bool IsUnrelated(Exception exception, IEnumerable<Exception> all)

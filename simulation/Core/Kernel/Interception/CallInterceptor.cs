@@ -82,6 +82,8 @@ internal sealed class CallInterceptor(World world, TaskTracker tasks)
         InterceptedCall.FillSecret => _random.Fill((nint)first!, (int)second!),
         InterceptedCall.SendRequest => (_http ??= new()).Send(process, first!, second!, (CancellationToken)third!),
         InterceptedCall.DisposeHandler => _http?.Close(process, first!),
+        InterceptedCall.ExitProcess => throw world.Exit(process, $"Environment.Exit({first})", isClean: first is 0),
+        InterceptedCall.FailFast => throw world.Exit(process, $"Environment.FailFast(\"{first}\")", isClean: false),
         _ => throw new UnreachableException(),
     };
 

@@ -32,4 +32,6 @@ internal enum InterceptedCall
     OpenFile,
     ChangeFile,
     CreateFolder,
+    ExitProcess,
+    FailFast,
 }

@@ -10,6 +10,9 @@ internal sealed class BackgroundServices(Incarnation process)
 
     private readonly List<(string Name, Func<Task?> Execution)> _started = [];
 
+    /// <summary>Whether a failed service ends the host, which no fault excuses. Otherwise the host's own exceptions are judged.</summary>
+    public bool EndHost { get; set; } = true;
+
     /// <summary>Notes the service, if the task is the one with which <c>StartAsync</c> calls <c>ExecuteAsync</c>.</summary>
     public void NoteStart(Task task)
     {
@@ -24,9 +27,9 @@ internal sealed class BackgroundServices(Incarnation process)
     {
         foreach ((string name, Func<Task?> execution) in _started)
         {
-            if (execution()?.Exception?.InnerException is { } failure and not OperationCanceledException)
+            if (EndHost && execution()?.Exception?.InnerException is { } failure and not OperationCanceledException)
             {
-                process.World.ReportFailedService(process.Machine, name, failure);
+                process.World.ReportCaught(process.Machine, $"{name}.ExecuteAsync", failure);
             }
         }
     }

@@ -20,11 +20,15 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     // The processes whose code may resume without its context. That of a strict machine does not, and is spared the cost.
     private readonly HashSet<Incarnation> _unrestricted = [];
     private TaskTracker? _outer;
+    private (Exception Exception, Machine Machine, TimeSpan At)? _assertion;
     private int _newestId;
     private (SimulatedTask? Task, Incarnation? Process) _creator;
     private (Exception? Exception, long Turn) _thrown;
 
     public UnobservedExceptions Unobserved { get; } = new(world);
+
+    /// <summary>Receives each exception that a live process throws, before anything has caught it.</summary>
+    public Action<Incarnation, Exception>? Thrown { get; set; }
 
     /// <summary>Whether a new task was announced, and not yet received.</summary>
     public bool ExpectsTask => _creator.Process is not null;
@@ -102,6 +106,14 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
             Unobserved.Acquit(exception);
             _thrown = (exception, Turn);
         }
+
+        if (world.RunningProcess is { IsAlive: true } process)
+        {
+            // The scenario may catch an assertion to try it again. In a program, a retry loop or an error page would hide it.
+            _assertion ??= process.Machine != world.Harness && Assertions.IsFailure(exception)
+                ? (exception, process.Machine, world.Now) : null;
+            Thrown?.Invoke(process, exception);
+        }
     }
 
     /// <summary>Returns the simulated task that has created a task of a live process, or null.</summary>
@@ -145,6 +157,11 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
         _thrown = default;
         Unobserved.Conclude();
+        if (_assertion is var (assertion, machine, at))
+        {
+            string statement = FormattableString.Invariant($"{machine.Name} has caught an assertion that failed at {at.TotalSeconds:0.000} s");
+            world.Fail(Violation.OfUnhandled(assertion, machine.Name, statement));
+        }
     }
 
     // Whether the announced task is just receiving an exception. The search ends at the nearest async method, because

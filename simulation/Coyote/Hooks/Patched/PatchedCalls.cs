@@ -107,6 +107,7 @@ internal static class PatchedCalls
         InterceptedCall.StartThread => thread.Schedule.Threads.Start(thread, (Thread)first!),
         InterceptedCall.Sleep => thread.Schedule.Waits.Sleep(thread, (int)first!),
         InterceptedCall.CreateHandle when first!.GetType().Name == "SafeSocketHandle" => Refusal.Of("a real socket"),
+        InterceptedCall.ExitProcess or InterceptedCall.FailFast => Refusal.OfExit(first),
         _ => null,
     };
 
@@ -146,6 +147,7 @@ internal static class PatchedCalls
             _ when isNested => null,
             (InterceptedCall.StartThread, _) or (_, BlockingCall.WaitForPulse or BlockingCall.WaitMultiple or BlockingCall.Join) =>
                 throw new ThreadInterruptedException(),
+            (InterceptedCall.ExitProcess or InterceptedCall.FailFast, _) => throw new ThreadInterruptedException(),
             (InterceptedCall.Sleep, _) when first is not 0 => throw new ThreadInterruptedException(),
             (_, BlockingCall.WaitOne) => throw new ThreadInterruptedException(),
             _ => null,

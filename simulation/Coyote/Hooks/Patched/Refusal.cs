@@ -22,4 +22,11 @@ internal static class Refusal
         Specification.Assert(IsInSharedInitializer, "Coyote cannot control {0}. {1}", subject, Advice);
         return null;
     }
+
+    /// <summary>Ends the schedule in place of the process.</summary>
+    internal static object OfExit(object? codeOrMessage)
+    {
+        Specification.Assert(false, "The test ends its process with Environment.Exit or FailFast: {0}", codeOrMessage);
+        throw new ThreadInterruptedException();
+    }
 }

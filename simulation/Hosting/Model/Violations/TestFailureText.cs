@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Model.Violations;
@@ -9,20 +10,11 @@ internal static class TestFailureText
     private const int MessageLengthMax = 4000;
     private const string FrameIndent = "   ";
 
-    private static readonly string[] TestLibraries =
-    [
-        "Xunit.", "NUnit.Framework.", "Microsoft.VisualStudio.", "TUnit.Core.", "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.",
-        "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
-    ];
-
     private static readonly string[] Libraries =
     [
         "System.", "Microsoft.", "Interop.", "InvokeStub_", "lambda_method", "SimGraph.Hosting.", "SimGraph.Simulation.",
-        "SimGraph.TestRunner.", "SimGraph.WebRunner.", "SimGraph.SqlServerStandIn.", .. TestLibraries,
+        "SimGraph.TestRunner.", "SimGraph.WebRunner.", "SimGraph.SqlServerStandIn.", .. Assertions.Libraries,
     ];
-
-    public static bool IsAssertion(Exception exception) =>
-        Array.Exists(TestLibraries, library => exception.GetType().ToString().StartsWith(library, StringComparison.Ordinal));
 
     /// <summary>Reads the real symbol files, so the thread of a program must leave the simulation for this call.</summary>
     public static TestFailure Of(Exception exception, bool omitsPackages = false)

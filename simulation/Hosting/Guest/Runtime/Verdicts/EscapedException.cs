@@ -1,7 +1,8 @@
+// SimGraph.Interception compiles this file too, so that the library judges such exceptions as a hosted run does.
+
 using System.Diagnostics;
 using System.Globalization;
 using System.Reflection;
-using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
@@ -52,7 +53,7 @@ internal sealed record EscapedException(string Check, string Source, Exception E
         StackFrame[] frames = new StackTrace(Exception, fNeedFileInfo: true).GetFrames();
         StackFrame? own = frames.FirstOrDefault(static frame => frame.GetFileName() is not null)
             ?? frames.FirstOrDefault(static frame =>
-                frame.GetMethod()?.DeclaringType?.FullName is { } name && !StackText.IsFramework(name));
+                frame.GetMethod()?.DeclaringType?.FullName is { } name && name.Split('.')[0] is not ("System" or "Microsoft"));
         string line = own?.GetFileName() is not { } file ? string.Empty
             : string.Create(CultureInfo.InvariantCulture, $" ({Path.GetFileName(file)}:{own.GetFileLineNumber()})");
         string place = own?.GetMethod() is { DeclaringType: not null } method ? CallSites.NameOf(method) + line : "the framework";

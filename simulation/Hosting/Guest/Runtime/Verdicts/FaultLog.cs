@@ -9,20 +9,12 @@ namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 /// <param name="world">The world of the run.</param>
 /// <param name="causes">Receives the events of machines.</param>
 /// <param name="injected">Called for each fault.</param>
-internal sealed class FaultLog(World world, RunCauses causes, Action injected) : ITraceObserver
+internal sealed class FaultLog(World world, RunCauses causes, Action injected) : HarmfulFaults
 {
     private const int EntriesMax = 1 << 14;
     private const int ListedMax = 3;
 
-    // No correct call fails because of these. A triggered fault is counted again under its own kind.
-    private static readonly string[] Harmless =
-        ["network.partial-read", "network.segmentation", "clock.drift", "clock-drift", "triggered"];
-
     private readonly Queue<(Machine Machine, string Kind, TimeSpan At)> _entries = [];
-    private string? _counted;
-
-    /// <summary>Whether there has been such a fault, or a machine has been told to stop.</summary>
-    public bool HasFaults { get; private set; }
 
     public static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.000} s");
 
@@ -40,14 +32,13 @@ internal sealed class FaultLog(World world, RunCauses causes, Action injected) :
         return texts.Count == 0 ? null : $"faults of {machine.Name}: {string.Join(", ", texts)}";
     }
 
-    public void OnFault(string kind)
+    public override void OnFault(string kind)
     {
-        _counted = Harmless.Contains(kind) ? null : kind;
-        HasFaults |= _counted is not null;
+        base.OnFault(kind);
         injected();
     }
 
-    public void OnEvent(TraceKind kind, Machine? machine, long first, long second)
+    public override void OnEvent(TraceKind kind, Machine? machine, long first, long second)
     {
         string? name = kind switch
         {
@@ -57,7 +48,7 @@ internal sealed class FaultLog(World world, RunCauses causes, Action injected) :
             TraceKind.Pause => RunCauses.Pause,
 
             // A fault is counted, by name, just before its event.
-            TraceKind.Fault => _counted,
+            TraceKind.Fault => Counted,
             _ => null,
         };
         if (machine is null)

@@ -2,8 +2,8 @@
 
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
 
@@ -21,7 +21,7 @@ internal static class InjectedErrors
         // The frames contain the name of the test, which may be that of a status.
         string message = result.Message.Split("\n   at ")[0];
         Exception[] quoted = [.. causes.Origins.Select(static origin => origin.Exception).Where(error => Quotes(error.Message))];
-        Exception[] errors = Array.FindAll(quoted, static error => !TestFailureText.IsAssertion(error));
+        Exception[] errors = Array.FindAll(quoted, static error => !Assertions.IsFailure(error));
         if ((Array.FindLast(errors, error => error.GetType().FullName == result.ExceptionType) ?? errors.LastOrDefault()) is { } failure)
         {
             return causes.Of(failure);

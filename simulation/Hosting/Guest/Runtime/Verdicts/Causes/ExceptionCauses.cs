@@ -7,9 +7,7 @@
 // programs.
 
 using System.Diagnostics;
-using System.Globalization;
 using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
@@ -57,17 +55,6 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
         var parts => parts[0],
     };
 
-    private static bool ReportsTimeout(Exception exception) => exception is TimeoutException or OperationCanceledException
-        || exception.Message.Contains("timeout", StringComparison.OrdinalIgnoreCase)
-        || exception.Message.Contains("timed out", StringComparison.OrdinalIgnoreCase);
-
-    // The clients of HTTP and gRPC have this property. The statuses of HTTP below 500 blame the request.
-    private static bool ReportsServerError(Exception exception) => Members.Read(exception, "StatusCode") is (Enum or int) and var status
-        && Convert.ToInt64(status, CultureInfo.InvariantCulture) is < 100 or 408 or >= 500;
-
-    private static bool ReportsTransport(Exception exception) => Members.Is(exception, "System.Net.Sockets.SocketException")
-        || Members.Is(exception, "System.Net.WebSockets.WebSocketException") || exception is IOException;
-
     private ExceptionOrigin? OriginOf(Exception exception) => origins.LastOrDefault(origin => origin.Exception == exception);
 
     private bool IsMistake(Exception exception) => Misuse.Flatten(exception).Any(one => one switch
@@ -111,9 +98,9 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
         return origin.Trail switch
         {
             { HasFailed: true, HasSlept: false } => null,
-            _ when ReportsTimeout(exception) => origin.Delay,
-            _ when ReportsServerError(exception) => origin.Answer,
-            _ when ReportsTransport(exception) => isOfLibrary ? origin.Error : origin.Answer,
+            _ when FailedCalls.ReportsTimeout(exception) => origin.Delay,
+            _ when FailedCalls.ReportsServerError(exception) => origin.Answer,
+            _ when FailedCalls.ReportsTransport(exception) => isOfLibrary ? origin.Error : origin.Answer,
             { HasSlept: true } when isOfLibrary && LibraryOf(exception.GetType()) is not null => origin.Delay,
             _ => null,
         };

@@ -1,0 +1,14 @@
+namespace SimGraph.Simulation.Kernel;
+
+/// <summary>Recognizes the failed assertions of test frameworks and assertion libraries, none of which SimGraph references.</summary>
+internal static class Assertions
+{
+    public static readonly string[] Libraries =
+    [
+        "Xunit.", "NUnit.Framework.", "Microsoft.VisualStudio.", "TUnit.Core.", "TUnit.Engine.", "TUnit.Assertions.", "TUnit.Generated.",
+        "FluentAssertions.", "AwesomeAssertions.", "Shouldly.",
+    ];
+
+    public static bool IsFailure(Exception exception) =>
+        Array.Exists(Libraries, library => exception.GetType().ToString().StartsWith(library, StringComparison.Ordinal));
+}

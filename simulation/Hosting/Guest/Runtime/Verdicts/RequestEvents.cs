@@ -1,0 +1,59 @@
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Model.Programs;
+
+namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
+
+/// <summary>
+/// Finds the exceptions of request handlers in the diagnostic events of ASP.NET Core, which depend neither on the program's logging nor on
+/// its transport. SimGraph.Interception compiles this file too.
+/// </summary>
+internal sealed class RequestEvents(Action<EscapedException> escaped)
+{
+    private const int ServerError = 500;
+
+    // The unfinished requests whose exceptions the developer page has reported. It may also store them as handled.
+    private readonly List<object?> _shown = [];
+
+    public static bool IsWanted(string name) =>
+        name == WebHooks.EndRequest.Name || name == WebHooks.Unhandled.Name || name == WebHooks.DeveloperPage.Name;
+
+    /// <summary>Returns whether the event has shown an exception.</summary>
+    public bool Examine(string name, object? payload)
+    {
+        // An event that another subscriber has enabled arrives here too.
+        object? context = IsWanted(name) ? Members.Read(payload, "httpContext") : null;
+        bool isEnd = name == WebHooks.EndRequest.Name;
+        if (name == WebHooks.DeveloperPage.Name)
+        {
+            _shown.Add(context);
+        }
+        else if (_shown.Remove(context) && isEnd)
+        {
+            return false;
+        }
+
+        if (context is null || (isEnd ? HandledIn(context) : Members.Read(payload, "exception")) is not Exception exception)
+        {
+            return false;
+        }
+
+        string request = $"{Members.Read(context, "Request", "Method")} {Members.Read(context, "Request", "Path", "Value")}";
+        escaped(new EscapedException(HostedChecks.HandlerException, $"the handler of {request}", exception)
+        {
+            IsCausedByClient = Members.Is(exception, WebHooks.BadRequest.Type)
+                || Members.Is(exception, WebHooks.ConnectionReset.Type)
+                || Members.Is(exception, WebHooks.ConnectionAborted.Type),
+        });
+        return true;
+    }
+
+    // An exception that UseExceptionHandler turns into a status such as 400 or 404 is the program's way to answer.
+    private static object? HandledIn(object context) =>
+        Members.Read(context, "Response", "StatusCode") is >= ServerError
+        && Members.Read(context, "Features") is IEnumerable<KeyValuePair<Type, object>> features
+            ? Members.Read(
+                features.FirstOrDefault(static feature => feature.Key.Name == WebHooks.HandledError.ShortType).Value,
+                WebHooks.HandledError.Name)
+            : null;
+}
