@@ -70,6 +70,13 @@ public sealed class RewrittenCopyTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void An_exit_fails_the_schedule_instead_of_ending_the_tests()
+    {
+        Assert.Contains("FailFast: 0", Failures.Of(static _ => Task.Run(static () => Environment.Exit(0))), StringComparison.Ordinal);
+        Assert.Contains("torn", Failures.Of(static _ => Task.Run(static () => Environment.FailFast("torn"))), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_package_does_not_change_how_simulations_run()
     {
         DateTime seen = default;

@@ -159,7 +159,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         Unobserved.Conclude();
         if (_assertion is var (assertion, machine, at))
         {
-            string statement = FormattableString.Invariant($"{machine.Name} has caught an assertion that failed at {at.TotalSeconds:0.000} s");
+            string statement = FormattableString.Invariant($"{machine.Name} has caught an assertion at {at.TotalSeconds:0.000} s");
             world.Fail(Violation.OfUnhandled(assertion, machine.Name, statement));
         }
     }

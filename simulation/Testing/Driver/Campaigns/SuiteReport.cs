@@ -145,7 +145,8 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
         if (Unfinished.Count(static test => test.IsSlow) + Tests.Count(static test => test.IsSetAside) is > 0 and int slow)
         {
-            yield return $"{Counted(slow, "test")} had a run that was set aside as slow, and may hang. Allow more with --time or --cpu-time";
+            yield return $"{Counted(slow, "test")} had a run that was set aside as slow, and may hang. "
+                + "Allow more with --time or --cpu-time";
         }
 
         if (MustBeComplete && Remainder is not null)
