@@ -144,6 +144,7 @@ public sealed partial class World
         Hash = Scheduler.Hash,
         Steps = Scheduler.Steps,
         EventsFired = Scheduler.EventsFired,
+        ExtraWork = ExtraWork,
         VirtualTime = Now,
         Violation = Violation is null ? null : Trace.Secrets?.Values.Hide(Violation) ?? Violation,
         Stopped = stopped,
