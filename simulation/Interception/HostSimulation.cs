@@ -24,6 +24,8 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>Puts a Generic Host or an ASP.NET Core application on a simulated machine.</summary>
 public static class HostSimulation
 {
+    private const int WorkOfHost = 1500;
+
     /// <summary>
     /// Makes Kestrel listen on the simulated network, by default on port 80, and sends the log to the story of the run. Call it once for
     /// each host, inside the program of its machine.
@@ -52,9 +54,10 @@ public static class HostSimulation
     {
         ArgumentNullException.ThrowIfNull(services);
         Incarnation process = ProcessOf(platform);
+        process.World.ExtraWork += WorkOfHost;
         ApplicationName.Correct(services, tests);
         services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(new RequestTasks(process)));
-        services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime, SimulatedLifetime>();
+        services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime>(provider => new SimulatedLifetime(process, provider));
         services.AddSingleton(provider =>
             new KestrelAdapter(process, provider.GetService<IServer>(), provider.GetRequiredService<IConfiguration>()));
         services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()

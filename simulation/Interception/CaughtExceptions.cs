@@ -1,0 +1,116 @@
+// A framework turns the exception of a handler, a hub, a gRPC method or a background service into a status or a line of its log. It
+// still fails the run, unless the client has caused it or a fault explains it. Nothing explains a mistake, such as a null reference.
+//
+// A hosted run follows each fault through the system calls. Here the run must have had a fault, and the exception must report a failed
+// call, or replace one: a call of some host has failed since the work began.
+
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
+using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Interception;
+
+/// <summary>Judges the exceptions that the frameworks of a run's hosts catch.</summary>
+internal sealed class CaughtExceptions
+{
+    private readonly World _world;
+    private readonly HarmfulFaults _faults;
+    private readonly HashSet<Incarnation> _hosts = [];
+    private readonly ConditionalWeakTable<Exception, StrongBox<bool>> _followsFailedCall = [];
+    private long _lastFailedCall = -1;
+
+    private CaughtExceptions(World world)
+    {
+        (_world, _faults) = (world, (HarmfulFaults)world.Trace.Observer!);
+        world.Tasks!.Thrown = OnThrown;
+    }
+
+    /// <summary>Call it before the host starts.</summary>
+    public static void Watch(Incarnation process, IServiceProvider services)
+    {
+        CaughtExceptions judge = process.World.Tasks!.Thrown?.Target as CaughtExceptions ?? new(process.World);
+        judge._hosts.Add(process);
+        process.Services.EndHost = services.GetRequiredService<IOptions<HostOptions>>().Value.BackgroundServiceExceptionBehavior
+            == BackgroundServiceExceptionBehavior.StopHost;
+
+        // The registration and the subscription end with the host.
+        services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.Register(() => judge._faults.HasFaults = true);
+        services.GetService<DiagnosticListener>()?.Subscribe(
+            new Requests(new RequestEvents(escaped => judge.Judge(process, escaped))), RequestEvents.IsWanted);
+    }
+
+    // A request without a response has no status.
+    private static bool IsFailedCall(Exception exception) => FailedCalls.ReportsTimeout(exception)
+        || FailedCalls.ReportsServerError(exception) || FailedCalls.ReportsTransport(exception)
+        || exception is HttpRequestException { StatusCode: null };
+
+    // Only the stack shows who has caught an exception, and it is complete when the step is over.
+    private void OnThrown(Incarnation process, Exception exception)
+    {
+        if (!_hosts.Contains(process) || exception is OperationCanceledException { InnerException: not TimeoutException })
+        {
+            return;
+        }
+
+        if (_faults.HasFaults && IsFailedCall(exception))
+        {
+            _lastFailedCall = _world.Scheduler.Turn;
+        }
+
+        _followsFailedCall.TryAdd(exception, new(_lastFailedCall >= _world.Scheduler.Current?.FirstTurn));
+        _world.Scheduler.AtEndOfStep += () =>
+        {
+            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+            if (EscapedException.OfRethrown(exception) is { Check: not HostedChecks.ServerExit } escaped)
+            {
+                Judge(process, escaped);
+            }
+        };
+    }
+
+    private void Judge(Incarnation process, EscapedException escaped)
+    {
+        bool endsHost = escaped.Check == HostedChecks.BackgroundException && process.Services.EndHost;
+        if (endsHost)
+        {
+            // This report has the name of the service.
+            process.Services.Check();
+        }
+
+        if (process.IsAlive && (endsHost || !(escaped.IsCausedByClient || IsExplained(escaped.Exception))))
+        {
+            _world.ReportCaught(process.Machine, escaped.Source, escaped.Exception);
+        }
+    }
+
+    private bool IsExplained(Exception exception) => _faults.HasFaults && !ProgrammingErrors.AreIn(exception)
+        && !Misuse.Flatten(exception).Any(static one =>
+            one is InvariantViolationException || Assertions.IsFailure(one) || ProgrammingErrors.IsAnswerOfFileSystem(one))
+        && Misuse.Flatten(exception).Any(one => IsFailedCall(one) || FollowsFailedCall(one));
+
+    private bool FollowsFailedCall(Exception exception) =>
+        _followsFailedCall.TryGetValue(exception, out StrongBox<bool>? follows) && follows.Value;
+
+    private sealed class Requests(RequestEvents events) : IObserver<KeyValuePair<string, object?>>
+    {
+        public void OnNext(KeyValuePair<string, object?> value) => events.Examine(value.Key, value.Value);
+
+        public void OnCompleted()
+        {
+        }
+
+        public void OnError(Exception error)
+        {
+        }
+    }
+}
