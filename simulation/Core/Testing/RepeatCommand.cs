@@ -3,6 +3,8 @@
 
 using System.Globalization;
 using System.Reflection;
+using System.Reflection.Emit;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 
 namespace SimGraph.Simulation.Testing;
@@ -20,12 +22,13 @@ internal static class RepeatCommand
     /// <summary>Returns the command, prefixed with assignments of environment variables.</summary>
     public static string With(TestName test, params (string Name, string Value)[] variables)
     {
-        // A program of xunit has two runners, and only Microsoft.Testing.Platform loads extensions.
         string[] loaded = [.. AppDomain.CurrentDomain.GetAssemblies().Select(static assembly => $"{assembly.GetName().Name}")];
-        bool isPlatform = loaded.Any(static name => name.StartsWith("Microsoft.Testing.Extensions.", StringComparison.Ordinal));
+        bool isXunit = loaded.Contains(XunitRunner);
+        bool isPlatform = isXunit ? PrefersPlatform(Assembly.GetEntryAssembly()?.EntryPoint)
+            : loaded.Contains("Microsoft.Testing.Platform");
         string? entry = Assembly.GetEntryAssembly()?.GetName().Name;
         string[] arguments = Environment.GetCommandLineArgs();
-        string command = Of(test, entry, Environment.ProcessPath, arguments, loaded.Contains(XunitRunner), isPlatform);
+        string command = Of(test, entry, Environment.ProcessPath, arguments, isXunit, isPlatform);
 
         // The program of xunit has no option against an empty selection. In PowerShell, the variable would stay set for other programs.
         if (command.Contains(" -method ", StringComparison.Ordinal) && !OperatingSystem.IsWindows())
@@ -80,6 +83,12 @@ internal static class RepeatCommand
             Environment.ExitCode = 1;
         }
     };
+
+    // A program of xunit has two runners. Its Main calls one for certain options, and at its end the other.
+    private static bool PrefersPlatform(MethodInfo? main) => main is not null
+        && MethodCode.UsesOf(main, static operand => operand == OperandType.InlineMethod)
+            .Select(static use => use.Member.DeclaringType?.Name)
+            .LastOrDefault(static type => type is "ConsoleRunner" or "TestPlatformTestFramework") is "TestPlatformTestFramework";
 
     private static RunCommands OfRun((string Name, string Value) run, TestName test) =>
         new(With(test, run), With(test, run, (TestVariables.BreakName, "{step}")));

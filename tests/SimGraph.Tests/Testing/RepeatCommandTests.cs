@@ -19,6 +19,10 @@ public sealed class RepeatCommandTests
         Assert.Equal(expected, RepeatCommand.Of(new("A_test", "N.C"), entry, "/usr/bin/dotnet", arguments.Split(' '), isXunit));
 
     [Fact]
+    public void This_program_gets_no_option_of_its_other_runner() =>
+        Assert.DoesNotMatch("^(?!dotnet test).*--filter-method", RepeatCommand.With(new("A_test", "N.C")));
+
+    [Fact]
     public void An_explicit_test_gets_the_option_of_its_runner()
     {
         var test = new TestName("A_test", "N.C") { IsExplicit = true };
