@@ -28,6 +28,9 @@ internal sealed class TUnitEngine(Session session) : ITestEngine
         List<TestContext> rows = [];
         TUnitHooks.AfterDiscovery(rows.AddRange);
         Blocking.Wait(RunAsync([], ["--list-tests"]));
+
+        // A run selects its tests by their IDs, which TUnit would take as a request for an explicit one.
+        rows.RemoveAll(static row => row.Metadata.TestDetails.GetAllAttributes().Any(static attribute => attribute is ExplicitAttribute));
         return rows.GroupBy(MethodOf).Select(static method => method.Key with
         {
             Key = string.Join('\n', method.Select(static row => row.Metadata.TestDetails.TestId)),

@@ -68,4 +68,9 @@ public sealed class Sound
     [Test, Ignore("It would fail.")]
 #endif
     public void Is_skipped() => Expect.True(false);
+#if TUNIT
+
+    [Test, Explicit]
+    public void Is_explicit() => Expect.True(false);
+#endif
 }
