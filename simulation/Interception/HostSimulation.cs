@@ -62,9 +62,14 @@ public static class HostSimulation
             new KestrelAdapter(process, provider.GetService<IServer>(), provider.GetRequiredService<IConfiguration>()));
         services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()
             .AddSingleton<IConnectionListenerFactory>(new KestrelTransport(platform.Network));
-        services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider => new LoggerFactory(
-            [new StoryLoggerProvider(platform.Logging), .. LoggersOfUser(services, provider)],
-            provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>())));
+        services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider =>
+        {
+            // Every host creates this first, when its settings are complete.
+            HostSettings.AddTo(process.World.Trace.Secrets, provider.GetService<IConfiguration>());
+            return new LoggerFactory(
+                [new StoryLoggerProvider(platform.Logging), .. LoggersOfUser(services, provider)],
+                provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>());
+        }));
         services.PostConfigure<KeyManagementOptions>(static keys => keys.XmlRepository ??= new KeysInMemory());
 
         // A gRPC client opens sockets itself, unless its handler has a callback for that.

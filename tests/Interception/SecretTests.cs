@@ -1,4 +1,6 @@
 using System.Runtime.CompilerServices;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Testing;
@@ -26,6 +28,15 @@ public sealed class SecretTests
         AssertHidden("other4up2k8Lw", _ => File.ReadAllText(file).Split('"')[^2]);
         folder.Delete(recursive: true);
     }
+
+    [Fact]
+    public void A_setting_of_a_host_is_hidden() => AssertHidden("third5up3m7Rt", static platform =>
+    {
+        WebApplicationBuilder builder = WebApplication.CreateBuilder();
+        builder.AddSimulation(platform);
+        builder.Configuration.AddInMemoryCollection([new("Payments:ApiKey", "third5up3m7Rt")]);
+        return builder.Build().Configuration["Payments:ApiKey"]!;
+    });
 
     [Fact]
     public void An_inconclusive_test_hides_them_too()
