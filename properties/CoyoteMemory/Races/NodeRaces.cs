@@ -36,7 +36,7 @@ public sealed class NodeRaces
         var published = new PublishedStatus(Self, TimeSpan.MaxValue);
         await Race.RunAsync(() => published.Publish(core, appliedIndex: 1, new LogPosition(1, 1), 0, TimeSpan.Zero), () =>
         {
-            ReplicaStatus status = published.Read(0, 0, refusal: null, TimeSpan.Zero);
+            ReplicaStatus status = published.Read(0, 0, refusal: null, existingMember: null, TimeSpan.Zero);
             Assert.Equal(status.AppliedIndex, status.Durable.Index);
         });
     });
