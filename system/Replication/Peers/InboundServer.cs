@@ -319,7 +319,7 @@ internal sealed class InboundServer
 
         if (hello.ClusterId != _options.ClusterId)
         {
-            return (HandshakeVerdict.Refused, "another cluster");
+            return (HandshakeVerdict.Refused, HandshakeReply.OtherName);
         }
 
         if (hello.To != 0 && hello.To != _options.Self.Value)

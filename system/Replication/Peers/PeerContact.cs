@@ -34,11 +34,12 @@ internal sealed class PeerContact(NodeId peer, FolderGuard folders, ILogger logg
             _isOlder = attempt.Value.Version < HandshakeReply.PeerVersion;
         }
 
-        // A node that is starting refuses the connection, but names its folder too.
+        // A refusal names the folder too. After a final one, the node may not be the peer, but it can still show that the cluster exists.
         FolderClaim? folder = attempt.Failure switch
         {
             null when attempt.Value.Node == peer.Value => attempt.Value.Folder,
             HandshakeRefusedException { IsFinal: false } busy => busy.Folder,
+            HandshakeRefusedException { Folder.BelongsToCluster: true } refused => refused.Folder,
             _ => null,
         };
         Volatile.Write(ref _emptyFolder, folder is { BelongsToCluster: false } empty ? empty.Incarnation : 0);

@@ -7,8 +7,11 @@ namespace SimGraph.Replication.Wire;
 internal sealed class HandshakeRefusedException : Exception
 {
     public HandshakeRefusedException(NetworkAddress address, HandshakeReply reply)
-        : this($"{address} refused the handshake: {reply.Reason}", reply.Verdict == HandshakeVerdict.Refused) =>
-        (Folder, IsDenied) = (reply.Folder, reply.Reason.StartsWith(Caller.Denied, StringComparison.Ordinal));
+        : this($"{address} refused the handshake: {reply.Reason}", reply.Verdict == HandshakeVerdict.Refused)
+    {
+        Folder = reply.Reason == HandshakeReply.OtherName ? null : reply.Folder;
+        IsDenied = reply.Reason.StartsWith(Caller.Denied, StringComparison.Ordinal);
+    }
 
     /// <summary>The dialling side refuses the node that has answered.</summary>
     public HandshakeRefusedException(string reason, bool isFinal)
@@ -20,6 +23,6 @@ internal sealed class HandshakeRefusedException : Exception
     /// <summary>True if the credential is missing or not valid.</summary>
     public bool IsDenied { get; }
 
-    /// <summary>The data folder that the refusing node has named.</summary>
+    /// <summary>The data folder that the refusing node has named, unless its cluster has another name.</summary>
     public FolderClaim? Folder { get; }
 }

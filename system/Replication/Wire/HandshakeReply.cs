@@ -17,6 +17,9 @@ internal readonly record struct HandshakeReply(
     /// </summary>
     public const ushort PeerVersion = 6;
 
+    /// <summary>The reason with which nodes of all releases refuse a request for a cluster of another name.</summary>
+    public const string OtherName = "another cluster";
+
     /// <summary>Longest reason in UTF-8 bytes.</summary>
     public const int ReasonBytesMax = 512;
 
