@@ -14,7 +14,8 @@ internal static class GraphText
 
     public static string Property(ElementReference node, string key) => $"{Of(node)}.{key}";
 
-    public static string Request(ulong session, ulong request) => Invariant($"(session {session}, request {request})");
+    /// <summary>Leaves out the upper half of the request's number, which is random and the same for the whole session.</summary>
+    public static string Request(ulong session, ulong request) => Invariant($"(session {session}, request {unchecked((uint)request)})");
 
     /// <exception cref="FormatException">The command is malformed.</exception>
     public static string Of(ClientCommand command) => command.Kind == ClientCommandKind.OpenSession ? "open a session"

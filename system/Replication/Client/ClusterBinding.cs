@@ -1,6 +1,6 @@
-// A cluster that is created again under the same name reuses its log indexes, and so the ids of sessions and elements. A write with an old
-// session would take the request number of another client, whose own write would then be acknowledged without being applied. So a client
-// belongs to the first cluster that serves it. The first node that it reaches would not do: that may be left over from an earlier one.
+// A cluster that is created again under the same name reuses its log indexes, and so the ids of sessions and elements. An id that a program
+// has kept would name something else there. So a client belongs to the first cluster that serves it. The first node that it reaches would
+// not do: that may be left over from an earlier one.
 
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Wire;

@@ -47,7 +47,7 @@ public sealed class GraphClient
         _caller = new ClusterCaller(platform, options, binding);
         _smallWrites = shared is null ? _caller : new ClusterCaller(platform, options, binding, shared);
         _turns = new OperationTurns(platform.Clock, options.OperationLimit, options.OperationsMax, nameof(GraphClient));
-        _session = new WriteSession(platform.Probes, SubmitAsync);
+        _session = new WriteSession(platform, SubmitAsync);
     }
 
     /// <summary>The session and request number of the last write, which identify it in the log. The session is 0 if none is open.</summary>

@@ -3,6 +3,10 @@
 // is reported as unknown, never as failed or done. A write with asynchronous acknowledgement is not retried once it is accepted, so it may
 // be lost; it is still applied at most once, under a number that no later write reuses.
 //
+// The id of a session is a log index, which a cluster assigns again after a rollback of its folders, or when it is created again. So the
+// numbers of each session begin at a random place. If two clients then share an id, the one with the lower numbers is told that its request
+// is stale, and opens another session. With equal numbers, it would get the other's result for a write that is never applied.
+//
 // A command that only deletes a node, and is refused as too large, is sent again as an unbounded one. It is not sent in that form at once,
 // because older members and read replicas cannot apply it.
 //
@@ -12,13 +16,12 @@ using System.Buffers;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
-using SimGraph.Runtime.Probes;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Replication.Client;
 
 /// <summary>Provides exactly-once writes on top of a delegate that submits commands to the cluster.</summary>
-internal sealed class WriteSession(IProbes probes, WriteSession.Submission submit)
+internal sealed class WriteSession(IPlatform platform, WriteSession.Submission submit)
 {
     private ArrayBufferWriter<byte> _command = new();
 
@@ -80,7 +83,7 @@ internal sealed class WriteSession(IProbes probes, WriteSession.Submission submi
         kind = sole is OperationKind.DeleteNode or OperationKind.DefineIndex or OperationKind.BuildIndex ? WithOutcome(kind) : kind;
 
         // Simulated nodes have few edges.
-        bool isUnbounded = sole == OperationKind.DeleteNode && probes.Buggify("client.unbounded-delete");
+        bool isUnbounded = sole == OperationKind.DeleteNode && platform.Probes.Buggify("client.unbounded-delete");
         while (true)
         {
             if (Id == 0 && await OpenAsync(attempts.StartedAt, cancellationToken) is { } notOpened)
@@ -144,7 +147,7 @@ internal sealed class WriteSession(IProbes probes, WriteSession.Submission submi
         }
 
         Id = result.Session;
-        LastRequest = 0;
+        LastRequest = (ulong)platform.Random.Get("client.request-numbers").Next() << 32;
         return null;
     }
 

@@ -31,7 +31,7 @@ public readonly struct ClientCommand
     /// <summary>The session of a write.</summary>
     public ulong Session { get; }
 
-    /// <summary>The number of a write in its session, from 1.</summary>
+    /// <summary>The number of a write in its session; at least 1.</summary>
     public ulong Request { get; }
 
     /// <summary>
@@ -45,7 +45,7 @@ public readonly struct ClientCommand
     /// <summary>Applies a graph command.</summary>
     /// <param name="session">An open session.</param>
     /// <param name="request">
-    /// Starts at 1 and increases within the session. A session has one request in progress at a time, so a lower number that arrives later
+    /// At least 1, and increases within the session. A session has one request in progress at a time, so a lower number that arrives later
     /// is refused.
     /// </param>
     /// <param name="graphCommand">The encoded command.</param>

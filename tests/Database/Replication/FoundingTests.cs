@@ -1,5 +1,6 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
+using SimGraph.Replication.Node;
 using SimGraph.Storage.Graph;
 using Xunit;
 
@@ -70,6 +71,29 @@ public sealed class FoundingTests
     }
 
     [Fact]
+    public void Wiped_founders_at_new_addresses_create_no_cluster_beside_a_member_that_refuses_them()
+    {
+        // Node 3 keeps dialling the old addresses, so its refusals are all that the others see of it.
+        bool hasMoved = false;
+        SimulatedCluster.Run(3, async cluster =>
+        {
+            await WriteAsync(cluster);
+            await cluster.DelayAsync(4 * SimulatedCluster.ElectionTimeout);
+            hasMoved = true;
+            Wipe(cluster, 1);
+            Wipe(cluster, 2);
+
+            await AssertNoLeaderAsync(cluster);
+        }, options => hasMoved ? AtOtherPort(options) : options);
+
+        static ReplicaOptions AtOtherPort(ReplicaOptions options) => options with
+        {
+            AdvertisedAddress = null,
+            Members = options.Members.SetItem(new NodeId(1), new("n1", 7001)).SetItem(new NodeId(2), new("n2", 7001)),
+        };
+    }
+
+    [Fact]
     public void A_client_refuses_a_cluster_that_is_created_again() => SimulatedCluster.Run(1, cluster => cluster.UseAsync(
         async (old, platform) =>
         {
@@ -77,7 +101,7 @@ public sealed class FoundingTests
             Wipe(cluster, 1);
             var fresh = new GraphClient(platform, new ClientOptions { Addresses = [SimulatedCluster.AddressOf(1)] });
             await fresh.WriteAsync(Command, CancellationToken.None);
-            Assert.Equal(old.LastWrite, fresh.LastWrite);
+            Assert.Equal(old.LastWrite.Session, fresh.LastWrite.Session);
 
             RequestRefusedException refused = await Assert.ThrowsAsync<RequestRefusedException>(
                 () => old.ReadAsync(new CountNodes("written"), CancellationToken.None));

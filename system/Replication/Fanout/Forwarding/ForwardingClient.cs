@@ -50,7 +50,7 @@ public sealed class ForwardingClient
         _options = options;
         _identity = $"w/{options.Name}";
         _turns = new OperationTurns(platform.Clock, options.OperationLimit, options.OperationsMax, nameof(ForwardingClient));
-        _session = new WriteSession(platform.Probes, async (_, command, attempts, token) => await ForwardAsync(command, attempts, token));
+        _session = new WriteSession(platform, async (_, command, attempts, token) => await ForwardAsync(command, attempts, token));
 
         // A random start keeps replies to an earlier run with the same name from being mistaken for this run's.
         _tickets = (uint)platform.Random.Get("forwarding.ticket").NextInt64(uint.MaxValue);

@@ -38,6 +38,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
     private readonly HashSet<(LogPosition, UInt128)> _existed = [];
     private IPlatform _platform = null!;
     private Random _random = null!;
+    private Replacement _kind;
     private (LogPosition, UInt128) _newest;
     private (LogPosition, UInt128) _copy;
     private ReadReplica? _replica;
@@ -54,7 +55,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
     {
         _platform = platform;
         _random = platform.Random.Get("fanout.replaced");
-        var kind = (Replacement)_random.Next(3);
+        _kind = (Replacement)_random.Next(3);
         int port = _random.Next(3) == 0 ? OtherPort : FirstPort;
         int writes = 3 + _random.Next(10);
         var forwarder = new ForwardingClient(
@@ -62,7 +63,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         var oldClient = new GraphClient(platform, new ClientOptions { Addresses = [At(FirstPort)], ClusterId = Name });
         try
         {
-            await PrepareAsync(kind, stop);
+            await PrepareAsync(stop);
             await StartReplicaAsync(port, stop);
             await ServeAsync(First, Name, FirstPort, async _ =>
             {
@@ -81,14 +82,8 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
             {
                 await WriteAsync(client.WriteAsync, writes + _random.Next(-2, 3), stop);
                 await RequireVerdictAsync(stop);
-
-                // A cluster that was rolled back keeps its UID, so a client cannot tell it from the one that gave it its session.
-                if (kind != Replacement.RolledBack)
-                {
-                    await WriteAsync(forwarder.WriteAsync, port == FirstPort ? 1 : 0, stop);
-                    await WriteInOldSessionAsync(oldClient, stop);
-                }
-
+                await WriteAsync(forwarder.WriteAsync, port == FirstPort ? 1 : 0, stop);
+                await WriteInOldSessionAsync(oldClient, stop);
                 await WriteAsync(client.WriteAsync, writes, stop);
                 await RequireVerdictAsync(stop);
             }, stop);
@@ -115,9 +110,9 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
     }
 
     /// <summary>Gives both clusters a common past, unless the second is founded on an empty folder.</summary>
-    private async Task PrepareAsync(Replacement kind, CancellationToken stop)
+    private async Task PrepareAsync(CancellationToken stop)
     {
-        if (kind == Replacement.RolledBack)
+        if (_kind == Replacement.RolledBack)
         {
             await ServeAsync(First, Name, FirstPort, client => WriteAsync(client.WriteAsync, 2, stop), stop);
             foreach (string part in (string[])["", "/log", "/state"])
@@ -125,7 +120,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
                 await CopyFilesAsync(First + part, Second + part, stop);
             }
         }
-        else if (kind == Replacement.Restored)
+        else if (_kind == Replacement.Restored)
         {
             await ServeAsync("origin", "origin", FirstPort, async client =>
             {
@@ -232,7 +227,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         }
     }
 
-    /// <summary>The client may refuse the second cluster, but must not take the session of one of its clients.</summary>
+    /// <summary>The client may refuse the second cluster, but must not disturb the writes of its clients.</summary>
     private async Task WriteInOldSessionAsync(GraphClient client, CancellationToken stop)
     {
         try
@@ -272,9 +267,22 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
 
     private sealed class StateWatch(ReplacedCluster owner) : ReplicaTap(inner: null)
     {
+        private readonly Dictionary<ulong, ulong> _numberings = [];
+
         public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state) => Reached(state);
 
-        public override void Applied(LogEntry entry, ReplicatedStateMachine state) => Reached(state);
+        public override void Applied(LogEntry entry, ReplicatedStateMachine state)
+        {
+            Reached(state);
+
+            // After a rollback, the cluster has the same UID. Then two clients may share a session, as long as neither loses a write.
+            if (owner._kind != Replacement.RolledBack && entry.Kind == LogEntryKind.Command
+                && ClientCommand.Decode(entry.Payload) is { Kind: ClientCommandKind.Write } write
+                && !_numberings.TryAdd(write.Session, write.Request >> 32) && _numberings[write.Session] != write.Request >> 32)
+            {
+                owner.Fail("fanout.session-of-other-cluster", $"entry {entry.Index} is of a second client in session {write.Session}");
+            }
+        }
 
         private void Reached(ReplicatedStateMachine state)
         {
