@@ -10,7 +10,7 @@ internal sealed record AuditFolderContent
 
     public required AuditAnchor Anchor { get; init; }
 
-    /// <summary>Where the chain ended at the last clean stop; its beginning if there is no seal.</summary>
+    /// <summary>Where the chain ended when the log last stopped or was idle; its beginning if there is no seal.</summary>
     public required AuditAnchor Seal { get; init; }
 
     /// <summary>Names of files before the anchor, left by an interrupted removal.</summary>

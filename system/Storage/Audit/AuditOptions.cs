@@ -42,6 +42,9 @@ public sealed record AuditOptions
     /// </summary>
     public TimeSpan ClockSettleTime { get; init; } = TimeSpan.FromHours(24);
 
+    /// <summary>A log that has been idle for this time is sealed.</summary>
+    internal TimeSpan SealDelay { get; init; } = TimeSpan.FromSeconds(1);
+
     /// <summary>Largest line in bytes; a larger event is refused. 512 to 1 MiB.</summary>
     public int EventBytesMax { get; init; } = 64 << 10;
 

@@ -80,19 +80,30 @@ internal sealed class AuditQueue(AuditOptions options)
         }
     }
 
+    /// <summary>Waits until a request is accepted, or the queue is closed. Returns true if neither happens within the time.</summary>
+    public async Task<bool> StaysIdleAsync(TimeProvider clock, TimeSpan time)
+    {
+        using var deadline = Deadline.After(clock, time, Uninterrupted.Token);
+        try
+        {
+            await HoldNextAsync(deadline.Token);
+            return false;
+        }
+        catch (OperationCanceledException) when (deadline.Expired)
+        {
+            return true;
+        }
+    }
+
     /// <summary>
     /// Waits until a request is accepted, then fills the empty <paramref name="target"/> with either events up to the byte limit (at least
     /// one) or one rotation. Returns false when the queue is closed and empty. Only the writer calls this.
     /// </summary>
     public async Task<bool> TakeAsync(List<PendingAudit> target, long bytesMax)
     {
-        while (_held is null)
+        if (!await HoldNextAsync(Uninterrupted.Token))
         {
-            bool isOpen = await _mailbox.WaitToReceiveAsync(Uninterrupted.Token);
-            if (!TryHoldNext() && !isOpen)
-            {
-                return false;
-            }
+            return false;
         }
 
         long bytes = 0;
@@ -157,6 +168,21 @@ internal sealed class AuditQueue(AuditOptions options)
     public Exception NewClosedException() => Failure is { } cause
         ? new AuditException($"the audit log in '{options.Directory}' has failed ({cause.Message}); the event may be written later", cause)
         : new AuditClosedException(options.Directory);
+
+    /// <summary>Returns false when the queue is closed and empty.</summary>
+    private async ValueTask<bool> HoldNextAsync(CancellationToken cancellationToken)
+    {
+        while (_held is null)
+        {
+            bool isOpen = await _mailbox.WaitToReceiveAsync(cancellationToken);
+            if (!TryHoldNext() && !isOpen)
+            {
+                return false;
+            }
+        }
+
+        return true;
+    }
 
     [MemberNotNullWhen(true, nameof(_held))]
     private bool TryHoldNext()

@@ -2,8 +2,8 @@
 // the newest survived.
 //
 // Fault model. Exactly one batch is in flight between two flushes, so after a crash only the last batch of the newest file can be torn,
-// zeroed or partly missing. Damage there is a torn tail unless a later batch follows it, or the seal of a clean stop covers it. Other
-// damage is corruption, and the log is not opened.
+// zeroed or partly missing. Damage there is a torn tail unless a later batch follows it, or the seal covers it. Other damage is
+// corruption, and the log is not opened.
 //
 // The data read may exist only in the page cache: the previous process may have died between a write and its flush, or because the flush
 // failed, and after a failed flush a later one proves nothing. Recovery therefore rewrites the last batch byte for byte, sets the length

@@ -1,12 +1,12 @@
-// A damaged last batch looks like a torn write, and a chain without its newest file looks complete. So a clean stop records where the
-// chain ends. The log only grows, so a seal stays true after later starts and crashes.
+// A damaged last batch looks like a torn write, and a chain without its newest file looks complete. So a log that stops, or is idle,
+// records where its chain ends. The log only grows, so a seal stays true after later lines, starts and crashes.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>The file that names the end of the chain at the last clean stop. It has the format of the anchor.</summary>
+/// <summary>The file that names the end of the chain when the log last stopped or was idle. It has the format of the anchor.</summary>
 internal static class AuditSeal
 {
     public const string Name = "audit-seal.json";

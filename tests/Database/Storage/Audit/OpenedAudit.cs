@@ -27,10 +27,12 @@ internal sealed class OpenedAudit : IAsyncDisposable
         var platform = new StoragePlatform(disk, clock ?? new ManualClock());
         platform.Buggified.UnionWith(buggified);
         var owner = new TaskScope(platform.Tasks, "test");
+
+        // A seal would race with the tests that pass time and then count files or disk calls. Simulated runs have idle seals.
+        options = (options ?? new AuditOptions()) with { SealDelay = TimeSpan.FromDays(100_000) };
         try
         {
-            return new OpenedAudit(
-                platform, owner, await AuditLog.OpenAsync(platform, owner, options ?? new AuditOptions(), CancellationToken.None));
+            return new OpenedAudit(platform, owner, await AuditLog.OpenAsync(platform, owner, options, CancellationToken.None));
         }
         catch (Exception exception)
         {
