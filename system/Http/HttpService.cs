@@ -190,8 +190,9 @@ public sealed class HttpService
             ],
             isOfReadReplica: false);
 
-        Task<GraphAnswer> ForwardAsync(HttpCall call, GraphQuery query) =>
-            local.ForwardAsync(token => clients.AskAsync(query, token), call.Cancellation);
+        Task<GraphAnswer> ForwardAsync(HttpCall call, GraphQuery query) => LocalGraph.IsChosenBy(call)
+            ? local.AskAsync(call, query)
+            : local.ForwardAsync(token => clients.AskAsync(query, token), call.Cancellation);
     }
 
     private RouteTable RoutesOf(FollowerParts parts)
@@ -209,7 +210,7 @@ public sealed class HttpService
 
         async Task<GraphAnswer> AskAsync(HttpCall call, GraphQuery query)
         {
-            local.RequireState();
+            await local.WaitAsync(call);
             return await call.Reader.ReadAsync(
                 parts.Replica, async (replica, token) => (await replica.AskAsync(query, token)).Answer, MemorySize.Of, call.Cancellation);
         }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using SimGraph.Query;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Graph;
@@ -68,13 +69,13 @@ internal sealed class LocalGraph(
         return graph() ?? throw NotRunning();
     }
 
-    /// <exception cref="HttpProblemException">There is no state.</exception>
-    public void RequireState()
+    /// <summary>Whether the request chooses how current its answer must be.</summary>
+    public static bool IsChosenBy(HttpCall call) => call.Text(AtLeast) is not null || call.Text(Stale) is not null;
+
+    public async Task<GraphAnswer> AskAsync(HttpCall call, GraphQuery query)
     {
-        if (!HasState && progress() is { Applied: 0 } now)
-        {
-            throw graph() is null ? NotRunning() : NoState(now);
-        }
+        using GraphView view = new(await WaitAsync(call), call.Reader);
+        return await view.AskAsync(query, call.Cancellation);
     }
 
     /// <summary>Forwards a read to the cluster. A node without a state waits only briefly for a leader.</summary>
@@ -111,6 +112,14 @@ internal sealed class LocalGraph(
     private static HttpProblemException NotRunning() => new(503, "not-running", "this node has not started or has stopped");
 
     private static HttpProblemException NoState(LocalProgress now) => new(503, "no-state", now.Reason);
+
+    private void RequireState()
+    {
+        if (!HasState && progress() is { Applied: 0 } now)
+        {
+            throw graph() is null ? NotRunning() : NoState(now);
+        }
+    }
 
     private bool MustBeCurrent(HttpCall call) => call.Text(Stale) switch
     {

@@ -31,7 +31,7 @@ internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, Wor
         var traversal = new TraversalOptions(
             (int)call.Number("depth", 1, 0, DepthMax), ReadEndpoints.DirectionOf(call, EdgeDirection.Outgoing), call.Text("type"));
         using GraphView view = await ViewAsync(call);
-        await using ResultStream<Visit> visits = queries.Traverse(view, start, traversal, pool);
+        await using ResultStream<Visit> visits = HttpCall.Checked(() => queries.Traverse(view, start, traversal, pool));
         await StreamAsync(call, view, visits, static (writer, visit) =>
         {
             writer.WriteString("node", visit.Node.ToString());
@@ -42,8 +42,8 @@ internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, Wor
     private async Task ScanAsync(HttpCall call)
     {
         using GraphView view = await ViewAsync(call);
-        await using ResultStream<GraphNode> nodes = call.Text("label") is { } label ? queries.NodesWithLabel(view, label)
-            : queries.Nodes(view);
+        await using ResultStream<GraphNode> nodes = HttpCall.Checked(
+            () => call.Text("label") is { } label ? queries.NodesWithLabel(view, label) : queries.Nodes(view));
         await StreamAsync(call, view, nodes, GraphJson.Write);
     }
 

@@ -31,6 +31,30 @@ public sealed class CurrentReadTests
             (await lab.AskAsync(3, method, target + query, method == "POST" ? AllNodes : null)).Status;
     });
 
+    [Theory]
+    [InlineData("/nodes/ID")]
+    [InlineData("/nodes/ID/neighbours")]
+    [InlineData("/edges")]
+    [InlineData("/count")]
+    public void A_lookup_takes_the_same_choices(string path) => HttpLab.Run(3, async lab =>
+    {
+        string target = path.Replace("ID", (await lab.CreateAsync(1, 1, "a"))[0], StringComparison.Ordinal);
+        string current = (await lab.AskAsync(3, "GET", $"{target}?stale=false")).Text;
+        Assert.Equal(current, (await lab.AskAsync(3, "GET", target)).Text);
+        lab.World.Network.CutAll(lab.Machines[2]);
+        Assert.Equal(current, (await lab.AskAsync(3, "GET", $"{target}?stale=true")).Text);
+        Assert.Equal(current, (await lab.AskAsync(3, "GET", $"{target}?at-least=1")).Text);
+        Assert.Equal(504, (await lab.AskAsync(3, "GET", $"{target}?at-least=1000")).Status);
+    });
+
+    [Fact]
+    public void The_next_page_is_as_current_as_the_first() => HttpLab.Run(1, async lab =>
+    {
+        string[] ids = await lab.CreateAsync(1, 2, "a");
+        MemoryExchange page = await lab.AskAsync(1, "GET", "/nodes?at-least=3&limit=1");
+        Assert.Equal($"/nodes?after={ids[0]}&limit=1&at-least=3", page.Json.GetProperty("next").GetString());
+    });
+
     [Fact]
     public void A_read_does_not_share_a_barrier_that_began_before_it() => HttpLab.Run(3, async lab =>
     {

@@ -36,6 +36,20 @@ public sealed class HttpLargeChangesTests
         Assert.Empty((await graph.VerifyAsync(live.Token)).Problems);
     });
 
+    [Theory]
+    [InlineData("", 256, 744)]
+    [InlineData("?limit=300", 300, 300)]
+    public void Later_pages_of_neighbours_are_large_by_default(string query, int first, int second) => HttpLab.Run(1, async lab =>
+    {
+        string[] nodes = await lab.CreateAsync(1, 2, "a");
+        await ConnectAsync(lab, nodes[0], nodes[1], 1000);
+        MemoryExchange page = await lab.AskAsync(1, "GET", $"/nodes/{nodes[0]}/neighbours{query}");
+        MemoryExchange next = await lab.AskAsync(1, "GET", page.Json.GetProperty("next").GetString()!);
+        Assert.Equal((first, second), (CountOf(page), CountOf(next)));
+
+        static int CountOf(MemoryExchange answer) => answer.Json.GetProperty("neighbours").GetArrayLength();
+    });
+
     [Fact]
     public void An_index_is_defined_on_a_graph_of_any_size() => HttpLab.Run(1, async lab =>
     {

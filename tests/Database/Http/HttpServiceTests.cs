@@ -107,6 +107,8 @@ public sealed class HttpServiceTests
     [InlineData("GET", "/nodes/77", null, 404, "no-such-node")]
     [InlineData("GET", "/nodes/77/traverse", null, 404, "no-such-node")]
     [InlineData("GET", "/nodes/77/neighbours", null, 404, "no-such-node")]
+    [InlineData("GET", "/nodes/77/traverse?type=", null, 400, "bad-request")]
+    [InlineData("GET", "/scan?label=", null, 400, "bad-request")]
     [InlineData("DELETE", "/edges/77", null, 404, "no-such-edge")]
     [InlineData("POST", "/nodes", "", 400, "bad-request")]
     [InlineData("POST", "/nodes", "[1]", 400, "bad-request")]
