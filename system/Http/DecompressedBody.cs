@@ -9,6 +9,7 @@ using SimGraph.Transfer;
 namespace SimGraph.Http;
 
 /// <summary>Undoes one content encoding. A read throws a <see cref="HttpProblemException"/> if the body is truncated or corrupt.</summary>
+/// <remarks>Owns the packed stream.</remarks>
 internal sealed class DecompressedBody : ForwardStream
 {
     private readonly string _encoding;
@@ -29,6 +30,9 @@ internal sealed class DecompressedBody : ForwardStream
                 415, "unknown-encoding", $"Content-Encoding: {encoding} is not supported; use gzip, deflate, br or no encoding"),
         };
     }
+
+    /// <summary>Creates another exception for a reason, if the stream is not the body of a request.</summary>
+    public Func<string, Exception>? Refusal { get; init; }
 
     /// <summary>The encodings of a body, in the order in which they must be undone.</summary>
     public static IEnumerable<string> EncodingsOf(IHttpExchange exchange) => (exchange.Header("Content-Encoding") ?? string.Empty)
@@ -60,8 +64,8 @@ internal sealed class DecompressedBody : ForwardStream
         base.Dispose(disposing);
     }
 
-    private HttpProblemException Refuse(string reason) =>
-        HttpProblemException.BadRequest($"the body is truncated, or not {_encoding} as Content-Encoding declares: {reason}");
+    private Exception Refuse(string reason) => Refusal?.Invoke(reason)
+        ?? HttpProblemException.BadRequest($"the body is truncated, or not {_encoding} as Content-Encoding declares: {reason}");
 
     /// <summary>Stays one byte ahead of its reader, to know which byte is the last.</summary>
     private sealed class WatchedInput(Stream packed, bool addsByte) : ForwardStream
@@ -91,6 +95,12 @@ internal sealed class DecompressedBody : ForwardStream
 
             (_next, _addsByte) = (_addsByte ? 0 : -1, false);
             return 1;
+        }
+
+        protected override void Dispose(bool disposing)
+        {
+            packed.Dispose();
+            base.Dispose(disposing);
         }
     }
 }

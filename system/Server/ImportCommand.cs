@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
-using System.IO.Compression;
 using Microsoft.Extensions.Logging;
+using SimGraph.Http;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Transfer;
@@ -47,8 +47,6 @@ internal sealed class ImportCommand : Command
 
     private async Task RunAsync(ParseResult parsed, ILoggerFactory logging, CancellationToken cancellationToken)
     {
-        // Otherwise a truncated .gz file reads as a shorter one.
-        AppContext.SetSwitch("System.IO.Compression.UseStrictValidation", true);
         ImportFile[] files = [.. parsed.GetValue(_files)!.Select(FileOf)];
         var options = new ClientOptions
         {
@@ -80,8 +78,7 @@ internal sealed class ImportCommand : Command
         }
         catch (InvalidDataException exception)
         {
-            string names = string.Join(" or ", files.Select(static file => file.Name).Where(FileFormats.IsCompressed));
-            throw new FormatException($"{names} is truncated, or not gzip: {exception.Message}", exception);
+            throw new FormatException(exception.Message, exception);
         }
         finally
         {
@@ -115,7 +112,9 @@ internal sealed class ImportCommand : Command
     private static Stream Open(string path)
     {
         FileStream stream = File.OpenRead(path);
-        return FileFormats.IsCompressed(path) ? new GZipStream(stream, CompressionMode.Decompress) : stream;
+        return FileFormats.IsCompressed(path)
+            ? new DecompressedBody(stream, "gzip") { Refusal = why => new InvalidDataException($"{path} is truncated, or not gzip: {why}") }
+            : stream;
     }
 
     private static string Describe(ImportSummary summary)

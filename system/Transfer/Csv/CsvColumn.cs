@@ -16,8 +16,8 @@ internal sealed partial record CsvColumn(CsvRole Role, string Key, string Space 
     /// <summary>Whether the header names the type of the property.</summary>
     public bool IsTyped { get; init; }
 
-    /// <summary>The name in the header, if the cells may say that an edge is undirected.</summary>
-    public string? DirectionName { get; init; } = Key.ToUpperInvariant() is "TYPE" or "DIRECTION" or "DIRECTED" ? Key : null;
+    /// <summary>The name in the header, which stays if a dialect gives the column a role and no key.</summary>
+    public string Name { get; } = Key;
 
     /// <summary>The label that the option <c>label</c> gives to every node.</summary>
     public string? Label { get; init; }

@@ -30,9 +30,9 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         File.Memory?.Lease.Reserve((long)PlainColumn.Bytes * _plain.Count(static column => column is not null));
         for (int i = 0; i < header.Columns.Length && header.HasEdges; i++)
         {
-            if (header.Columns[i].DirectionName is { } name)
+            if (DirectionColumn.Of(header.Columns[i].Name) is { } column)
             {
-                _directions[i] = new DirectionColumn(name);
+                _directions[i] = column;
             }
         }
 
@@ -150,7 +150,7 @@ internal sealed partial class CsvSource(ImportFile file) : ImportSource(file)
         string? from = null;
         string? to = null;
         string type = File.Tag ?? DefaultType;
-        bool isUndirected = rows.IsUndirected || _directions.Any(column => column.Value.IsUndirected(rows[column.Key]));
+        bool isUndirected = _directions.Max(column => column.Value.IsUndirected(rows[column.Key])) ?? rows.IsUndirected;
         ReadCells(header, rows, (column, cell) =>
         {
             switch (column.Role)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.Csv;
@@ -6,19 +7,28 @@ namespace SimGraph.Transfer.Csv;
 /// A column that may say whether each edge is directed, as Gephi's <c>Type</c> does. It does so only if all of its cells fit, because
 /// DIRECTED is also a common type, as of the edge from a director to a film.
 /// </summary>
-internal sealed class DirectionColumn(string name)
+/// <param name="name">The name in the header.</param>
+/// <param name="trueIsUndirected">What true means; null if the column has no booleans.</param>
+internal sealed partial class DirectionColumn(string name, bool? trueIsUndirected)
 {
-    private readonly bool _isBoolean = name.Equals("directed", StringComparison.OrdinalIgnoreCase);
     private long? _undirectedLine;
     private long? _otherLine;
 
     /// <summary>Whether the cells are directions. Known after all of them are surveyed.</summary>
     public bool HasDirections => _otherLine is null;
 
+    /// <summary>Returns null for a column whose name suggests no direction.</summary>
+    public static DirectionColumn? Of(string name) => Names().Match(name) is { Success: true } match
+        ? new DirectionColumn(name, match.Groups["boolean"].Success ? match.Groups["un"].Success : null)
+        : null;
+
     public void Survey(string cell, long line)
     {
-        _otherLine ??= IsDirected(cell) is null ? line : null;
-        _undirectedLine ??= WordOf(cell) == "UNDIRECTED" ? line : null;
+        string word = WordOf(cell);
+        _otherLine ??= word.Length > 0 && MeaningOf(word) is null ? line : null;
+
+        // These may also be a type among other types, or a count.
+        _undirectedLine ??= MeaningOf(word) == true && word is not ("MUTUAL" or "0" or "1") ? line : null;
     }
 
     /// <exception cref="ImportException">The column has both undirected rows and cells that are no direction.</exception>
@@ -28,21 +38,27 @@ internal sealed class DirectionColumn(string name)
         {
             throw new ImportException(
                 file, other,
-                $"the cell of column '{name}' is no direction, although line {undirected} says Undirected: write Directed or Undirected, "
+                $"the cell of column '{name}' is no direction, although line {undirected} is undirected: write Directed or Undirected, "
                     + "or rename the column");
         }
     }
 
-    public bool IsUndirected(string cell) => HasDirections && IsDirected(cell) == false;
+    /// <summary>Returns null if the cell does not say.</summary>
+    public bool? IsUndirected(string cell) => HasDirections ? MeaningOf(WordOf(cell)) : null;
 
     private static string WordOf(string cell) => cell.Trim().ToUpperInvariant();
 
-    private bool? IsDirected(string cell) => WordOf(cell) switch
+    private bool? MeaningOf(string word) => word switch
     {
-        "" or "DIRECTED" or "MIXED" => true,
-        "UNDIRECTED" or "MUTUAL" => false,
-        "TRUE" or "YES" or "1" when _isBoolean => true,
-        "FALSE" or "NO" or "0" when _isBoolean => false,
+        "DIRECTED" or "MIXED" => false,
+        "UNDIRECTED" or "MUTUAL" => true,
+        "TRUE" or "T" or "YES" or "Y" or "1" => trueIsUndirected,
+        "FALSE" or "F" or "NO" or "N" or "0" => !trueIsUndirected,
         _ => null,
     };
+
+    [GeneratedRegex(
+        @"^(edge[-_ ]?)?(type|direction)\z|^(is[-_ ]?)?(?<boolean>(?<un>un)?directed)\z",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
+    private static partial Regex Names();
 }

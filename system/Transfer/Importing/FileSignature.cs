@@ -27,6 +27,8 @@ internal static class FileSignature
             "the file is a zip archive or a workbook: unpack it, or save the sheet as CSV",
         [0x28, 0xB5, 0x2F, 0xFD, ..] or [0xFD, (byte)'7', (byte)'z', ..] or [(byte)'B', (byte)'Z', (byte)'h', _, 0x31, 0x41, ..] =>
             "the file is compressed with zstd, xz or bzip2: decompress it",
+        _ when start.StartsWith("%%MatrixMarket"u8) =>
+            "the file is a Matrix Market file, whose line of sizes would become an edge: convert it to an edge list",
         _ when file.Format != FileFormat.GraphMl && (start.StartsWith("<?xml"u8) || start.StartsWith("<graphml"u8)) =>
             $"the file is XML: {Advice(file, "graphml")}",
         _ when file.Format != FileFormat.JsonLines && start.StartsWith("{\""u8) => $"the file is JSON: {Advice(file, "jsonl")}",

@@ -100,6 +100,10 @@ public sealed class CsvDialectTests
     [InlineData(":START_ID,:END_ID,directed:boolean\n1,2,false\n", 2)]
     [InlineData("# Undirected graph: a\n# FromNodeId\tToNodeId\n1\t2\n", 2)]
     [InlineData("% sym unweighted\n1 2\n", 2)]
+    [InlineData("source,target,Edge Type\n1,2,Undirected\n", 2)]
+    [InlineData("source,target,is_directed\n1,2,False\n2,1,True\n", 3)]
+    [InlineData("source,target,undirected,redirected\n1,2,yes,1\n2,1,no,0\n", 3)]
+    [InlineData("# undirected\nsource,target,type\n1,2,\n2,1,Directed\n", 3)]
     public async Task An_undirected_row_becomes_an_edge_in_each_direction(string edges, int count)
     {
         string[] elements = (await ImportAsync(People, edges)).Elements[2..];
@@ -169,6 +173,8 @@ public sealed class CsvDialectTests
     [InlineData("a.csv", "id,n\n1,\"12,000\"\n", "line 2: '12,000' in column 'n' has a comma")]
     [InlineData("a.csv", "n\n4\n(3)\n", "line 3: '(3)' in column 'n' looks like a negative number")]
     [InlineData("a.csv", "source,target,type\n1,2,Undirected\n2,3,Undirectd\n", "line 3: the cell of column 'type' is no direction")]
+    [InlineData("a.csv", "source,target,directed\n1,2,false\n2,3,ture\n", "line 3: the cell of column 'directed' is no direction")]
+    [InlineData("a.csv", "%%MatrixMarket matrix coordinate real symmetric\n2 2 1\n2 1 0.5\n", "line 1: the file is a Matrix Market")]
     [InlineData("a.csv", "1,Ada\n2,Charles\n", "line 1: the first row begins with a number, so the header seems to be missing")]
     [InlineData("a.csv", "Report\nid;name\n1;Ada\n", "line 2: the row has 2 cells, and the header 1: remove titles")]
     [InlineData("a.csv", "# one\n\n# two\nid,n:int\n1,x\n", "line 5: property 'n'")]

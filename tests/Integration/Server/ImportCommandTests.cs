@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.IO.Compression;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime.Network;
 using SimGraph.Tests.Replication;
@@ -30,6 +31,14 @@ public sealed class ImportCommandTests : IDisposable
             6, "bad.csv, line 2: property 'x': 'one' is not an integer", "import", "--to", $"{address}",
             await WriteAsync("bad.csv", "x:int\none\n"));
         await ServerCommandLine.AssertRunsAsync(1, "missing.csv: there is no such file", "import", "--to", $"{address}", "missing.csv");
+        string appended = Path.Combine(_directory, "appended.csv.gz");
+        await using (var packed = new GZipStream(File.Create(appended), CompressionMode.Compress))
+        {
+            await packed.WriteAsync("name\nAda\n"u8.ToArray(), TestContext.Current.CancellationToken);
+        }
+
+        await File.AppendAllTextAsync(appended, "Mary\n", TestContext.Current.CancellationToken);
+        await ServerCommandLine.AssertRunsAsync(1, "other bytes follow its end", "import", "--to", $"{address}", appended);
 
         await ServerCommandLine.AssertRunsAsync(
             0, "\"type\":\"KNOWS\"", "export", "--from", $"{address}");
