@@ -12,6 +12,8 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="choice">What to do with elements that would be duplicated; null refuses the import.</param>
 internal sealed class EarlierImports(IGraphConnection connection, ImportPlan plan, string? name, EarlierElements? choice)
 {
+    private const int ReasonsMax = 4;
+
     private readonly long _name = NodeSample.HashOf(name);
     private readonly HashSet<ulong> _unrelated = [];
 
@@ -24,6 +26,7 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
             // If two imports start concurrently there are two records, and both importers use the older one.
             List<ImportRecord> records = await ImportRecord.ListAsync(connection, cancellation);
             ImportRecord? own = records.Find(record => record.Hash == hash);
+            List<ImportConflict> conflicts = [];
             if (own is not null)
             {
                 (long Nodes, long Edges)? left = await CountAsync(own, cancellation);
@@ -31,28 +34,28 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
                 {
                     string reason = own.IsUsable ? "these files were imported before, and a part of that was deleted"
                         : "an earlier import of these files cannot be continued";
-                    await ClearAsync(own, left, reason, cancellation);
-                    continue;
+                    conflicts.Add(new(own, reason));
                 }
-
-                if (own.IsDone || own.Elements > 0)
+                else if (own.IsDone || own.Elements > 0)
                 {
                     return own;
                 }
             }
 
-            Dictionary<ImportRecord, string> related = await FindRelatedAsync(records.FindAll(record => record.Hash != hash), cancellation);
-            foreach (ImportRecord record in records.Where(related.ContainsKey))
+            conflicts.AddRange(await FindConflictsAsync(records.FindAll(record => record.Hash != hash), cancellation));
+            if (conflicts.Count > 0)
             {
-                await ClearAsync(record, await CountAsync(record, cancellation), related[record], cancellation);
+                await CheckChoiceAsync(conflicts, cancellation);
+                foreach (ImportConflict conflict in conflicts)
+                {
+                    await ClearAsync(conflict.Record, cancellation);
+                }
             }
-
-            if (related.Count == 0 && own is not null)
+            else if (own is not null)
             {
                 return own;
             }
-
-            if (related.Count == 0)
+            else
             {
                 await ImportRecord.CreateAsync(connection, hash, _name, plan.Sample.ToArray(), cancellation);
             }
@@ -62,60 +65,55 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
     private static async Task<(long Nodes, long Edges)?> CountAsync(ImportRecord record, CancellationToken cancellation) =>
         await record.FindElementsAsync(cancellation) is { } elements ? await elements.CountAsync(cancellation) : null;
 
-    /// <summary>Finds the imports that these files seem to correct or to overlap, each with the reason.</summary>
-    private async Task<Dictionary<ImportRecord, string>> FindRelatedAsync(List<ImportRecord> others, CancellationToken cancellation)
+    /// <summary>Finds the imports that these files seem to correct or to overlap.</summary>
+    private async Task<ImportConflict[]> FindConflictsAsync(List<ImportRecord> others, CancellationToken cancellation)
     {
         // Another name asks for a second copy, but not of a part.
         ImportRecord[] candidates = choice == EarlierElements.Keep ? []
             : [.. others.Where(record => (!record.IsDone || record.Name == _name) && !_unrelated.Contains(record.Id.Value))];
-        Dictionary<ImportRecord, string> related = candidates.Where(static record => record.Sample is null)
-            .ToDictionary(static record => record, static _ => "an import that an earlier release began is unfinished");
-        ILookup<long, ImportRecord> samples = candidates
-            .SelectMany(static record => record.Sample ?? [], static (record, hash) => (Hash: hash, Record: record))
-            .ToLookup(static entry => entry.Hash, static entry => entry.Record);
-        void Compare(ImportFile file, SourceNode node)
+        SampleSearch search = new(plan);
+        await search.RunAsync(candidates.SelectMany(static record => record.Sample ?? []), cancellation);
+        ImportConflict[] conflicts = [.. candidates.Select(search.FindConflict).OfType<ImportConflict>()];
+        _unrelated.UnionWith(candidates.Except(conflicts.Select(static one => one.Record)).Select(static record => record.Id.Value));
+        return conflicts;
+    }
+
+    /// <summary>Refuses the import, unless the earlier ones have left nothing, or the user has decided on what they have left.</summary>
+    private async Task CheckChoiceAsync(List<ImportConflict> conflicts, CancellationToken cancellation)
+    {
+        const string Keep = "--earlier keep (over HTTP: earlier=keep)";
+        const string Delete = "--earlier delete (over HTTP: earlier=delete)";
+        List<(ImportConflict Conflict, string What)> remaining = [];
+        foreach (ImportConflict conflict in choice == EarlierElements.Keep ? [] : conflicts)
         {
-            long?[] hashes = NodeSample.HashesOf(node);
-            for (int trait = 0; trait < NodeSample.Traits; trait++)
+            (long nodes, long edges) = await CountAsync(conflict.Record, cancellation) ?? throw new RequestRefusedException(
+                "an earlier import of this data is complete, but has no list of its nodes and edges, so it is unknown whether they still "
+                    + $"exist. If they do, nothing is missing. Otherwise delete the rest of them, and import with {Keep}");
+            if (nodes + edges > 0)
             {
-                foreach (ImportRecord record in hashes[trait] is { } hash ? samples[hash] : [])
-                {
-                    if (!related.ContainsKey(record) && (trait < NodeSample.CertainTraits || !record.IsDone))
-                    {
-                        string what = record.IsDone ? "repeats a node of an earlier import" : "resembles a node of an unfinished import";
-                        related.Add(record, $"{file.Name}, line {node.Line} {what}");
-                    }
-                }
+                remaining.Add((conflict, $"{conflict.Reason}; {nodes} nodes and {edges} edges of that import are in the graph"));
             }
         }
 
-        if (samples.Count > 0)
+        // The user has kept several imports side by side, and means to replace at most one of them.
+        string? advice = remaining.Count(static one => one.Conflict.Record.IsDone) > 1
+                ? $"It is unclear which of them to replace: delete those nodes yourself, or none, and import with {Keep}"
+            : remaining.Exists(static one => one.Conflict.NeedsItsNodes)
+                ? $"Edges can only refer to nodes of the same import: import the files of both together with {Delete}, or create "
+                    + $"separate nodes with {Keep}"
+            : remaining.Count > 0 && choice is null
+                ? $"Repeat with {Delete} to replace them, or with {Keep} to import the files beside them"
+            : null;
+        if (advice is not null)
         {
-            await plan.VisitNodesAsync(Compare, cancellation);
+            throw new RequestRefusedException(
+                $"{string.Join("; ", remaining.Take(ReasonsMax).Select(static one => one.What))}, and nothing was imported now. {advice}");
         }
-
-        _unrelated.UnionWith(candidates.Where(record => !related.ContainsKey(record)).Select(static record => record.Id.Value));
-        return related;
     }
 
-    /// <summary>Discards an earlier import, or refuses this one. Does nothing if the earlier one has just written a batch.</summary>
-    private async Task ClearAsync(ImportRecord record, (long Nodes, long Edges)? left, string reason, CancellationToken cancellation)
+    /// <summary>Discards an earlier import. Without a choice, it does nothing if that import has just written a batch.</summary>
+    private async Task ClearAsync(ImportRecord record, CancellationToken cancellation)
     {
-        const string Keep = "--earlier keep (over HTTP: earlier=keep)";
-        if (left is null && choice != EarlierElements.Keep)
-        {
-            throw new RequestRefusedException(
-                "an earlier import of this data is complete, but has no list of its nodes and edges, so it is unknown whether they still "
-                    + $"exist. If they do, nothing is missing. Otherwise delete the rest of them, and import with {Keep}");
-        }
-
-        if (left is var (nodes, edges) && nodes + edges > 0 && choice is null)
-        {
-            throw new RequestRefusedException(
-                $"{reason}; {nodes} nodes and {edges} edges of that import are in the graph, and nothing was imported now. Repeat with "
-                    + $"--earlier delete (over HTTP: earlier=delete) to replace them, or with {Keep} to import the files beside them");
-        }
-
         if (!await record.TryStopAsync(ifUnchanged: choice is null, cancellation))
         {
             return;

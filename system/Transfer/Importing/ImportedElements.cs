@@ -1,5 +1,4 @@
 using System.Collections.Immutable;
-using SimGraph.Replication.Client;
 using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
@@ -24,7 +23,6 @@ internal sealed class ImportedElements(IGraphConnection connection, IEnumerable<
     }
 
     /// <summary>Deletes those of the elements that still exist.</summary>
-    /// <exception cref="RequestRefusedException">A node has more edges than one command can delete.</exception>
     public static async Task DeleteAsync(
         IGraphConnection connection, ElementKind kind, ImmutableArray<ElementId> ids, CancellationToken cancellation)
     {
@@ -34,11 +32,6 @@ internal sealed class ImportedElements(IGraphConnection connection, IEnumerable<
         {
             await DeleteAsync(connection, kind, ids[..(ids.Length / 2)], cancellation);
             await DeleteAsync(connection, kind, ids[(ids.Length / 2)..], cancellation);
-        }
-        else if (outcome.Error == GraphError.TooLarge)
-        {
-            throw new RequestRefusedException(
-                $"node {ids[0]} of the earlier import has too many edges for one command: send DELETE /nodes/{ids[0]}, then import again");
         }
     }
 
@@ -60,7 +53,7 @@ internal sealed class ImportedElements(IGraphConnection connection, IEnumerable<
         await VisitAsync(ElementKind.Node, static _ => Task.CompletedTask, cancellation),
         await VisitAsync(ElementKind.Edge, static _ => Task.CompletedTask, cancellation));
 
-    /// <summary>Deletes the elements. The edges go first, because one command can delete only a limited number with their node.</summary>
+    /// <summary>Deletes the elements. The edges go first, so that one command can delete many nodes.</summary>
     public async Task DeleteAsync(CancellationToken cancellation)
     {
         foreach (ElementKind kind in (ElementKind[])[ElementKind.Edge, ElementKind.Node])

@@ -11,6 +11,7 @@ namespace SimGraph.Tests.Transfer;
 public sealed class CorrectedImportTests
 {
     private const string Towns = "id,name\n1,Aton\n2,Bury\n3,Cole\n";
+    private const string Sizes = "name,size\nAton,1\nBury,2\nCole,3\n";
     private const string Roads = "from,to\n1,2\n2,3\n";
 
     /// <summary>The record and two batches of one node are applied before this command.</summary>
@@ -70,6 +71,80 @@ public sealed class CorrectedImportTests
 
         Assert.Equal(isNew ? null : typeof(RequestRefusedException), refusal?.GetType());
         Assert.Equal(isNew, (await ImportAsync(connection, second, EarlierElements.Keep)).WasDone);
+    }
+
+    [Theory]
+    [InlineData(Sizes, null, Sizes, "Town")]
+    [InlineData(Towns, "Twon", Towns, "Town")]
+    [InlineData(Sizes, "Town", "title,area\nAton,1\nBury,2\nCole,3\n", "Town")]
+    [InlineData(Sizes, "Town", "name,size\nAton,1\nBury,2\nCole,3.5\n", "Town")]
+    [InlineData(Sizes, "Town", "name,size,coast\nAton,1,yes\nBury,2,no\nCole,3,no\n", "Town")]
+    [InlineData("name,size\nAton,1%\nBury,2%\nCole,3%\n", null, Sizes, null)]
+    [InlineData("x,y\n1,2\n3,4\n5,6S\n", null, "x,y\n1,2\n3,4\n5,65\n", null)]
+    [InlineData("sensor_id,x\n1,2\n3,4\n", "Sensor", "sensor_id,x,y\n1,2,7\n3,4,8\n", "Sensor")]
+    [InlineData(":ID\n1\n2\n", "Town", ":ID\n1\n2\n3\n", "Town")]
+    public async Task A_correction_that_changes_every_node_is_refused_until_the_complete_import_is_replaced(
+        string first, string? firstLabel, string second, string? label)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await ImportAsync(connection, [TransferFiles.Of("a.csv", first, firstLabel)]);
+        ImportFile[] corrected = [TransferFiles.Of("a.csv", second, label)];
+
+        await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, corrected));
+        await ImportAsync(connection, corrected, EarlierElements.Delete);
+
+        Assert.Equal(await AloneAsync(corrected), await TransferFiles.ContentAsync(store));
+    }
+
+    [Theory]
+    [InlineData(Sizes, "name,size\nDale,1\nEton,2\nFord,3\n", "Town")]
+    [InlineData(Sizes, "name,town\nAda,Aton\nBob,Bury\nCy,Cole\n", "Person")]
+    [InlineData(Sizes, "team,rank\nAton,1\nBury,2\nCole,3\n", "Club")]
+    [InlineData("id\n1\n2\n", "id\n1\n2\n", "Person")]
+    [InlineData("name,land\nAton,UK\nBonn,DE\n", "name,land\nCole,UK\nDale,UK\nEssen,DE\nFulda,DE\n", "Town")]
+    [InlineData("name,land,coast\nAton,UK,no\n", "name,land,coast\nBury,UK,no\n", "Town")]
+    public async Task Other_nodes_with_some_of_the_same_values_are_imported(string first, string second, string label)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await ImportAsync(connection, [TransferFiles.Of("a.csv", first, "Town")]);
+
+        Assert.False((await ImportAsync(connection, [TransferFiles.Of("b.csv", second, label)])).WasDone);
+    }
+
+    [Fact]
+    public async Task An_edge_list_does_not_create_the_nodes_of_an_earlier_import_again()
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        ImportFile[] both = [TransferFiles.Of("towns.csv", Towns, "Town"), TransferFiles.Of("roads.csv", "source,target\n1,2\n")];
+        await ImportAsync(connection, both[..1]);
+
+        await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, both[1..]));
+        await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, both[1..], EarlierElements.Delete));
+        await ImportAsync(connection, both, EarlierElements.Delete);
+
+        Assert.Equal(await AloneAsync(both), await TransferFiles.ContentAsync(store));
+    }
+
+    [Theory]
+    [InlineData("name\nCole\nDale\nFord\n")]
+    [InlineData("name\nCole\nDale\nEton\n")]
+    public async Task A_replacement_does_not_also_delete_an_import_that_was_kept(string third)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await ImportAsync(connection, [TransferFiles.Of("a.csv", "name\nAton\nBury\nCole\n", "Town")]);
+        await ImportAsync(connection, [TransferFiles.Of("b.csv", "name\nCole\nDale\nEton\n", "Town")], EarlierElements.Keep);
+        ElementId last = ((ElementsAnswer)await store.AskAsync(new FindByLabel("Town"))).Elements[^1];
+        await connection.WriteAsync(new GraphCommand(new DeleteNode(last)), CancellationToken.None);
+        string[] before = await TransferFiles.ContentAsync(store);
+
+        await Assert.ThrowsAsync<RequestRefusedException>(
+            () => ImportAsync(connection, [TransferFiles.Of("b.csv", third, "Town")], EarlierElements.Delete));
+
+        Assert.Equal(before, await TransferFiles.ContentAsync(store));
     }
 
     [Theory]

@@ -115,7 +115,10 @@ internal sealed class HttpFileCheck
         IEnumerable<string> head = isCsv ? lines[..1] : lines.TakeWhile(static line => !line.StartsWith("<node", StringComparison.Ordinal));
         IEnumerable<string> own = lines.Where(line => line.Contains(_name, StringComparison.Ordinal))
             .Select(line => line.Replace(_name, label, StringComparison.Ordinal));
-        _imports.Add(new FileImport(label, Post(format, [.. head, .. own, isCsv ? string.Empty : GraphMlEnd]), Elements: isCsv ? 1 : 2));
+
+        // Without a name of its own, a copy with another label counts as a correction.
+        HttpRequest copy = Post($"{format}&name={label}", [.. head, .. own, isCsv ? string.Empty : GraphMlEnd]);
+        _imports.Add(new FileImport(label, copy, Elements: isCsv ? 1 : 2));
     }
 
     private async Task CompareAsync(CancellationToken stop)

@@ -1,0 +1,10 @@
+namespace SimGraph.Transfer.Importing;
+
+/// <summary>An earlier import whose elements a new one would duplicate.</summary>
+/// <param name="Record">The earlier import.</param>
+/// <param name="Reason">Tells the user what the two have in common.</param>
+internal sealed record ImportConflict(ImportRecord Record, string Reason)
+{
+    /// <summary>The new files are edge lists that only refer to its nodes, and so cannot replace it.</summary>
+    public bool NeedsItsNodes { get; init; }
+}
