@@ -35,6 +35,7 @@ internal sealed class HttpRouteCheck(World world, string client, Func<HttpReques
         new("GET /nodes/$0/neighbours?after=$2", "", 200, """{"neighbours":[]}"""),
         new("PUT /nodes/$1/properties/k?acknowledgement=quorum", """{"int64s":[1,2]}""", 204),
         new("POST /query?at-least=$index", """{"nodes":"$1"}""", 200, """{"k":{"int64s":[1,2]}}"""),
+        new("GET /nodes/$1?at-least=$index", "", 200, """{"k":{"int64s":[1,2]}}"""),
         new("GET /nodes/$1", "", 200, """{"k":{"int64s":[1,2]}}"""),
         new("DELETE /nodes/$1/properties/k?acknowledgement=default", "", 204),
         new("POST /query", """{"nodes":["$0","$1"]}""", 200, "\"properties\":{}}\n{\"end\":{\"results\":2,"),
