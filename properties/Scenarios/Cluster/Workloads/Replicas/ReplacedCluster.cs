@@ -67,8 +67,10 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
             await StartReplicaAsync(port, stop);
             await ServeAsync(First, Name, FirstPort, async _ =>
             {
-                await WriteAsync(oldClient.WriteAsync, 1, stop);
-                await WriteAsync(forwarder.WriteAsync, writes, stop);
+                // The first session gets the same id in the second cluster, and about as many writes.
+                bool isForwarderFirst = _random.Next(2) == 0;
+                await WriteAsync(isForwarderFirst ? forwarder.WriteAsync : oldClient.WriteAsync, writes, stop);
+                await WriteAsync(isForwarderFirst ? oldClient.WriteAsync : forwarder.WriteAsync, 1, stop);
                 await UntilAsync(() => _copy == _newest, "fanout.no-convergence", "does not catch up with the first cluster", stop);
             }, stop);
             await (_random.Next(2) == 0 ? StartReplicaAsync(port, stop) : Task.CompletedTask);
