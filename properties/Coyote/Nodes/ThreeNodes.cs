@@ -133,7 +133,8 @@ internal sealed class ThreeNodes
     /// <summary>Starts the stopped nodes again, and checks their graphs. Any majority must have every acknowledged write.</summary>
     internal Task CheckRecoveryAsync() => Driver.WithoutPreemptionAsync(async () =>
     {
-        ClusterMember last = ChooseMember();
+        // Until a write is acknowledged, the cluster may not be founded, and then it needs the members with the lowest ids.
+        ClusterMember last = History.AcknowledgedIndex == 0 ? Members[^1] : ChooseMember();
         await StartAsync(Members.Remove(last));
         await JoinAsync([last], History.Term);
         foreach (ClusterMember member in Members)

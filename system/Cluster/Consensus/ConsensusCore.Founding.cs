@@ -65,7 +65,7 @@ public sealed partial class ConsensusCore
 
     /// <summary>An empty folder votes to create a cluster, or in a cluster that records folders. A restored one does not yet.</summary>
     private bool MayVoteFor(ConsensusMessage request) =>
-        !IsEmptyFolder || (request.Previous.Index == 0 ? !KnowsExistingCluster : request.Cluster != 0);
+        !IsEmptyFolder || (request.Previous.Index == 0 ? !KnowsExistingCluster : new ClusterUid(request.Cluster, false).IsKnown);
 
     /// <summary>Whether a quorum may elect a leader, or commit the first entry of a term, by the rules above.</summary>
     /// <param name="takesPart">Whether the member in a slot is in the quorum.</param>

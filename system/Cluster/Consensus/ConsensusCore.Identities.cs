@@ -59,9 +59,8 @@ public sealed partial class ConsensusCore
         }
 
         // The state of a restored node has the UID of the cluster that was backed up, and the membership after it has none yet.
-        ulong committed = _memberships.Exists(static known => !known.Membership.Cluster.IsKnown) ? 0
-            : _memberships[0].Membership.Cluster.Value;
-        bool isOfThisCluster = message.Cluster == 0 || committed == 0 || message.Cluster == committed;
+        int last = _memberships.FindLastIndex(static known => !known.Membership.Cluster.IsKnown);
+        bool isOfThisCluster = _memberships[Math.Max(0, last)].Membership.Cluster.Matches(new ClusterUid(message.Cluster, false));
         return message.To == _options.Self && isForThisFolder && isOfThisCluster;
     }
 
@@ -109,7 +108,9 @@ public sealed partial class ConsensusCore
 
     private Membership WithKnownIdentities(bool isOriginal)
     {
-        ClusterUid drawn = _options.NewClusterUid == 0 ? default : new ClusterUid(_options.NewClusterUid, isOriginal);
+        ulong origin = Membership.Cluster.Value;
+        ClusterUid drawn = _options.NewClusterUid == 0 ? Membership.Cluster
+            : new ClusterUid(origin == 0 ? _options.NewClusterUid : origin | (uint)_options.NewClusterUid, isOriginal);
         return Membership.WithIdentities(drawn, id => IncarnationOf(_progress[SlotOf(id)]));
     }
 

@@ -49,7 +49,7 @@ public sealed class Membership : IEquatable<Membership>
         }
     }
 
-    /// <summary>Distinguishes the cluster from others with the same name; the default value until a leader has generated it.</summary>
+    /// <summary>Distinguishes the cluster from others with the same name; not known until a leader has generated it.</summary>
     public ClusterUid Cluster { get; }
 
     /// <summary>The initial membership of a node that joins an existing cluster.</summary>
@@ -182,12 +182,12 @@ public sealed class Membership : IEquatable<Membership>
     public override string ToString() => $"voters {string.Join(' ', Voters.Select(static member => member.Id))}" +
         (Learners.IsEmpty ? string.Empty : $" learners {string.Join(' ', Learners.Select(static member => member.Id))}");
 
-    private bool IsIdentified => Cluster.IsKnown || Voters.Concat(Learners).Any(static member => member.Incarnation != 0);
+    private bool IsIdentified => Cluster.Value != 0 || Voters.Concat(Learners).Any(static member => member.Incarnation != 0);
 
     private static ClusterUid ReadCluster(ReadOnlySpan<byte> bytes)
     {
         ulong value = BinaryPrimitives.ReadUInt64LittleEndian(bytes[2..]);
-        return bytes[1] <= (value == 0 ? 0 : OriginalFlag)
+        return bytes[1] <= ((uint)value == 0 ? 0 : OriginalFlag)
             ? new ClusterUid(value, bytes[1] == OriginalFlag)
             : throw new FormatException($"Membership: unknown flags {bytes[1]}.");
     }

@@ -1,6 +1,6 @@
 // Creates the data folders of a new cluster from a backup: installs the base like a received snapshot, applies each entry up to the
-// requested index, then writes a log that starts there and holds one entry, the new membership. One call restores all nodes to one index,
-// because nodes restored to different indexes would have different histories.
+// requested index, then writes a log that starts there and holds one entry, the new membership. Nodes that are restored to different
+// indexes have different histories, so the membership has a hash of what was restored, and such nodes refuse each other.
 //
 // Concurrency model: a call uses the caller's task and the tasks of the trees and logs; all have ended when it returns. Fault model: the
 // process or the disk may fail at any point. The folder's restore mark then shows it as incomplete, and no node starts there.
@@ -111,7 +111,8 @@ public static class BackupRestore
             platform.Probes.Reachable(StageProbe);
             (LogPosition position, UInt128 digest) = await RestoreStateAsync(
                 platform, scope, reader, Below(options.State, folder), index, cancellationToken);
-            var membership = new LogEntry(position.Index + 1, position.Term + 1, LogEntryKind.Membership, options.NewMembership.Encode());
+            var membership = new LogEntry(
+                position.Index + 1, position.Term + 1, LogEntryKind.Membership, options.MembershipAfter(position, digest).Encode());
             await WriteLogAsync(platform, scope, DiskPath.Join(folder, options.LogDirectory), position, membership, cancellationToken);
             await (mark with { IsComplete = true, Position = position }).WriteAsync(platform.Disk, folder, cancellationToken);
             ILogger logger = platform.Logging.CreateLogger("SimGraph.Replication.Backup");

@@ -5,6 +5,7 @@ using SimGraph.Replication.StateMachine;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
+using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup;
 
@@ -62,8 +63,19 @@ public sealed record RestoreOptions
         State.Validate();
     }
 
-    internal Membership NewMembership =>
-        new(Members.Select(member => new Member(member.Key, member.Value.ToString(), Priorities.GetValueOrDefault(member.Key))), []);
+    /// <summary>The first membership of the new cluster. Its origin is equal only for restores that give the same history.</summary>
+    internal Membership MembershipAfter(LogPosition position, UInt128 digest)
+    {
+        Member[] voters =
+            [.. Members.Select(member => new Member(member.Key, member.Value.ToString(), Priorities.GetValueOrDefault(member.Key)))];
+        var restored = new FrameWriter();
+        restored.WriteUInt64(position.Index);
+        restored.WriteUInt64(position.Term);
+        restored.WriteUInt64((ulong)digest);
+        restored.WriteBytes(new Membership(voters, []).Encode());
+        uint origin = Math.Max(1, FrameFormat.Checksum(restored.Written.Span));
+        return new Membership(voters, [], new ClusterUid((ulong)origin << 32, IsOriginal: false));
+    }
 
     private static void Require(bool condition, string message)
     {

@@ -31,8 +31,9 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
             lock (_gate)
             {
                 bool isRecorded = _membership.Find(self)?.Incarnation == incarnation;
-                return new FolderClaim(
-                    _cluster, incarnation, isRecorded ? _membershipIndex : 0, _membershipIndex > 0 && !_membership.Cluster.IsKnown);
+                bool predatesUid = _membershipIndex > 0 && !_membership.Cluster.IsKnown;
+                ClusterUid claimed = predatesUid && !_cluster.IsKnown ? _membership.Cluster : _cluster;
+                return new FolderClaim(claimed, incarnation, isRecorded ? _membershipIndex : 0, predatesUid);
             }
         }
     }
@@ -92,7 +93,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         if (IsOfAnotherCluster(own, claim) || IsOfAnotherCluster(claim, own))
         {
             return $"the data folders of node {peer.Value} and node {self.Value} belong to different clusters of the name '{clusterId}': "
-                + "delete the folder of the one that is to join the other, and start it again";
+                + "delete the folder of the one that is to join the other and start it again, or restore both to the same index";
         }
 
         lock (_gate)
@@ -110,5 +111,5 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
 
     // If a cluster has had its UID since its first entry, every log of that cluster contains the UID.
     private static bool IsOfAnotherCluster(FolderClaim one, FolderClaim other) =>
-        one.Cluster.IsKnown && (other.Cluster.IsKnown ? one.Cluster != other.Cluster : one.Cluster.IsOriginal && other.PredatesUid);
+        !one.Cluster.Matches(other.Cluster) || (one.Cluster.IsOriginal && !other.Cluster.IsKnown && other.PredatesUid);
 }

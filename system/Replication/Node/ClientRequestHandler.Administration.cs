@@ -178,7 +178,7 @@ internal sealed partial class ClientRequestHandler
         switch (preview == MembershipDecision.Begun ? core.TryChangeMembership(change, out position) : preview)
         {
             case MembershipDecision.Begun:
-                writes.Add(new PendingWrite(position, input.Client!, input.RequestId));
+                writes.Add(new PendingWrite(position, input.Client!, input.RequestId) { ProposedAt = clock.GetTimestamp() });
                 break;
             case MembershipDecision.NoChange:
                 AnswerConfirmed(input, ResponseStatus.Done, Describe());

@@ -8,4 +8,8 @@ namespace SimGraph.Replication.Node;
 /// <param name="Client">The client to reply to.</param>
 /// <param name="RequestId">The client's request number.</param>
 /// <param name="ByAll">Whether the write is answered only when every member has it.</param>
-internal readonly record struct PendingWrite(LogPosition Position, ClientLink Client, ulong RequestId, bool ByAll = false);
+internal readonly record struct PendingWrite(LogPosition Position, ClientLink Client, ulong RequestId, bool ByAll = false)
+{
+    /// <summary>The timestamp at which the entry was appended.</summary>
+    public required long ProposedAt { get; init; }
+}

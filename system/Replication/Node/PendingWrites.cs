@@ -28,6 +28,17 @@ internal sealed class PendingWrites(PendingAcknowledgements acknowledgements)
         }
     }
 
+    public PendingWrite? Oldest
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _writes.TryPeek(out PendingWrite write) ? write : null;
+            }
+        }
+    }
+
     /// <summary>The leader hint sent to clients.</summary>
     public byte[] Hint
     {

@@ -3,7 +3,7 @@ using SimGraph.Cluster.Consensus;
 namespace SimGraph.Replication.Wire;
 
 /// <summary>A node's description of its data folder, sent in a handshake.</summary>
-/// <param name="Cluster">The cluster that the folder belongs to; the default value until a committed entry has established it.</param>
+/// <param name="Cluster">The cluster that the folder belongs to; at most its origin until a committed entry has established it.</param>
 /// <param name="Incarnation">Identifies the folder.</param>
 /// <param name="RecordedAt">Index of the membership in force if it records this folder as the node's, else 0.</param>
 /// <param name="PredatesUid">Whether the log has a membership without a cluster UID.</param>

@@ -102,6 +102,23 @@ public sealed class HandoverTests
     });
 
     [Fact]
+    public void A_leader_whose_state_lags_takes_no_further_commands() => Run(1, async (cluster, leader) =>
+    {
+        ElementId stored = default;
+        await cluster.UseAsync(async (client, _) =>
+            stored = ((ElementsAnswer)await client.ReadAsync(new FindByLabel("L", Limit: 1), CancellationToken.None)).Elements[0]);
+        ulong before = cluster.Nodes[leader].Status.Last.Index;
+        HangReads(cluster.Machines[leader], 40 * ElectionTimeout);
+
+        // Each attempt of the client would add the command once more.
+        await cluster.UseAsync(
+            (client, _) => client.WriteAsync(new GraphCommand(new DeleteNode(stored)), CancellationToken.None),
+            static options => options with { RequestLimit = ElectionTimeout, OperationLimit = 80 * ElectionTimeout });
+
+        Assert.InRange(cluster.Nodes[leader].Status.Last.Index - before, 2UL, 5UL);
+    });
+
+    [Fact]
     public void A_preferred_voter_that_cannot_win_is_asked_ever_more_rarely() => SimulatedCluster.Run(
         5,
         async cluster =>
