@@ -2,7 +2,8 @@
 // still fails the run, unless the client has caused it or a fault explains it. Nothing explains a mistake, such as a null reference.
 //
 // A hosted run follows each fault through the system calls. Here the run must have had a fault, and the exception must report a failed
-// call, or replace one: a call of some host has failed since the work began.
+// call, or replace one. That is a call which has failed since the work began: its own, that of a task which has woken it, or that of
+// another host, which may have answered with an error.
 
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
@@ -14,6 +15,7 @@ using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Trace;
@@ -25,9 +27,10 @@ internal sealed class CaughtExceptions
 {
     private readonly World _world;
     private readonly HarmfulFaults _faults;
-    private readonly HashSet<Incarnation> _hosts = [];
+
+    // The turn of each host's latest failed call.
+    private readonly Dictionary<Incarnation, long> _hosts = [];
     private readonly ConditionalWeakTable<Exception, StrongBox<bool>> _followsFailedCall = [];
-    private long _lastFailedCall = -1;
 
     private CaughtExceptions(World world)
     {
@@ -39,7 +42,7 @@ internal sealed class CaughtExceptions
     public static void Watch(Incarnation process, IServiceProvider services)
     {
         CaughtExceptions judge = process.World.Tasks!.Thrown?.Target as CaughtExceptions ?? new(process.World);
-        judge._hosts.Add(process);
+        judge._hosts.TryAdd(process, -1);
         process.Services.EndHost = services.GetRequiredService<IOptions<HostOptions>>().Value.BackgroundServiceExceptionBehavior
             == BackgroundServiceExceptionBehavior.StopHost;
 
@@ -49,25 +52,28 @@ internal sealed class CaughtExceptions
             new Requests(new RequestEvents(escaped => judge.Judge(process, escaped))), RequestEvents.IsWanted);
     }
 
-    // A request without a response has no status.
-    private static bool IsFailedCall(Exception exception) => FailedCalls.ReportsTimeout(exception)
-        || FailedCalls.ReportsServerError(exception) || FailedCalls.ReportsTransport(exception)
-        || exception is HttpRequestException { StatusCode: null };
+    // A request without a response has no status. The torn record that a power loss has left is no failed call.
+    private bool IsFailedCall(Incarnation process, Exception exception) => FailedCalls.ReportsTimeout(exception)
+        || FailedCalls.ReportsServerError(exception) || exception is NetworkException or HttpRequestException { StatusCode: null }
+        || (FailedCalls.ReportsTransport(exception) && (exception is not IOException || _faults.MayHaveBroken(process.Machine)));
 
     // Only the stack shows who has caught an exception, and it is complete when the step is over.
     private void OnThrown(Incarnation process, Exception exception)
     {
-        if (!_hosts.Contains(process) || exception is OperationCanceledException { InnerException: not TimeoutException })
+        if (!_hosts.ContainsKey(process) || exception is OperationCanceledException { InnerException: not TimeoutException })
         {
             return;
         }
 
-        if (_faults.HasFaults && IsFailedCall(exception))
+        SimulatedTask? work = _world.Scheduler.Current;
+        if (_faults.HasFaults && IsFailedCall(process, exception))
         {
-            _lastFailedCall = _world.Scheduler.Turn;
+            _hosts[process] = _world.Scheduler.Turn;
+            work?.FailedCallTurn = _world.Scheduler.Turn;
         }
 
-        _followsFailedCall.TryAdd(exception, new(_lastFailedCall >= _world.Scheduler.Current?.FirstTurn));
+        _followsFailedCall.TryAdd(exception, new(
+            work?.FailedCallTurn >= work?.FirstTurn || _hosts.Any(host => host.Key != process && host.Value >= work?.FirstTurn)));
         _world.Scheduler.AtEndOfStep += () =>
         {
             using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
@@ -87,16 +93,16 @@ internal sealed class CaughtExceptions
             process.Services.Check();
         }
 
-        if (process.IsAlive && (endsHost || !(escaped.IsCausedByClient || IsExplained(escaped.Exception))))
+        if (process.IsAlive && (endsHost || !(escaped.IsCausedByClient || IsExplained(process, escaped.Exception))))
         {
             _world.ReportCaught(process.Machine, escaped.Source, escaped.Exception);
         }
     }
 
-    private bool IsExplained(Exception exception) => _faults.HasFaults && !ProgrammingErrors.AreIn(exception)
+    private bool IsExplained(Incarnation process, Exception exception) => _faults.HasFaults && !ProgrammingErrors.AreIn(exception)
         && !Misuse.Flatten(exception).Any(static one =>
             one is InvariantViolationException || Assertions.IsFailure(one) || ProgrammingErrors.IsAnswerOfFileSystem(one))
-        && Misuse.Flatten(exception).Any(one => IsFailedCall(one) || FollowsFailedCall(one));
+        && Misuse.Flatten(exception).Any(one => IsFailedCall(process, one) || FollowsFailedCall(one));
 
     private bool FollowsFailedCall(Exception exception) =>
         _followsFailedCall.TryGetValue(exception, out StrongBox<bool>? follows) && follows.Value;

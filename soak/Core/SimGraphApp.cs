@@ -4,6 +4,7 @@
 using System.CommandLine;
 using System.CommandLine.Parsing;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Testing;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Scenarios;
@@ -18,6 +19,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
     /// <summary>Parses and runs a command line, and turns errors into messages and exit codes.</summary>
     internal static int Invoke(Func<RootCommand> build, string[] args, Terminal terminal)
     {
+        using FalseSuccess.Scope running = FalseSuccess.ForbidExit();
         try
         {
             RootCommand root = build();

@@ -2,7 +2,9 @@ using System.Net;
 using System.Net.WebSockets;
 using System.Text;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.SignalR;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -16,6 +18,8 @@ namespace SimGraph.Tests.Interception;
 /// <summary>An exception that a framework catches fails the run, unless a fault explains it.</summary>
 public sealed class CaughtExceptionTests
 {
+    private const string Handshake = "{\"protocol\":\"json\",\"version\":1}\u001e";
+
     private static readonly HttpClient Http = new() { Timeout = TimeSpan.FromSeconds(10) };
 
     [Theory]
@@ -83,6 +87,93 @@ public sealed class CaughtExceptionTests
         Assert.Equal(expected, violation?.Name);
     }
 
+    [Theory]
+    [InlineData("/shared", null)]
+    [InlineData("/alone", "unhandled.InvalidOperationException")]
+    public void The_failed_call_of_another_request_explains_only_the_work_that_it_wakes(string path, string? expected)
+    {
+        var isStored = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        void Map(WebApplication app)
+        {
+            app.MapGet("/", async () =>
+            {
+                await Task.Delay(50);
+                isStored.SetResult(await Record.ExceptionAsync(static () => Http.GetAsync("http://store/")) is null);
+            });
+            app.MapGet(path, async () =>
+            {
+                await (path == "/shared" ? isStored.Task : Task.Delay(500));
+                throw new InvalidOperationException("not stored");
+            });
+        }
+
+        Violation? violation = Run(Map, world =>
+        {
+            CrashStore(world);
+            return Task.WhenAll(Http.GetAsync("http://server/"), Http.GetAsync($"http://server{path}"));
+        });
+
+        Assert.Equal(expected, violation?.Name);
+    }
+
+    [Fact]
+    public void A_fault_elsewhere_does_not_explain_a_torn_record() => Assert.Equal(
+        "unhandled.EndOfStreamException",
+        Run(static app => app.MapGet("/", static () => new BinaryReader(Stream.Null).ReadInt32()), static world =>
+        {
+            CrashStore(world);
+            return Http.GetAsync("http://server/");
+        })?.Name);
+
+    [Theory]
+    [InlineData("started")]
+    [InlineData("stopping")]
+    [InlineData("stopped")]
+    [InlineData("completed")]
+    [InlineData("aborted")]
+    [InlineData("disposed")]
+    [InlineData("connected")]
+    [InlineData("disconnected")]
+    [InlineData("connection")]
+    [InlineData("port")]
+    [InlineData("never")]
+    public void The_exception_of_a_callback_counts(string when)
+    {
+        void Map(WebApplication app)
+        {
+            app.Lifetime.ApplicationStarted.Register(() => Break(when is "started"));
+            app.Lifetime.ApplicationStopping.Register(() => Break(when is "stopping"));
+            app.Lifetime.ApplicationStopped.Register(() => Break(when is "stopped"));
+            app.MapHub<Events>("/hub");
+            app.MapConnections("/raw", connection => connection.Run(_ => BreakLaterAsync(when is "connection")));
+            app.MapGet("/", (HttpContext context, Resource _) => context.Response.OnCompleted(() => BreakLaterAsync(when is "completed")));
+            app.MapGet("/slow", async (CancellationToken aborted) =>
+            {
+                await using CancellationTokenRegistration registration = aborted.Register(() => Break(when is "aborted"));
+                await Task.Delay(TimeSpan.FromSeconds(11));
+            });
+        }
+
+        async Task UseAsync(World world)
+        {
+            await Http.GetAsync("http://server/");
+            await Record.ExceptionAsync(static () => Http.GetAsync("http://server/slow"));
+            await SendAsync("hub", Handshake);
+            await SendAsync("raw", Handshake);
+            await Record.ExceptionAsync(static () => Http.GetAsync("http://server:81/"));
+            await world.Machines[0].StopAsync(TimeSpan.FromMinutes(1));
+        }
+
+        Violation? violation = Run(Map, UseAsync, services => services.AddSingleton(when).AddScoped<Resource>()
+            .Configure<KestrelServerOptions>(kestrel =>
+            {
+                kestrel.ListenAnyIP(80);
+                kestrel.ListenAnyIP(81, port => port.Run(_ => BreakLaterAsync(when is "port")));
+            }).AddSignalR());
+
+        Assert.Equal(when is "never" ? null : "unhandled.KeyNotFoundException", violation?.Name);
+    }
+
     [Fact]
     public void A_client_that_leaves_is_no_failure() => Assert.Null(Run(
         static app => app.MapGet("/", static (CancellationToken aborted) => Task.Delay(Timeout.Infinite, aborted)),
@@ -93,15 +184,8 @@ public sealed class CaughtExceptionTests
     [InlineData(nameof(Chat.Refuse), null)]
     public void The_exception_of_a_hub_counts_unless_it_is_meant_for_the_client(string method, string? expected)
     {
-        async Task CallAsync(World world)
-        {
-            using var socket = new ClientWebSocket();
-            await socket.ConnectAsync(new Uri("ws://server/chat"), CancellationToken.None);
-            string messages = "{\"protocol\":\"json\",\"version\":1}\u001e"
-                + $"{{\"type\":1,\"invocationId\":\"1\",\"target\":\"{method}\",\"arguments\":[]}}\u001e";
-            await socket.SendAsync(Encoding.UTF8.GetBytes(messages), WebSocketMessageType.Text, true, CancellationToken.None);
-            await Task.Delay(1000);
-        }
+        Task CallAsync(World world) =>
+            SendAsync("chat", $"{Handshake}{{\"type\":1,\"invocationId\":\"1\",\"target\":\"{method}\",\"arguments\":[]}}\u001e");
 
         Assert.Equal(expected, Run(static app => app.MapHub<Chat>("/chat"), CallAsync, static services => services.AddSignalR())?.Name);
     }
@@ -168,6 +252,29 @@ public sealed class CaughtExceptionTests
         Assert.NotNull(new World(new WorldOptions()).Run(static (_, _) => Task.Run(static () => Environment.Exit(0))).Violation);
     }
 
+    private static void Break(bool breaks) => _ = breaks ? throw new KeyNotFoundException() : 0;
+
+    private static async Task BreakLaterAsync(bool breaks)
+    {
+        await Task.Delay(10);
+        Break(breaks);
+    }
+
+    private static void CrashStore(World world)
+    {
+        Machine store = world.AddMachine("store", new MachineOptions());
+        store.Boot(static (_, stop) => Task.Delay(Timeout.Infinite, stop));
+        store.Crash();
+    }
+
+    private static async Task SendAsync(string path, string messages)
+    {
+        using var socket = new ClientWebSocket();
+        await socket.ConnectAsync(new Uri($"ws://server/{path}"), CancellationToken.None);
+        await socket.SendAsync(Encoding.UTF8.GetBytes(messages), WebSocketMessageType.Text, true, CancellationToken.None);
+        await Task.Delay(1000);
+    }
+
     private static Violation? Run(
         Action<WebApplication> map, Func<World, Task>? client = null, Action<IServiceCollection>? add = null,
         string environment = "Production") => new World(new WorldOptions()).Run(async (world, _) =>
@@ -193,6 +300,18 @@ public sealed class CaughtExceptionTests
         public void Break() => throw new InvalidOperationException("broken");
 
         public void Refuse() => throw new HubException("not allowed");
+    }
+
+    private sealed class Events(string when) : Hub
+    {
+        public override Task OnConnectedAsync() => BreakLaterAsync(when is "connected");
+
+        public override Task OnDisconnectedAsync(Exception? exception) => BreakLaterAsync(when is "disconnected");
+    }
+
+    private sealed class Resource(string when) : IDisposable
+    {
+        public void Dispose() => Break(when is "disposed");
     }
 
     private sealed class Poller : BackgroundService

@@ -1,8 +1,12 @@
 using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
 using Xunit;
 
@@ -50,6 +54,23 @@ public sealed class SecretTests
         Assert.Contains("*** cannot open Host=db;Password=***", failure.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_plan_is_shown_and_recorded_without_its_secrets_and_a_replay_gets_them_again()
+    {
+        var failure = Assert.Throws<SimulationFailedException>(static () =>
+            SimulationTest.Run(new Login(), options: new() { Seeds = 1, RepeatsInNewProcess = false }));
+        string path = Regex.Match(failure.Message, "SIMGRAPH_REPLAY=\"?(.*?\\.simgraph)").Groups[1].Value;
+        var recording = RunArtifact.Load(path);
+
+        Assert.Contains("/hooks/***", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("order-12345", failure.Message, StringComparison.Ordinal);
+        Assert.All(
+            [failure.Message, File.ReadAllText(path), File.ReadAllText(Path.ChangeExtension(path, "html"))],
+            static text => Assert.DoesNotMatch($"{OfVariable}|{Login.Password}", text));
+        Assert.Equal("login.refused", Replay.Run(new Login(), recording, new() { Seed = 1 }).Outcome.Result.Violation?.Name);
+        Assert.Throws<ArtifactException>(() => Replay.Run(new Login(variable: "UNSET"), recording, new() { Seed = 1 }));
+    }
+
     private static void AssertHidden(string secret, Func<IPlatform, string> read, [CallerMemberName] string test = "")
     {
         var failure = Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(
@@ -68,5 +89,31 @@ public sealed class SecretTests
         Assert.NotEmpty(files);
         string[] texts = [failure.ToString(), $"{failure.Violation}", .. files.Select(File.ReadAllText)];
         Assert.All(texts, text => Assert.DoesNotContain(secret, text));
+    }
+
+    private sealed record LoginPlan(int Tries, string Password, string Key, IReadOnlyList<string> Urls);
+
+    private sealed class Login(string variable = Variable) : WorldScenario<LoginPlan>
+    {
+        public const string Password = "fourth6up4n5Vb";
+
+        public override string Name => "login";
+
+        public override string Description => "has secrets in its plan";
+
+        public override IReadOnlyList<string> RequiredProbes => [];
+
+        protected override LoginPlan Draw(PlanChoices choices, string profile) =>
+            new(9, Password, "order-12345", [$"/hooks/{Environment.GetEnvironmentVariable(variable)}"]);
+
+        protected override Task PlayAsync(World world, IPlatform harness, LoginPlan plan)
+        {
+            if (plan is { Password: Password, Urls: [$"/hooks/{OfVariable}"] })
+            {
+                world.Fail(ViolationClass.Safety, "login.refused", "the login is refused");
+            }
+
+            return Task.CompletedTask;
+        }
     }
 }

@@ -32,7 +32,7 @@ internal sealed class CampaignArtifacts(IScenario scenario, ExplorerOptions opti
         RunArtifact artifact = RunRecorder.ArtifactOf(scenario, request, outcome, new ChoiceRecording()) with
         {
             Choices = new ChoiceRecording { Omitted = long.MaxValue },
-            Plan = run.Case.Plan is { } plan ? ISecretPlans.Write(scenario, plan) : RunRecorder.DrawnPlanOf(scenario, request),
+            Plan = run.Case.Plan is { } plan ? RecordedPlan.Write(scenario, plan) : RunRecorder.DrawnPlanOf(scenario, request),
             Variant = run.Case.Label,
         };
         try

@@ -268,13 +268,18 @@ public sealed class Explorer
             // The runs after a violation or beyond the budget of work do not count, so nothing waits for them.
             _closed |= cancellation.IsCancellationRequested || threads.HasFailed || HasFailed || _parts.All(static part => part.IsSpent);
             bool isOverdue = IsTimeUp(cpu, _options.Grace);
+
+            // A run that hangs uses the whole budget long before its verdict. Without this, every thread would follow a hang of its own.
+            ulong? last = _running.Where(one => StepWatchdog.StepsOf(one.Run.Thread!) >= _options.Work)
+                .Min(static one => (ulong?)one.Run.Case.Seed);
             foreach ((CampaignRun run, CampaignPart part) in _running.ToArray())
             {
+                bool isNeedless = _closed || run.Case.Seed > last;
                 bool isLate = run.Limit!.IsReached();
                 Violation? stuck = StepWatchdog.FindStuckRun(run.Thread!);
-                if (stuck is null && !run.Abort!.IsCancellationRequested && (_closed || isLate || isOverdue))
+                if (stuck is null && !run.Abort!.IsCancellationRequested && (isNeedless || isLate || isOverdue))
                 {
-                    (run.Limit, run.IsTooLong) = (new WorkLimit(EndlessStep.Grace), !_closed);
+                    (run.Limit, run.IsTooLong) = (new WorkLimit(EndlessStep.Grace), !isNeedless);
                     run.Abort.Cancel();
                 }
                 else if (isLate || stuck is not null)

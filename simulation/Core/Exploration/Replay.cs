@@ -1,5 +1,4 @@
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Exploration;
@@ -26,7 +25,7 @@ public static class Replay
         ScenarioOutcome outcome;
         try
         {
-            outcome = artifact.Plan is null ? scenario.Run(request) : RunPlan(scenario, request, artifact.Plan);
+            outcome = artifact.Plan is null ? scenario.Run(request) : RunPlan(scenario, request, artifact);
         }
         catch (ReplayDivergedException exception)
         {
@@ -52,14 +51,13 @@ public static class Replay
         Checkpoints = [],
     };
 
-    private static ScenarioOutcome RunPlan(IScenario scenario, ScenarioRequest request, string plan)
+    private static ScenarioOutcome RunPlan(IScenario scenario, ScenarioRequest request, RunArtifact artifact)
     {
         try
         {
             IPlannedScenario planned = scenario as IPlannedScenario
                 ?? throw new ArtifactException($"the recorded run was given a plan, and scenario {scenario.Name} takes none in this build");
-            object recorded = PlanText.Read(plan, planned.PlanType);
-            return planned.Run(request, (scenario as ISecretPlans)?.Reveal(recorded) ?? recorded);
+            return planned.Run(request, RecordedPlan.Read(planned, artifact));
         }
         catch (UsageException exception)
         {

@@ -31,7 +31,7 @@ public static class RunRecorder
 
     /// <summary>Returns null unless the scenario records every plan.</summary>
     internal static string? DrawnPlanOf(IScenario scenario, ScenarioRequest request) =>
-        scenario is IPlannedScenario { IsPlanRecorded: true } planned ? ISecretPlans.Write(scenario, planned.Plan(request)) : null;
+        scenario is IPlannedScenario { IsPlanRecorded: true } planned ? RecordedPlan.Write(scenario, planned.Plan(request)) : null;
 
     /// <summary>Runs a case and returns its artifact, which includes the plan.</summary>
     public static RunArtifact Record(IPlannedScenario scenario, FailingCase failing, ScenarioRequest view) =>
@@ -47,7 +47,7 @@ public static class RunRecorder
         outcome = scenario.Run(request, failing.Plan);
         return ArtifactOf(scenario, request, outcome, choices.Recording) with
         {
-            Plan = ISecretPlans.Write(scenario, failing.Plan),
+            Plan = RecordedPlan.Write(scenario, failing.Plan),
             Fixed = failing.Fixed,
         };
     }

@@ -38,6 +38,9 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>The <see cref="Scheduler.Turn"/> in which it was created.</summary>
     internal long FirstTurn { get; }
 
+    /// <summary>The turn of the latest call that a fault has failed, in this task or in one that has woken it.</summary>
+    internal long FailedCallTurn { get; set; } = -1;
+
     internal ulong ScheduleKey { get; }
 
     /// <summary>Equal for tasks whose paths differ only in numbers.</summary>
@@ -86,11 +89,14 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
 
     internal void CountStep(long now) => Steps = (Steps.Count + 1, Steps.Count == 0 ? now : Steps.FirstAt, now);
 
+    internal void WakeBy(SimulatedTask? waker) => FailedCallTurn = Math.Max(FailedCallTurn, waker?.FailedCallTurn ?? -1);
+
     /// <summary>Makes this the running task, within the current step, until the result is disposed.</summary>
     internal Interruption Enter()
     {
         Scheduler scheduler = Incarnation.World.Scheduler;
         var outer = new Interruption(scheduler, scheduler.Current, Current);
+        WakeBy(scheduler.Current);
         scheduler.Current = this;
         SetSynchronizationContext(this);
         return outer;

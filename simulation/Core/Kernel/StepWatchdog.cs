@@ -72,6 +72,15 @@ internal sealed class StepWatchdog : IDisposable
         }
     }
 
+    /// <summary>Returns how many steps the run of another thread has made so far; 0 if that thread has no watched run.</summary>
+    public static long StepsOf(Thread thread)
+    {
+        lock (Watched.Value)
+        {
+            return Watched.Value.Find(one => one._thread == thread)?._world.Scheduler.Steps ?? 0;
+        }
+    }
+
     /// <summary>Fails the run with the line of the caller, if its step has exceeded its time. Call it on the run's thread.</summary>
     /// <exception cref="InvalidOperationException">The step has exceeded its time.</exception>
     public void Interrupt()

@@ -30,6 +30,7 @@ public sealed partial class World
     private readonly ChoiceSite? _pickSite;
     private readonly Dictionary<string, ChoiceSite> _sites = new(StringComparer.Ordinal);
     private readonly List<Machine> _machines = [];
+    private readonly Dictionary<string, Machine> _named = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _faults = new(StringComparer.Ordinal);
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly AsyncLocal<World?> _mark;
@@ -134,15 +135,17 @@ public sealed partial class World
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         Invariant.Check(_machines.Count < 256, "a world has at most 255 machines");
-        if (_machines.Exists(machine => machine.Name == name))
+        if (_named.ContainsKey(name))
         {
             throw new ArgumentException($"there is a machine '{name}' already", nameof(name));
         }
 
         var machine = new Machine(this, _machines.Count, name, options);
         _machines.Add(machine);
-        return machine;
+        return _named[name] = machine;
     }
+
+    internal Machine? FindMachine(string name) => _named.GetValueOrDefault(name);
 
     /// <summary>Ends all faults, turns off random ones, and resumes paused machines. Machines that are off stay off.</summary>
     public void HealAll()

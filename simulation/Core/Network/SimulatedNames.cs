@@ -68,7 +68,7 @@ public sealed class SimulatedNames
             return hosts;
         }
 
-        if (!IsFailing && _world.Machines.Any(machine => machine.Name == name))
+        if (!IsFailing && _world.FindMachine(name) is { } machine && machine != _world.Harness)
         {
             return [name];
         }

@@ -243,26 +243,7 @@ public sealed class SimulatedNetwork : MachineDevice
         return _hosts[machine.Index] ??= new NetworkHost(machine);
     }
 
-    private NetworkHost? FindHost(string name)
-    {
-        foreach (NetworkHost? host in _hosts)
-        {
-            if (host?.Machine.Name == name)
-            {
-                return host;
-            }
-        }
-
-        foreach (Machine machine in World.Machines)
-        {
-            if (machine.Name == name)
-            {
-                return HostOf(machine);
-            }
-        }
-
-        return null;
-    }
+    private NetworkHost? FindHost(string name) => World.FindMachine(name) is { } machine ? HostOf(machine) : null;
 
     internal NetworkLink LinkBetween(Machine from, Machine to)
     {

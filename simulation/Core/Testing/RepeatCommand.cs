@@ -30,6 +30,8 @@ internal static class RepeatCommand
         string[] arguments = Environment.GetCommandLineArgs();
         string command = Of(test, entry, Environment.ProcessPath, arguments, isXunit, isPlatform);
 
+        variables = test.Row?.Key is { } row ? [.. variables, (TestRow.Variable, row)] : variables;
+
         // The program of xunit has no option against an empty selection. In PowerShell, the variable would stay set for other programs.
         if (command.Contains(" -method ", StringComparison.Ordinal) && !OperatingSystem.IsWindows())
         {
@@ -73,16 +75,6 @@ internal static class RepeatCommand
             : isXunit ? $"{program} -method \"{test.XunitPattern}\"{(test.IsExplicit ? " -explicit on" : null)}"
             : string.Join(' ', [program, .. arguments.Skip(1).Select(Quoted)]);
     }
-
-    /// <summary>Makes this process fail unless a test reaches an entry point.</summary>
-    public static void RequireTest() => AppDomain.CurrentDomain.ProcessExit += static (_, _) =>
-    {
-        if (!TestName.HasBeenAsked)
-        {
-            Console.Error.WriteLine("error: this command has selected no test that uses SimGraph. Has the test been renamed or skipped?");
-            Environment.ExitCode = 1;
-        }
-    };
 
     // A program of xunit has two runners. Its Main calls one for certain options, and at its end the other.
     private static bool PrefersPlatform(MethodInfo? main) => main is not null

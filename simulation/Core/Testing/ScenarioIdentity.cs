@@ -49,7 +49,7 @@ internal sealed record ScenarioIdentity(string Code, string Values)
         return $"{type?.Name}.{method.Name.TrimStart('<').Split('>')[0]}";
     }
 
-    private static string HashOf(IEnumerable<object?> roots)
+    internal static string HashOf(IEnumerable<object?> roots)
     {
         var text = new StringBuilder();
         var open = new Queue<object?>(roots);

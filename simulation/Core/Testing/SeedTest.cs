@@ -48,7 +48,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
             Path.GetFileNameWithoutExtension(path), RepeatCommand.OfRecording(path, test), request,
             view => Replay.Run(scenario, artifact, view).Outcome, static () => null);
         Finish(shown, artifact.Seed, planned => new FailingCase(
-            artifact.Seed, artifact.Plan is { } plan ? PlanText.Read(plan, planned.PlanType) : planned.Plan(request), artifact.Fixed));
+            artifact.Seed, artifact.Plan is null ? planned.Plan(request) : RecordedPlan.Read(planned, artifact), artifact.Fixed));
     }
 
     private ScenarioRequest RequestOf(ulong seed, long? breakAtStep) => breakAtStep is not null && !Debugger.IsAttached

@@ -39,6 +39,7 @@ public static class SimulationTest
 
         var name = TestName.OfCaller(test);
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
+        using FalseSuccess.Scope running = FalseSuccess.ForbidExit();
         if (!TryRunSelected(scenario, options, name, variables))
         {
             TestOutput.WriteLine($"{name}: {new TimedTest(scenario, options, name).Run(variables.Time ?? time)}");
@@ -98,6 +99,7 @@ public static class SimulationTest
 
         var name = TestName.OfCaller(test);
         var variables = TestVariables.Read(Environment.GetEnvironmentVariable);
+        using FalseSuccess.Scope running = FalseSuccess.ForbidExit();
         if (TryRunSelected(scenario, options, name, variables))
         {
             return new ScheduleCoverage { Obstacle = "an environment variable has selected a single run" };

@@ -13,6 +13,6 @@ internal static class StartupHook
             Environment.Exit(0);
         }
 
-        RepeatCommand.RequireTest();
+        FalseSuccess.RequireTest();
     }
 }

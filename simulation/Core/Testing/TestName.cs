@@ -9,8 +9,8 @@ namespace SimGraph.Simulation.Testing;
 /// <param name="Class">The full name of the class that runs it; null if that is unknown.</param>
 internal sealed partial record TestName(string Method, string? Class = null)
 {
-    /// <summary>Whether any test of this process has reached an entry point.</summary>
-    public static bool HasBeenAsked { get; private set; }
+    /// <summary>Null unless it is a row that the <see cref="Filter"/> cannot select.</summary>
+    public TestRow? Row { get; private init; }
 
     /// <summary>The project file; null if it is not above the assembly.</summary>
     public string? Project => Tests is null ? null : ProjectOf(Tests);
@@ -35,12 +35,13 @@ internal sealed partial record TestName(string Method, string? Class = null)
     [GeneratedRegex(@"[\w.+-]+")]
     private static partial Regex Word { get; }
 
-    /// <summary>Returns the running test. The direct caller may be a method that several tests share.</summary>
+    /// <summary>Returns the running test, or skips an unselected row. The caller may be a method that several tests share.</summary>
     /// <param name="caller">The name to use if the test is unknown.</param>
     public static TestName OfCaller(string caller)
     {
+        FalseSuccess.NoteTest();
+
         // After an await in a shared method, only the framework knows the test.
-        HasBeenAsked = true;
         object? xunit = Read("Xunit.TestContext, xunit.v3.core", "Current", "TestMethod");
         object? nunit = Read("NUnit.Framework.TestContext, nunit.framework", "CurrentContext", "Test");
         if ((TestMethod.OnStack() ?? Read(xunit, "Method") ?? Read(nunit, "Method", "MethodInfo")) is not MethodInfo test
@@ -56,7 +57,9 @@ internal sealed partial record TestName(string Method, string? Class = null)
             Tests = (type?.Module ?? test.Module).Assembly,
             IsExplicit = xunit is not null && test.CustomAttributes.Any(static one => one.Named("Explicit") is true),
             TreeNode = Uses("TUnit.Core") ? $"/*/*/{(type is { IsNested: false } ? type.Name : "*")}/{test.Name}" : null,
+            Row = TestRow.Of(new TestMethod(type ?? test.DeclaringType!, test)),
         };
+        name.Row?.SkipUnless(Environment.GetEnvironmentVariable(TestRow.Variable));
         return Read(nunit, "MethodName") as string == test.Name && Read(nunit, "FullName") is string full
             ? name with { Filter = FilterOfNUnit(full, test) } : name;
     }
@@ -79,10 +82,10 @@ internal sealed partial record TestName(string Method, string? Class = null)
     }
 
     /// <summary>Follows properties from an object, or from the type with this name.</summary>
-    private static object? Read(object? start, params string[] properties) => properties.Aggregate(
+    internal static object? Read(object? start, params string[] properties) => properties.Aggregate(
         start is string type ? Type.GetType(type, throwOnError: false) : start,
-        static (owner, name) =>
-            Array.Find((owner as Type ?? owner?.GetType())?.GetProperties() ?? [], one => one.Name == name)?.GetValue(owner));
+        static (owner, name) => (owner as Type ?? owner?.GetType()) is not { } known ? null : known.GetInterfaces().Prepend(known)
+            .SelectMany(static one => one.GetProperties()).FirstOrDefault(one => one.Name == name)?.GetValue(owner));
 
 #pragma warning disable RS0030 // The project is on the real disk.
     private static string? ProjectOf(Assembly tests)

@@ -9,6 +9,9 @@ internal class HarmfulFaults : ITraceObserver
     private static readonly string[] Harmless =
         ["network.partial-read", "network.segmentation", "clock.drift", "clock-drift", "triggered"];
 
+    // The machines whose present process has made a call, or has had a fault of its own.
+    private readonly HashSet<Machine> _exposed = [];
+
     /// <summary>Whether there has been such a fault, or a process has been told to stop or has ended.</summary>
     public bool HasFaults { get; set; }
 
@@ -21,6 +24,16 @@ internal class HarmfulFaults : ITraceObserver
         HasFaults |= Counted is not null;
     }
 
-    public virtual void OnEvent(TraceKind kind, Machine? machine, long first, long second) => HasFaults |=
-        kind is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested or TraceKind.Pause or TraceKind.Exit or TraceKind.Abort;
+    public virtual void OnEvent(TraceKind kind, Machine? machine, long first, long second)
+    {
+        HasFaults |= kind
+            is TraceKind.Crash or TraceKind.PowerLoss or TraceKind.StopRequested or TraceKind.Pause or TraceKind.Exit or TraceKind.Abort;
+        if (machine is not null && kind is TraceKind.Boot or TraceKind.Connect or TraceKind.Fault)
+        {
+            _ = kind == TraceKind.Boot ? _exposed.Remove(machine) : _exposed.Add(machine);
+        }
+    }
+
+    /// <summary>Whether a fault can have failed a file or an outgoing connection of the machine's present process.</summary>
+    public bool MayHaveBroken(Machine machine) => _exposed.Contains(machine);
 }

@@ -33,13 +33,11 @@ internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case
                     + "found");
         }
 
-        return RecordedPartners.Restore(artifact, scenario, cancellation).Plan is { } plan
+        return RecordedPartners.Restore(artifact, scenario, cancellation) is { Plan: not null } whole
             ? new FailingTarget(
-                scenario, FailingCase.Of(artifact.Seed, ReadPlan(plan, scenario)) with { Fixed = artifact.Fixed }, artifact.Profile)
+                scenario, FailingCase.Of(whole.Seed, RecordedPlan.Read(scenario, whole)) with { Fixed = whole.Fixed }, whole.Profile)
             : OfSeed(scenario, artifact.Profile, artifact.Seed);
     }
-
-    private static object ReadPlan(string plan, IPlannedScenario scenario) => PlanText.Read(plan, scenario.PlanType);
 
     private static IPlannedScenario Planned(IScenario scenario) =>
         scenario as IPlannedScenario ?? throw new UsageException($"scenario {scenario.Name} has no plan that could be changed");

@@ -6,6 +6,7 @@ using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Guidance;
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Testing;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Processes;
@@ -82,6 +83,7 @@ internal static class WorkerCommand
             requests.Add(line);
         }
 
+        FalseSuccess.AllowExit();
         Environment.Exit(ExitCodes.Held);
     }
 

@@ -53,9 +53,6 @@ public sealed class ArchitectureTests
             "Caller", "NotedGaps", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls",
             "ThreadControl", "UsedInputs", "VolumeContent",
         ],
-
-        // Facts about the whole process: its environment variables, and whether it has run a test.
-        ["SimGraph.Simulation"] = ["LocalSecrets", "TestName"],
     };
 
     // The code that the threads of programs call. The rewriter, the race detector, the supervisor of systems and the search are not.

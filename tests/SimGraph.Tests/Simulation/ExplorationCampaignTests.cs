@@ -146,6 +146,28 @@ public sealed class ExplorationCampaignTests
     }
 
     [Fact]
+    public void A_run_that_uses_the_whole_budget_ends_the_later_ones_before_its_own_verdict()
+    {
+        CancellationToken later = default;
+        var scenario = new ExplorationScenario("long", async (world, _) =>
+        {
+            if (world.Options.Seed == 2)
+            {
+                later = world.Options.Abort;
+            }
+
+            while (world.Options.Seed > 1 || !later.IsCancellationRequested)
+            {
+                await Task.Yield();
+            }
+        });
+
+        CampaignReport report = new Explorer(scenario, Options with { Work = 1000, RunTwicePercent = 0 }).Run(Cancellation);
+
+        Assert.Equal((1L, 0L, 0), (report.Runs, report.Unfinished, report.ExitCode));
+    }
+
+    [Fact]
     public void A_run_that_takes_too_long_is_abandoned_and_reported()
     {
         CampaignReport report = new Explorer(

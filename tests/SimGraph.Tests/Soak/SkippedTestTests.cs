@@ -9,7 +9,7 @@ public sealed class SkippedTestTests
 {
     [Theory]
     [InlineData("scenarios", true, "live")]
-    [InlineData("repro 1", true, "live")]
+    [InlineData("repro 1", false, "live")]
     [InlineData("repro 1 --scenario Row", true, "live")]
     [InlineData("repro 1 --scenario Skip", false, "live")]
     [InlineData("repro 1 --scenario Skipped", true, "live,skipped")]
@@ -24,7 +24,7 @@ public sealed class SkippedTestTests
 
         CommandRun run = CommandRun.Of([], [.. command.Split(' '), "--assembly", UserAssembly.WriteTests<SkippedUserTests>(folder.Path)]);
 
-        Assert.Equal(expected, string.Join(',', invoked.Distinct().Order(StringComparer.Ordinal)));
+        Assert.Equal($"admitted,{expected}", string.Join(',', invoked.Distinct().Order(StringComparer.Ordinal)));
         Assert.Equal(succeeds, run.ExitCode == 0);
         Assert.Contains("Left out: the test Mine.Manual, because it is skipped", run.Error, StringComparison.Ordinal);
     }

@@ -23,6 +23,9 @@ public abstract class SkippedUserTests(ITestOutputHelper output)
     [Fact(Skip = "harmful", SkipWhen = nameof(IsTrue))]
     public void Conditional() => Run("conditional");
 
+    [Fact(Skip = "harmful", SkipUnless = nameof(IsTrue))]
+    public void Admitted() => Run("admitted");
+
     [ManualFact]
     public void Manual() => Run("manual");
 

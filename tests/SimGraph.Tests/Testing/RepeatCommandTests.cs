@@ -39,6 +39,28 @@ public sealed class RepeatCommandTests
     public void The_filter_of_NUnit_has_the_arguments_of_the_fixture(string name, string expected) =>
         Assert.Equal(expected, TestName.FilterOfNUnit(name, typeof(RepeatCommandTests).GetMethods()[0]));
 
+    [Theory]
+    [InlineData(3)]
+    [InlineData(5)]
+    public void A_command_names_its_row_and_the_other_rows_skip_themselves(int nodes)
+    {
+        TestName test = TestName.OfCaller("other");
+        static string KeyOf(int nodes) => ScenarioIdentity.HashOf([nodes])[..8];
+
+        Assert.Matches($"SIMGRAPH_ROW ?= ?.?{KeyOf(nodes)}", RepeatCommand.With(test));
+        test.Row!.SkipUnless(KeyOf(nodes));
+        test.Row.SkipUnless(KeyOf(7));
+        try
+        {
+            test.Row.SkipUnless(KeyOf(8 - nodes));
+            Assert.Fail("the other row runs");
+        }
+        catch (OperationCanceledException skip)
+        {
+            Assert.StartsWith(Xunit.v3.DynamicSkipToken.Value, skip.Message, StringComparison.Ordinal);
+        }
+    }
+
     [Fact]
     public async Task The_test_is_known_after_an_await_in_a_shared_method()
     {

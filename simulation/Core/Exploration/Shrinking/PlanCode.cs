@@ -2,6 +2,7 @@ using System.Collections;
 using System.Globalization;
 using System.Reflection;
 using System.Text;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
@@ -9,8 +10,12 @@ namespace SimGraph.Simulation.Exploration.Shrinking;
 internal sealed class PlanCode(TypeNames types)
 {
     private const int IndentSize = 4;
+
+    /// <summary>Null for a plan whose secrets are concealed already.</summary>
+    public SecretValues? Secrets { get; init; }
+
     /// <summary>Returns an expression whose continuation lines are indented by at least <paramref name="indent"/>.</summary>
-    public string Write(object? value, int indent)
+    public string Write(object? value, int indent, string name = "")
     {
         switch (value)
         {
@@ -19,7 +24,7 @@ internal sealed class PlanCode(TypeNames types)
             case bool flag:
                 return flag ? "true" : "false";
             case string text:
-                return $"\"{Escape(text)}\"";
+                return $"\"{Escape(Secrets?.HideIn(name, text) ?? text)}\"";
             case TimeSpan time:
                 return Time(time);
             case char letter:
@@ -37,7 +42,7 @@ internal sealed class PlanCode(TypeNames types)
             case IFormattable number:
                 return number.ToString(null, CultureInfo.InvariantCulture);
             case IList list:
-                return List(PlanLists.ItemsOf(list)!, indent);
+                return List(PlanLists.ItemsOf(list)!, indent, name);
             default:
                 return Record(value, indent);
         }
@@ -60,7 +65,7 @@ internal sealed class PlanCode(TypeNames types)
             object? usual = plain is null ? null : property.GetValue(plain);
             if (plain is null || !AreSame(value, usual))
             {
-                string code = Write(value, indent + IndentSize);
+                string code = Write(value, indent + IndentSize, property.Name);
                 text.Append(
                     CultureInfo.InvariantCulture, $"{margin}{property.Name} ={(code.StartsWith('\n') ? string.Empty : " ")}{code},\n");
             }
@@ -76,13 +81,13 @@ internal sealed class PlanCode(TypeNames types)
         ConstructorInfo constructor = record.GetType().GetConstructors().MaxBy(static candidate => candidate.GetParameters().Length)!;
         string[] names = [.. constructor.GetParameters().Select(static parameter => parameter.Name!)];
         object?[] values = [.. names.Select(name => record.GetType().GetProperty(name)!.GetValue(record))];
-        string arguments = string.Join(", ", values.Select(value => Write(value, indent)));
+        string arguments = string.Join(", ", values.Zip(names, (value, name) => Write(value, indent, name)));
         object plain = constructor.Invoke(values);
         string[] others =
         [
             .. PlanRecords.PropertiesOf(record.GetType())
                 .Where(property => !names.Contains(property.Name) && !AreSame(property.GetValue(record), property.GetValue(plain)))
-                .Select(property => $"{property.Name} = {Write(property.GetValue(record), indent)}"),
+                .Select(property => $"{property.Name} = {Write(property.GetValue(record), indent, property.Name)}"),
         ];
         string initializer = others.Length == 0 ? string.Empty : $" {{ {string.Join(", ", others)} }}";
         return $"new {types.NameOf(record.GetType())}({arguments}){initializer}".Replace(" \n", "\n", StringComparison.Ordinal);
@@ -91,7 +96,7 @@ internal sealed class PlanCode(TypeNames types)
     private static bool AreSame(object? value, object? usual) =>
         Equals(value, usual) || (PlanLists.ItemsOf(value) is { Count: 0 } && PlanLists.ItemsOf(usual) is { Count: 0 });
 
-    private string List(IList items, int indent)
+    private string List(IList items, int indent, string name)
     {
         if (items.Count == 0)
         {
@@ -102,8 +107,10 @@ internal sealed class PlanCode(TypeNames types)
         string end = new(' ', indent);
         bool isScript = items.Count > 2 && items.OfType<string>().Count(static line => line.Contains(' ')) > items.Count / 2;
         return isScript || (items[0] is { } first && PlanRecords.IsRecord(first.GetType()))
-            ? $"\n{end}[\n{string.Concat(items.Cast<object?>().Select(item => $"{margin}{Write(item, indent + IndentSize)},\n"))}{end}]"
-            : $"[{string.Join(", ", items.Cast<object?>().Select(item => Write(item, indent)))}]";
+            ? $"\n{end}[\n{string.Concat(Codes(indent + IndentSize).Select(code => $"{margin}{code},\n"))}{end}]"
+            : $"[{string.Join(", ", Codes(indent))}]";
+
+        IEnumerable<string> Codes(int depth) => items.Cast<object?>().Select(item => Write(item, depth, name));
     }
 
     private string Member(Enum member)

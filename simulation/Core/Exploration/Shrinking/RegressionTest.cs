@@ -25,7 +25,7 @@ public static class RegressionTest
         ArgumentException.ThrowIfNullOrEmpty(name);
         const int Body = 8;
         var types = new TypeNames(typeof(FixedSites), typeof(ScenarioRequest), typeof(Violation));
-        string plan = new PlanCode(types).Write(failing.Plan, Body);
+        string plan = new PlanCode(types) { Secrets = LocalSecrets.OfProcess }.Write(failing.Plan, Body);
         string scenarioName = types.NameOf(scenario.GetType());
         var text = new StringBuilder();
         IEnumerable<string> ordered = types.Namespaces.Append("Xunit").Order(StringComparer.Ordinal);
@@ -58,7 +58,7 @@ public static class RegressionTest
     public static string PlanOf(FailingCase failing)
     {
         ArgumentNullException.ThrowIfNull(failing);
-        return new PlanCode(new TypeNames()).Write(failing.Plan, indent: 0);
+        return new PlanCode(new TypeNames()) { Secrets = LocalSecrets.OfProcess }.Write(failing.Plan, indent: 0);
     }
 
     private static string Choices(FailingCase failing)

@@ -10,37 +10,22 @@ internal sealed class AsyncMethods(Incarnation process)
     private const int PruneAtLeast = 64;
 
     private readonly List<(Task Task, SimulatedTask Owner)> _tasks = [];
-
-    // Built when it is first needed, which it never is for code that keeps its context.
-    private Dictionary<Task, SimulatedTask>? _owners;
     private int _pruneAt = PruneAtLeast;
+
+    public IReadOnlyList<(Task Task, SimulatedTask Owner)> Entries => Current();
 
     public void Add(Task task, SimulatedTask owner)
     {
         if (_tasks.Count == _pruneAt)
         {
-            _tasks.RemoveAll(static entry => entry.Task.IsCompleted && TaskInternals.UnobservedExceptionOf(entry.Task) is null);
+            _tasks.RemoveAll(one => one.Task.IsCompleted && TaskInternals.UnobservedExceptionOf(one.Task) is null && Forget(one.Task));
             _pruneAt = Math.Max(PruneAtLeast, 2 * _tasks.Count);
-            _owners = null;
         }
 
         _tasks.Add((task, owner));
-        _owners?[task] = owner;
     }
 
     public IEnumerable<Task> Tasks() => Current().Select(static entry => entry.Task);
-
-    public SimulatedTask? OwnerOf(Task task)
-    {
-        List<(Task Task, SimulatedTask Owner)> tasks = Current();
-        if (_owners is null)
-        {
-            _owners = new(tasks.Count);
-            tasks.ForEach(entry => _owners[entry.Task] = entry.Owner);
-        }
-
-        return _owners.GetValueOrDefault(task);
-    }
 
     /// <summary>Whether a method of a running task awaits or keeps this task, or one that waits for it.</summary>
     public bool IsKept(Task task)
@@ -88,8 +73,13 @@ internal sealed class AsyncMethods(Incarnation process)
             judge.Suspect(exception, owner);
         }
 
-        _tasks.RemoveAll(static entry => entry.Task.IsCompleted);
-        _owners = null;
+        _tasks.RemoveAll(entry => entry.Task.IsCompleted && Forget(entry.Task));
+    }
+
+    private bool Forget(Task task)
+    {
+        process.World.Tasks?.Forget(task);
+        return true;
     }
 
     // The run's thread may be growing the list, and then its array and its count do not fit for a moment.

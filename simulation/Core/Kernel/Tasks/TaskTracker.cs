@@ -19,6 +19,9 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
     // The processes whose code may resume without its context. That of a strict machine does not, and is spared the cost.
     private readonly HashSet<Incarnation> _unrestricted = [];
+
+    // Built when it is first needed, which it never is for code that keeps its context.
+    private Dictionary<Task, SimulatedTask>? _owners;
     private TaskTracker? _outer;
     private (Exception Exception, Machine Machine, TimeSpan At)? _assertion;
     private int _newestId;
@@ -117,9 +120,22 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     }
 
     /// <summary>Returns the simulated task that has created a task of a live process, or null.</summary>
-    public SimulatedTask? OwnerOf(Task task) => world.Scheduler.Current?.Incarnation is { IsAlive: true } running
-        && running.AsyncMethods.OwnerOf(task) is { } near ? near
-        : LiveProcesses().Select(process => process.AsyncMethods.OwnerOf(task)).FirstOrDefault(static owner => owner is not null);
+    public SimulatedTask? OwnerOf(Task task)
+    {
+        Collect();
+        if (_owners is null)
+        {
+            _owners = new(LiveProcesses().Sum(static process => process.AsyncMethods.Entries.Count));
+            foreach ((Task known, SimulatedTask creator) in LiveProcesses().SelectMany(static process => process.AsyncMethods.Entries))
+            {
+                _owners[known] = creator;
+            }
+        }
+
+        return _owners.TryGetValue(task, out SimulatedTask? owner) && owner.Incarnation.IsAlive ? owner : null;
+    }
+
+    public void Forget(Task task) => _owners?.Remove(task);
 
     /// <summary>Whether a task is that of an async method which has begun outside the run.</summary>
     public bool IsOfOutside(Task task) =>
@@ -172,6 +188,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     private void Add(Task task, SimulatedTask owner)
     {
         owner.Incarnation.AsyncMethods.Add(task, owner);
+        _owners?[task] = owner;
         if (!owner.Incarnation.Machine.CallsAreAwaited)
         {
             _unrestricted.Add(owner.Incarnation);

@@ -2,7 +2,7 @@ using System.Reflection;
 
 namespace SimGraph.Simulation.Testing.Discovery;
 
-// A skip may be all that keeps a test from doing harm, and only its framework can evaluate a condition. So a doubt counts as a skip. The
+// A skip may be all that keeps a test from doing harm, so a condition that only its framework can evaluate counts as a skip. The
 // attributes are created, as the frameworks do it, because a derived one often decides in its constructor.
 /// <summary>Decides whether a test framework may leave something out of an ordinary run.</summary>
 internal static class Skips
@@ -16,14 +16,39 @@ internal static class Skips
             markers = markers.Concat(type.GetCustomAttributes(inherit: true));
         }
 
-        return markers.Concat(test.Class.Assembly.GetCustomAttributes(inherit: false)).Any(IsMarked);
+        return markers.Concat(test.Class.Assembly.GetCustomAttributes(inherit: false)).Any(marker => IsMarked(marker, test.Class));
     }
 
     /// <param name="marker">An attribute, or the object around a row.</param>
-    public static bool IsMarked(object marker) => marker.GetType() is var type
+    /// <param name="tests">The class of the test.</param>
+    public static bool IsMarked(object marker, Type tests) => marker.GetType() is var type && !Admits(marker, tests)
         && (type.Is("Ignore", "Explicit", "Skip", "IncludeExclude", "ConditionBase", "ConditionalFact", "ConditionalTheory")
             || type.GetProperties().Any(property => Says(property, marker))
             || (marker is Attribute && type.GetMethods().Any(IsOwnDecision)));
+
+    // Whether the marker has a condition that lets the test run. The fixture of an assembly could have changed its answer.
+    private static bool Admits(object marker, Type tests)
+    {
+        PropertyInfo? PropertyOf(string name) => Array.Find(marker.GetType().GetProperties(), one => one.Name == name);
+        object? Own(string name) => PropertyOf(name) is { } property ? ValueOf(property, marker) : null;
+        object? Condition(string name) => Own(name) is not string property ? null : (Own("SkipType") as Type ?? tests)
+            .GetProperty(property, BindingFlags.Public | BindingFlags.Static | BindingFlags.FlattenHierarchy)?.GetValue(null);
+
+        if (Own("Explicit") is true || tests.Assembly.CustomAttributes.Any(static one => one.Is("AssemblyFixture", "TestPipelineStartup")))
+        {
+            return false;
+        }
+
+        if (marker.GetType().FullName == "NUnit.Framework.PlatformAttribute")
+        {
+            Type? helper = marker.GetType().Assembly.GetType("NUnit.Framework.Internal.PlatformHelper");
+            MethodInfo? isSupported = helper?.GetMethod("IsPlatformSupported", [marker.GetType()]);
+            return isSupported?.Invoke(Activator.CreateInstance(helper!), [marker]) is true;
+        }
+
+        return marker.GetType().Is("ConditionBase") ? Own("IsConditionMet") is bool isMet && isMet == ($"{Own("Mode")}" == "Include")
+            : Condition("SkipWhen") is false || Condition("SkipUnless") is true;
+    }
 
     private static bool Says(PropertyInfo property, object marker) => property.Name switch
     {

@@ -28,7 +28,7 @@ internal static class TestRows
 
     private static IEnumerable<(object?[] Values, bool IsSkipped)> RowsOf(CustomAttributeData attribute, TestMethod test)
     {
-        bool isSkipped = IsSource(attribute.AttributeType) && Skips.IsMarked(attribute.Create());
+        bool isSkipped = IsSource(attribute.AttributeType) && Skips.IsMarked(attribute.Create(), test.Class);
         if (attribute.Is(Inline))
         {
             return [(attribute.Arguments(), isSkipped)];
@@ -39,7 +39,7 @@ internal static class TestRows
             object? data = DataOf(attribute, test);
             return from item in data is IEnumerable many and not string ? many.Cast<object?>() : [data]
                    let row = RowOf(item, test.Method.GetParameters())
-                   select (row, isSkipped || (item is not null && !row.Contains(item) && Skips.IsMarked(item)));
+                   select (row, isSkipped || (item is not null && !row.Contains(item) && Skips.IsMarked(item, test.Class)));
         }
 
         return attribute.Is("Data") || attribute.AttributeType.GetInterfaces().Any(static one => one.Name.Contains("DataSource"))

@@ -14,7 +14,7 @@ internal sealed class LocalSecrets
 {
     private static readonly ConcurrentDictionary<string, string[]> FilesOfPrograms = new(StringComparer.Ordinal);
     private static readonly ConcurrentDictionary<string, bool> OpenedFiles = new(StringComparer.Ordinal);
-    private static Tuple<string, SecretValues>? s_ofVariables;
+    private static readonly ConcurrentDictionary<string, SecretValues> OfEnvironments = new(StringComparer.Ordinal);
 
     private readonly List<IEnumerable<KeyValuePair<string, string?>>> _settings = [];
     private SecretValues? _values;
@@ -81,8 +81,8 @@ internal sealed class LocalSecrets
         (string Name, string Value)[] variables =
             [.. Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(static one => ($"{one.Key}", $"{one.Value}"))];
         string[] folders = [.. FilesOfPrograms.Keys];
-        string key = string.Concat(variables) + folders.Length;
-        return s_ofVariables is { } known && known.Item1 == key ? known.Item2
-            : (s_ofVariables = new(key, new(variables.SelectMany(static one => SecretValues.In(one.Name, one.Value)), folders))).Item2;
+        return OfEnvironments.GetOrAdd(
+            string.Concat(variables) + folders.Length,
+            _ => new(variables.SelectMany(static one => SecretValues.In(one.Name, one.Value)), folders));
     }
 }

@@ -9,6 +9,9 @@ namespace SimGraph.Simulation.Trace.Messages;
 /// <param name="names">Names that reports need, such as those of services. A value within one of them is ignored too.</param>
 internal sealed partial class SecretValues(IEnumerable<string> values, params string[] names)
 {
+    /// <summary>The start of what a recording has in place of a secret.</summary>
+    public const string ReferenceMark = "${secret ";
+
     private const int VariedLength = 4, NumberLengthMax = 3;
     private const int WordLengthMax = 15, PhraseLengthMin = 12;
 
@@ -74,6 +77,14 @@ internal sealed partial class SecretValues(IEnumerable<string> values, params st
             ? all : this;
 
     public string Hide(string text) => IsEmpty ? text : Search.Replace(text, static _ => Secrets.Mask);
+
+    /// <summary>Also hides the secrets that the name or the form of a plan's value reveals. A mere key identifies data there.</summary>
+    public string HideIn(string name, string value)
+    {
+        string setting = $"{name}={value};";
+        bool isRevealing = !value.Contains(ReferenceMark, StringComparison.Ordinal) && Secrets.Hide(setting) != setting;
+        return (isRevealing ? With(Secrets.FindIn(setting).Concat(In(string.Empty, value))) : this).Hide(value);
+    }
 
     public Violation? Hide(Violation? violation) => Hide(violation, Hide);
 

@@ -26,6 +26,9 @@ internal static class HostHooks
     public static readonly LibraryHook BackgroundCatcher =
         (Host with { Scope = HookScope.Runs, Loss = "the exceptions of background services" }).Frame("TryExecuteBackgroundServiceAsync");
 
+    public static readonly LibraryHook Lifetime =
+        (Host with { Scope = HookScope.Runs, Loss = "the exceptions of a host's events" }).In($"{Hosting}.Internal.ApplicationLifetime");
+
     public static readonly LibraryHook Start =
         (Host with { Scope = HookScope.Runs, Loss = "the exceptions that end the start of a host" }).Frame("StartAsync");
 

@@ -67,7 +67,8 @@ internal static class WebHooks
         new LibraryHook($"{Web}.Server.Kestrel.Core", HookScope.Runs, "which requests are unfinished in a hang")
             .In($"{Web}.Server.Kestrel.Core.Internal.Http.HttpProtocol");
 
-    public static readonly LibraryHook[] OfConnection = [Connection.Frame("ProcessRequests"), .. Connection.Values("RawTarget", "Method")];
+    public static readonly LibraryHook RequestLoop = Connection.Frame("ProcessRequests");
+    public static readonly LibraryHook[] OfConnection = [RequestLoop, .. Connection.Values("RawTarget", "Method")];
 
     public static readonly LibraryHook GrpcCatcher =
         GrpcErrors.In($"{Grpc}.Internal.CallHandlers.ServerCallHandlerBase`3").Frame("AwaitHandleCall");
@@ -84,6 +85,15 @@ internal static class WebHooks
 
     public static readonly LibraryHook HubCatcher = HubErrors.In($"{SignalR}.Internal.DefaultHubDispatcher`1").Frame("ExecuteInvocation");
     public static readonly LibraryHook HubStreamCatcher = HubCatcher.Frame("StreamAsync");
+
+    /// <summary>These call the program outside of a request, or of a hub's method, and only log its exceptions.</summary>
+    public static readonly LibraryHook[] ConnectionCallers =
+    [
+        HubErrors.In($"{SignalR}.HubConnectionHandler`1"),
+        (Handlers with { Assembly = $"{Web}.Http.Connections" }).In($"{Web}.Http.Connections.Internal.HttpConnectionContext"),
+        (Handlers with { Assembly = Connection.Assembly }).In($"{Connection.Assembly}.Internal.Infrastructure.KestrelConnection`1"),
+        (Handlers with { Assembly = Connection.Assembly }).In(Connection.Type),
+    ];
 
     public static readonly LibraryHook HubException =
         (HubErrors with { Assembly = $"{SignalR}.Common", Trigger = HubErrors.Assembly }).In($"{SignalR}.HubException");

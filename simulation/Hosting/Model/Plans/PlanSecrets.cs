@@ -1,7 +1,6 @@
 using System.Collections;
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Plans;
@@ -42,7 +41,7 @@ internal sealed partial class PlanSecrets
 
     public HostedPlan Conceal(HostedPlan plan)
     {
-        plan = PlanSetting.Replace(plan, one => IsSecret(one) ? $"${{secret {VariableOf(one)} {CheckOf(one.Value)}}}" : one.Value);
+        plan = PlanSetting.Replace(plan, one => IsSecret(one) ? RecordedPlan.ReferenceTo(VariableOf(one), one.Value) : one.Value);
         plan = plan.Hide(Values);
         return plan with { System = plan.System with { Notes = [.. plan.System.Notes.Select(note => Secrets.Hide(Values.Hide(note)))] } };
     }
@@ -68,7 +67,7 @@ internal sealed partial class PlanSecrets
             PlanSetting[] same = Array.FindAll(_settings, one => one with { Value = setting.Value } == setting);
             string? given = _environment.GetValueOrDefault(name);
             string?[] candidates = [.. same.Select(static one => one.Value), given];
-            if (candidates.FirstOrDefault(one => one is [_, ..] && CheckOf(one) == check) is { } equal)
+            if (candidates.FirstOrDefault(one => one is [_, ..] && RecordedPlan.CheckOf(one) == check) is { } equal)
             {
                 return equal;
             }
@@ -97,9 +96,6 @@ internal sealed partial class PlanSecrets
             return [];
         }
     }
-
-    // One byte notices another value, but cannot confirm a guess.
-    private static string CheckOf(string value) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value)), 0, 1);
 
     private static string ShellNameOf(string name) =>
         (name is [>= '0' and <= '9', ..] ? "_" : null) + string.Concat(name.Select(static c => char.IsAsciiLetterOrDigit(c) ? c : '_'));

@@ -71,7 +71,7 @@ internal static class TestRecording
             Scenario = assembly.Scenario.Name,
             Profile = Profiles.Swarm,
             Seed = failing.Seed,
-            Plan = ISecretPlans.Write(assembly.Scenario, failing.Plan),
+            Plan = RecordedPlan.Write(assembly.Scenario, failing.Plan),
             Options = [],
             Build = build,
             Violation = world.Violation,

@@ -43,7 +43,7 @@ internal sealed record EscapedException(string Check, string Source, Exception E
             // A Main that logs every exception then ends with exit code 0, like a job that has completed.
             _ when exception is not OperationCanceledException && Array.Exists(trace.GetFrames(), IsStartOfHost) =>
                 new(HostedChecks.ServerExit, "the start of its host", exception),
-            _ => null,
+            _ => IsIn(WebHooks.RequestLoop) || Members.Is(exception, WebHooks.HubException.Type) ? null : OfCallback(exception, trace),
         };
     }
 
@@ -59,6 +59,25 @@ internal sealed record EscapedException(string Check, string Source, Exception E
         string place = own?.GetMethod() is { DeclaringType: not null } method ? CallSites.NameOf(method) + line : "the framework";
         return $"{Exception.GetType().Name} in {place}";
     }
+
+    // A token wraps the exceptions of its callbacks, and those have the frames of the program.
+    private static EscapedException? OfCallback(Exception exception, StackTrace trace)
+    {
+        Exception thrown = (exception as AggregateException)?.InnerException ?? exception;
+        MethodBase? caller = trace.GetFrames().Select(static frame => frame.GetMethod()).LastOrDefault(static method =>
+            CallSites.IsOwn(method?.DeclaringType) || IsOf(method, HostHooks.Lifetime)
+            || Array.Exists(WebHooks.ConnectionCallers, hook => IsOf(method, hook)));
+        if (caller is null || CallSites.IsOwn(caller.DeclaringType) || new StackTrace(thrown).GetFrames()
+            .Select(static frame => frame.GetMethod()).FirstOrDefault(static one => CallSites.IsOwn(one?.DeclaringType)) is not { } own)
+        {
+            return null;
+        }
+
+        return OfCall($"the callback {CallSites.NameOf(own)}", thrown);
+    }
+
+    private static bool IsOf(MethodBase? method, LibraryHook type) =>
+        $"{method?.DeclaringType?.FullName}+".StartsWith($"{type.Type}+", StringComparison.Ordinal);
 
     private static bool IsStartOfHost(StackFrame frame)
     {
@@ -77,6 +96,7 @@ internal sealed record EscapedException(string Check, string Source, Exception E
     private static EscapedException OfCall(string source, Exception exception) => new(HostedChecks.HandlerException, source, exception)
     {
         IsCausedByClient = exception is OperationCanceledException { InnerException: not TimeoutException }
+            || Members.Is(exception, WebHooks.ConnectionReset.Type)
             || (exception is IOException or InvalidOperationException
                 && exception.Source is "Grpc.AspNetCore.Server" or "Microsoft.AspNetCore.Server.Kestrel.Core" or "System.IO.Pipelines"),
     };
