@@ -38,7 +38,13 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
             await RequireDamageReportedAsync(node);
             if (node.Damage.IsReported)
             {
-                node.LoseDisk(Cluster.Commits.Membership!.Find(node.Id)!.Incarnation);
+                // No node can be replaced while a needed founder is down, so then all damaged nodes get their empty folders first.
+                ClusterNode[] emptied = AwaitsDamagedFounder() ? [.. Cluster.Nodes.Where(static other => other.Damage.IsReported)] : [node];
+                foreach (ClusterNode damaged in emptied)
+                {
+                    damaged.LoseDisk(Cluster.Commits.Membership!.Find(damaged.Id)!.Incarnation);
+                }
+
                 await Run.Find<OperatorWorkload>().SettleMembershipAsync();
             }
         }
