@@ -39,7 +39,8 @@ internal sealed class BackupCommand : Command
 
     private readonly Option<bool> _stale = new("--stale")
     {
-        Description = "Accept a backup that may lack acknowledged writes, as from a cluster without a majority.",
+        Description = "Accept a backup that may lack acknowledged writes, as from a cluster without a majority. A member without a leader "
+            + "contributes its whole log, also writes that were never acknowledged.",
     };
 
     private readonly TlsArguments _tls = new();
@@ -63,17 +64,18 @@ internal sealed class BackupCommand : Command
     private async Task RunAsync(ParseResult parsed, ILoggerFactory logging, CancellationToken cancellationToken)
     {
         string folder = parsed.GetValue(_folder)!;
+        bool follows = parsed.GetValue(_follow);
         var options = new BackupOptions
         {
             Addresses = [.. parsed.GetValue(_from)!.Select(NetworkAddress.Parse)],
             ClusterId = parsed.GetValue(_cluster)!,
             Folder = string.Empty,
             AllowsStale = parsed.GetValue(_stale),
+            SavesWholeLog = parsed.GetValue(_stale) && !follows,
         };
         ProductionPlatform platform = BackupJob.Platform(
             folder, await TlsArguments.OpenAsync(_tls.Read(parsed), logging, cancellationToken), logging);
         var taker = new BackupTaker(_token.PresentOn(platform, parsed), options);
-        bool follows = parsed.GetValue(_follow);
         bool continues = parsed.GetValue(_continue) || (follows && await platform.Disk.ExistsAsync("backup.manifest", cancellationToken));
         BackupSummary backup = continues ? await taker.ContinueAsync(cancellationToken) : await taker.TakeAsync(cancellationToken);
         Console.WriteLine(BackupJob.Describe(backup));

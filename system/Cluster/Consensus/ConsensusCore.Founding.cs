@@ -29,7 +29,7 @@ public sealed partial class ConsensusCore
     /// Whether this node knows that the first entry is committed. Until then, a leader appends only the entry that begins its term, so two
     /// entries of one term prove it after a restart. A restored cluster has a log, but no UID yet.
     /// </summary>
-    private bool IsFounded
+    public bool IsFounded
     {
         get
         {

@@ -25,4 +25,8 @@ public sealed partial class ConsensusCore
 
         return _log.Slice(from, (int)Math.Min((ulong)entriesMax, last - from + 1), bytesMax);
     }
+
+    /// <summary>Entries after a position, committed or not, within the limits. Empty if the log does not hold that position.</summary>
+    public IReadOnlyList<LogEntry> ReadAfter(LogPosition previous, int entriesMax, long bytesMax) =>
+        _log.Holds(previous) ? _log.Slice(previous.Index + 1, entriesMax, bytesMax) : [];
 }

@@ -57,7 +57,7 @@ internal sealed class NodeReadiness(ReplicaNode node, AuditLog? audit, RequestGa
             return $"node {late.Id} has not joined yet, so its vote counts only if all voters agree: start every voter. {Remedy}";
         }
 
-        return status.AppliedIndex > 0 || members.Voters.Length < 2 ? null
+        return status.IsFounded || members.Voters.Length < 2 ? null
             : $"a new cluster starts only when the nodes {string.Join(", ", members.RequiredFounders)} are running. {Remedy}";
     }
 

@@ -23,4 +23,10 @@ internal static partial class BackupLog
         EventId = 5804, Level = LogLevel.Information,
         Message = "Restored backup of {From} at {Position} into '{Folder}' for cluster {To}")]
     public static partial void Restored(ILogger logger, string from, LogPosition position, string folder, string to);
+
+    [LoggerMessage(
+        EventId = 5805, Level = LogLevel.Warning,
+        Message = "Backup: {Member} has no leader, and does not know whether its entries after {Committed} up to {End} are committed. They "
+            + "are saved, because they may be acknowledged writes; they may also be writes whose clients got no answer")]
+    public static partial void WholeLogSaved(ILogger logger, NetworkAddress member, ulong committed, ulong end);
 }

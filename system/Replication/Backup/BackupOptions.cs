@@ -25,6 +25,13 @@ public sealed record BackupOptions
     /// </summary>
     public bool AllowsStale { get; init; }
 
+    /// <summary>
+    /// Whether a member without a leader also contributes the entries that it does not know to be committed; after a restart, those include
+    /// acknowledged writes. If the cluster later discards one of them, the backup cannot be continued. Needs <see cref="AllowsStale"/>.
+    /// A backup that follows the cluster adds only committed entries.
+    /// </summary>
+    public bool SavesWholeLog { get; init; }
+
     /// <summary>Timeout for connecting. Default 5 s.</summary>
     public TimeSpan ConnectLimit { get; init; } = TimeSpan.FromSeconds(5);
 
@@ -74,6 +81,7 @@ public sealed record BackupOptions
             Encoding.UTF8.GetByteCount(ClusterId) <= HandshakeRequest.ClusterIdBytesMax,
             $"ClusterId is longer than {HandshakeRequest.ClusterIdBytesMax} bytes");
         DiskPath.Check(Folder, allowRoot: true);
+        Require(AllowsStale || !SavesWholeLog, "SavesWholeLog needs AllowsStale");
         Require(ConnectLimit > TimeSpan.Zero, "ConnectLimit is not positive");
         Require(HandshakeLimit > TimeSpan.Zero, "HandshakeLimit is not positive");
         Require(RequestLimit > TimeSpan.Zero, "RequestLimit is not positive");

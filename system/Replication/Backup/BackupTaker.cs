@@ -35,6 +35,7 @@ public sealed class BackupTaker
     private readonly BackupFolder _folder;
     private readonly CommitBarrier _barrier;
     private readonly ILogger _logger;
+    private readonly UncommittedEntries _uncommitted;
 
     /// <param name="platform">Clock, network, disk and randomness.</param>
     /// <param name="options">Validated here.</param>
@@ -49,6 +50,7 @@ public sealed class BackupTaker
         _folder = new BackupFolder(platform.Disk, options.Folder) { BufferBytes = options.BufferBytes };
         _barrier = new CommitBarrier(platform, options);
         _logger = platform.Logging.CreateLogger("SimGraph.Replication.Backup");
+        _uncommitted = new UncommittedEntries(options, _logger);
     }
 
     /// <summary>Takes a full backup: a state with every committed write, plus the entries committed while that state is copied.</summary>
@@ -83,13 +85,14 @@ public sealed class BackupTaker
     /// <summary>Appends all entries that were committed before the call to the backup in the folder.</summary>
     /// <exception cref="BackupGapException">The members' logs start after the backup's end, so it cannot be continued.</exception>
     /// <exception cref="BackupException">There is no backup, it has another history, or no current member served it.</exception>
-    /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
+    /// <exception cref="BackupCorruptException">A file of the backup is missing or damaged. The call reads them all.</exception>
     /// <exception cref="Folder.DataFolderException">Another process writes to the folder.</exception>
     /// <exception cref="DiskException">The disk failed; the folder holds either the previous or the extended backup.</exception>
     public async Task<BackupSummary> ContinueAsync(CancellationToken cancellationToken)
     {
         await using IAsyncDisposable held = await _folder.LockAsync(cancellationToken);
         BackupManifest manifest = await LoadAsync(cancellationToken);
+        await BackupVerification.CheckFilesAsync(new BackupReader(_folder, manifest), cancellationToken);
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         var rotation = new MemberRotation(_platform, _options);
         await rotation.ChooseNewestAsync(cancellationToken);
@@ -101,6 +104,7 @@ public sealed class BackupTaker
                 await using BackupSource source = await BackupSource.ConnectAsync(_platform, _options, member, cancellationToken);
                 if (await CatchUpAsync(source, archive, rotation, cancellationToken))
                 {
+                    await _uncommitted.AppendAsync(source, archive, cancellationToken);
                     return (await PublishAsync(archive, manifest, cancellationToken)).Summarize();
                 }
 
@@ -123,7 +127,7 @@ public sealed class BackupTaker
     /// <exception cref="BackupException">
     /// There is no backup, or it belongs to another cluster. Unavailable members are retried and do not cause this exception.
     /// </exception>
-    /// <exception cref="BackupCorruptException">The manifest is damaged.</exception>
+    /// <exception cref="BackupCorruptException">The manifest is damaged, or a file is missing. The call reads no other file.</exception>
     /// <exception cref="Folder.DataFolderException">Another process writes to the folder.</exception>
     /// <exception cref="DiskException">The disk failed; the folder holds a valid backup, up to one of its published ends.</exception>
     /// <exception cref="OperationCanceledException">The call was cancelled; the folder holds a valid backup.</exception>
@@ -226,6 +230,7 @@ public sealed class BackupTaker
 
         // A test restore that was interrupted has left a copy of the state.
         await TrialRestore.ClearAsync(_platform.Disk, _folder.TrialPath, cancellationToken);
+        await _folder.RequireFilesAsync(manifest, cancellationToken);
 
         // A manifest that an earlier attempt failed to flush is readable, but a power loss could still revert it. Rewrite it before
         // reporting that the backup extends this far.
@@ -236,12 +241,6 @@ public sealed class BackupTaker
     private async Task<BackupManifest> CopyAsync(BackupSource source, CancellationToken cancellationToken)
     {
         FrozenAnswer frozen = await source.FreezeAsync(cancellationToken);
-        if (frozen.Position.Index == 0)
-        {
-            // The cluster may still have data: it may be refusing this member, or the member has restarted without a quorum.
-            throw new SourceFailedException($"{source.Address} has applied nothing yet, so it has no state to back up");
-        }
-
         ulong id = (ulong)_platform.Random.Get("backup.id").NextInt64(1, long.MaxValue);
         var header = new BackupFileHeader(BackupFileKind.Base, id, frozen.Position);
         await using BackupFileWriter state = await BackupFileWriter.CreateAsync(
@@ -250,6 +249,12 @@ public sealed class BackupTaker
         await using var archive = new EntryArchive(_folder, manifest, _options.FileBytesMax);
         await CopyStateAsync(source, state, archive, cancellationToken);
         await PullAsync(source, archive, int.MaxValue, cancellationToken);
+        await _uncommitted.AppendAsync(source, archive, cancellationToken);
+        if (archive.End.Index == 0)
+        {
+            // The cluster may still have data: it may be refusing this member, or the member has restarted without a quorum.
+            throw new SourceFailedException($"{source.Address} has applied nothing yet, so it has no state to back up");
+        }
 
         // The release comes last, because only the frozen state keeps a connection open beyond its age limit.
         ClusterUid cluster = await source.ReleaseAsync(cancellationToken);
@@ -335,6 +340,7 @@ public sealed class BackupTaker
         }
 
         BackupManifest manifest = await archive.FlushAsync(cancellationToken);
+        await _folder.RequireFilesAsync(manifest, cancellationToken);
         await _folder.PublishAsync(manifest, cancellationToken);
         BackupLog.Extended(_logger, manifest.ClusterId, manifest.End);
         return manifest;

@@ -65,7 +65,7 @@ public static class BackupVerification
         return reader.Manifest.Summarize();
     }
 
-    private static async Task CheckFilesAsync(BackupReader reader, CancellationToken cancellationToken)
+    internal static async Task CheckFilesAsync(BackupReader reader, CancellationToken cancellationToken)
     {
         var order = new PairOrder();
         await reader.ReadBaseAsync(

@@ -107,6 +107,19 @@ internal sealed class BackupFolder(IDisk disk, string folder)
         }
     }
 
+    /// <summary>Checks that all files of a manifest exist, without reading them.</summary>
+    /// <exception cref="BackupCorruptException">A file is missing.</exception>
+    /// <exception cref="DiskException">The disk failed.</exception>
+    public async Task RequireFilesAsync(BackupManifest manifest, CancellationToken cancellationToken)
+    {
+        IEnumerable<string> names = manifest.Files.Select(static file => NameOf(EntriesPrefix, file.Previous.Index + 1))
+            .Prepend(NameOf(BasePrefix, manifest.Base.Index));
+        if (names.Except(await disk.ListAsync(folder, cancellationToken), StringComparer.Ordinal).FirstOrDefault() is { } missing)
+        {
+            throw new BackupCorruptException(DiskPath.Join(folder, missing), 0, "the manifest names this file, but it is missing");
+        }
+    }
+
     /// <summary>Flushes the directory entries of new files, then durably replaces the manifest.</summary>
     /// <exception cref="DiskException">The disk failed; the folder holds either the old or the new manifest, intact.</exception>
     public async Task PublishAsync(BackupManifest manifest, CancellationToken cancellationToken)

@@ -107,8 +107,10 @@ internal sealed class BackupRequestHandler(
 
     private async Task ReadEntriesAsync(BackupRequest request, ulong id, ClientLink link, CancellationToken cancellationToken)
     {
+        int bytesMax = Math.Max(options.AppendBytesMax, AnswerBytesMin);
         AnsweredInspection<EntriesAnswer?> inspection = request.IsForDigest ? new DigestInspection(request.Previous.Index)
-            : new EntriesInspection(request.Previous, Math.Max(options.AppendBytesMax, AnswerBytesMin), inbound.Number);
+            : request.WholeLogAfter is { } previous ? new WholeLogInspection(previous, bytesMax)
+            : new EntriesInspection(request.Previous, bytesMax, inbound.Number);
         EntriesAnswer? result = await PostAsync(inspection, cancellationToken) ? await inspection.WaitAsync(cancellationToken) : null;
         if (result is null)
         {

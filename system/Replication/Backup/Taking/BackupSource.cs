@@ -101,6 +101,16 @@ internal sealed class BackupSource : IAsyncDisposable
     public async Task<LogPosition> ReadAppliedAsync(CancellationToken cancellationToken) =>
         (await ReadEntriesAsync(BeyondEveryLog, cancellationToken)).Applied;
 
+    /// <summary>The last entry that the member can contribute to a backup of its whole log.</summary>
+    /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
+    public async Task<LogPosition> ReadLogEndAsync(CancellationToken cancellationToken) =>
+        (await ReadWholeLogAsync(BeyondEveryLog, cancellationToken)).Applied;
+
+    /// <summary>Reads entries after a position, committed or not. Only a member without a leader sends any.</summary>
+    /// <exception cref="SourceFailedException">The member refused or did not respond.</exception>
+    public Task<EntriesAnswer> ReadWholeLogAsync(LogPosition previous, CancellationToken cancellationToken) =>
+        RequestAsync(BackupRequest.ForWholeLogAfter(previous), body => EntriesAnswer.Decode(body, previous), cancellationToken);
+
     /// <summary>Asks a linearizable query. Only a leader with a majority answers, once it has applied all that is committed.</summary>
     /// <returns>Null if the member has answered it; otherwise the address of its leader.</returns>
     /// <exception cref="SourceFailedException">The member knows no leader, refused or did not respond.</exception>

@@ -42,19 +42,24 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
         }
     }
 
-    /// <summary>Makes the member that has applied the most the next one.</summary>
-    /// <returns>That member's applied index; 0 if no member responds, or if there is only one.</returns>
+    /// <summary>Makes the member that has applied the most the next one; for a backup of the whole log, the one with the newest.</summary>
+    /// <returns>That member's last index; 0 if no member responds, or if there is only one.</returns>
     public async Task<ulong> ChooseNewestAsync(CancellationToken cancellationToken)
     {
-        ulong newest = 0;
+        (ulong Term, ulong Index) newest = default;
         for (int place = 0; place < options.Addresses.Length && options.Addresses.Length > 1; place++)
         {
             try
             {
                 await using BackupSource source =
                     await BackupSource.ConnectAsync(platform, options, options.Addresses[place], cancellationToken);
-                ulong applied = (await source.ReadAppliedAsync(cancellationToken)).Index;
-                (newest, _next) = applied > newest ? (applied, place) : (newest, _next);
+                LogPosition last = await (options.SavesWholeLog
+                    ? source.ReadLogEndAsync(cancellationToken)
+                    : source.ReadAppliedAsync(cancellationToken));
+
+                // As in an election, a long log of an old term lacks what a later leader has committed.
+                (ulong Term, ulong Index) rank = (options.SavesWholeLog ? last.Term : 0, last.Index);
+                (newest, _next) = rank.CompareTo(newest) > 0 ? (rank, place) : (newest, _next);
             }
             catch (SourceFailedException)
             {
@@ -62,7 +67,7 @@ internal sealed class MemberRotation(IPlatform platform, BackupOptions options)
             }
         }
 
-        return newest;
+        return newest.Index;
     }
 
     /// <summary>Whether some member has discarded the entry after this index.</summary>

@@ -13,14 +13,23 @@ namespace SimGraph.Replication.Backup.Wire;
 internal readonly record struct BackupRequest(BackupAction Action, uint Number = 0, LogPosition Previous = default)
 {
     private const ulong NoTerm = ulong.MaxValue;
+    private const ulong WholeLogFlag = 1ul << 63;
 
     public bool IsForDigest => Action == BackupAction.Entries && Previous.Term == NoTerm;
+
+    /// <summary>The position in a request of <see cref="ForWholeLogAfter"/>; null for other requests.</summary>
+    public LogPosition? WholeLogAfter =>
+        Previous.Term is >= WholeLogFlag and not NoTerm ? new LogPosition(Previous.Index, Previous.Term - WholeLogFlag) : null;
 
     /// <summary>
     /// Asks for the position and digest at an index; a member that lacks them answers with its newest ones. It is a request for the
     /// entries after a term that no log has, because older members would close the connection on a new action.
     /// </summary>
     public static BackupRequest ForDigestAt(ulong index) => new(BackupAction.Entries, Previous: new LogPosition(index, NoTerm));
+
+    /// <summary>Asks for entries that need not be committed. An older member sees a term that no log has, and sends none.</summary>
+    public static BackupRequest ForWholeLogAfter(LogPosition previous) =>
+        new(BackupAction.Entries, Previous: new LogPosition(previous.Index, previous.Term + WholeLogFlag));
 
     /// <exception cref="ProtocolException">The body is malformed.</exception>
     public static BackupRequest Decode(ReadOnlySpan<byte> body)

@@ -5,6 +5,7 @@ using SimGraph.Replication.Backup.Files;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
@@ -113,6 +114,47 @@ public sealed class StaleMemberTests
             Assert.Contains("another state", refused.Message, StringComparison.Ordinal);
             Assert.Equal(taken.End, (await folder.LoadAsync(None)).End);
         });
+
+    [Theory]
+    [InlineData("base-", true)]
+    [InlineData("base-", false)]
+    [InlineData("entries-", true)]
+    [InlineData("entries-", false)]
+    public void A_backup_with_a_missing_or_damaged_file_is_not_continued(string prefix, bool isMissing) =>
+        Run(flushEntries: 1_000, async (harness, taker, isolateAndWrite) =>
+        {
+            await taker.TakeAsync(None);
+            await isolateAndWrite();
+            await taker.ContinueAsync(None);
+            string path = await FindFileAsync(harness, prefix);
+            await using (IFile file = await harness.Disk.OpenAsync(path, FileOpenMode.Existing, None))
+            {
+                await (isMissing ? harness.Disk.DeleteAsync(path, None) : file.WriteAsync(file.Length - 6, "damage"u8.ToArray(), None));
+            }
+
+            BackupCorruptException refused = await Assert.ThrowsAsync<BackupCorruptException>(() => taker.ContinueAsync(None));
+            Assert.Contains(path, refused.Message, StringComparison.Ordinal);
+        });
+
+    [Fact]
+    public void A_following_backup_ends_if_it_loses_a_file() => Run(flushEntries: 1_000, async (harness, taker, isolateAndWrite) =>
+    {
+        await taker.TakeAsync(None);
+        Exception? end = null;
+        await using (var scope = new TaskScope(harness.Tasks, "backup"))
+        {
+            scope.Run("follow", async stop => end = await Record.ExceptionAsync(() => taker.FollowAsync(stop)));
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(1), None);
+            await harness.Disk.DeleteAsync(await FindFileAsync(harness, "base-"), None);
+            await isolateAndWrite();
+            await harness.Clock.DelayAsync(TimeSpan.FromSeconds(30), None);
+        }
+
+        Assert.IsType<BackupCorruptException>(end);
+    });
+
+    private static async Task<string> FindFileAsync(IPlatform harness, string prefix) => DiskPath.Join(
+        Folder, (await harness.Disk.ListAsync(Folder, None)).First(name => name.StartsWith(prefix, StringComparison.Ordinal)));
 
     private static void FollowAndIsolate(int idleSeconds) => Run(flushEntries: 1_000, async (harness, taker, isolate) =>
     {
