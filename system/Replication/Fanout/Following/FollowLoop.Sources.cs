@@ -103,6 +103,7 @@ internal sealed partial class FollowLoop
 
     private async Task TickAsync(CancellationToken cancellationToken)
     {
+        store.Tick(Now);
         if (_link is null ? Now >= _followAgainAt : Silence >= options.SilenceLimit)
         {
             await FollowNextAsync(cancellationToken);

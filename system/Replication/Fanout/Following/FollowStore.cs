@@ -1,9 +1,11 @@
 // The state of a read replica and its operations: applying entries in order, each once; installing a complete state; and flushing
-// periodically on a separate task.
+// periodically on a separate task. A replica has no log, so a restart loses what is not flushed, and with the whole copy it would forget
+// which cluster it follows.
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
@@ -13,7 +15,10 @@ namespace SimGraph.Replication.Fanout.Following;
 internal sealed class FollowStore(
     ReplicatedStateMachine machine, ReadReplicaOptions options, TaskScope scope, IReadReplicaObserver? observer, ILogger logger)
 {
+    private static readonly TimeSpan FlushInterval = TimeSpan.FromSeconds(10);
+
     private ScopedTask? _flushing;
+    private TimeSpan _nextTimedFlush;
     private ulong _flushedAt = machine.AppliedIndex;
 
     public ReplicatedStateMachine Machine => machine;
@@ -51,9 +56,41 @@ internal sealed class FollowStore(
         return true;
     }
 
+    /// <summary>Makes new entries durable, however few they are. The first ones do not wait.</summary>
+    public void Tick(TimeSpan now)
+    {
+        if (now >= _nextTimedFlush && machine.AppliedIndex > machine.DurableIndex)
+        {
+            _nextTimedFlush = now + FlushInterval;
+            BeginFlush();
+        }
+    }
+
+    /// <summary>Makes the state durable after the loop has ended, if the disk allows it in time.</summary>
+    public async Task FlushLastAsync(TimeProvider clock)
+    {
+        using var deadline = Deadline.After(clock, options.StopLimit, CancellationToken.None);
+        try
+        {
+            await FlushAsync(deadline.Token);
+        }
+        catch (OperationCanceledException exception) when (deadline.Expired)
+        {
+            FanoutLog.StateNotFlushed(logger, options.Name, exception);
+        }
+    }
+
     private void FlushIfDue()
     {
-        if (machine.AppliedIndex >= _flushedAt + (ulong)options.FlushEntries && _flushing is null or { Completion.IsCompleted: true })
+        if (machine.AppliedIndex >= _flushedAt + (ulong)options.FlushEntries)
+        {
+            BeginFlush();
+        }
+    }
+
+    private void BeginFlush()
+    {
+        if (_flushing is null or { Completion.IsCompleted: true })
         {
             _flushedAt = machine.AppliedIndex;
             _flushing = scope.Run("flush", FlushAsync);

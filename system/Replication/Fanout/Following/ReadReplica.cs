@@ -35,6 +35,7 @@ public sealed class ReadReplica
     private readonly TaskCompletionSource _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private DataFolder? _folder;
     private volatile ReplicatedStateMachine? _machine;
+    private FollowStore? _store;
     private bool _started;
 
     /// <param name="platform">Clock, disk, messaging and tasks.</param>
@@ -96,8 +97,8 @@ public sealed class ReadReplica
                 _platform, DiskPath.DirectoryOf(_options.State.Tree.Folder), _options.ClusterId, node: 0, linked.Token);
             _machine = await ReplicatedStateMachine.OpenAsync(_platform, _scope, _options.EffectiveState, linked.Token);
             _observer?.Started(_machine);
-            var store = new FollowStore(_machine, _options, _work, _observer, _logger);
-            var loop = new FollowLoop(_platform, _options, store, _inbox, _work, _published, _logger);
+            _store = new FollowStore(_machine, _options, _work, _observer, _logger);
+            var loop = new FollowLoop(_platform, _options, _store, _inbox, _work, _published, _logger);
             _published.Show(_machine, 0);
             FanoutLog.ReplicaStarted(_logger, _options.Name, _machine.AppliedIndex);
             _work.Run("loop", token => LoopAsync(loop, token));
@@ -199,6 +200,12 @@ public sealed class ReadReplica
         _inbox.Close();
         StopTimeoutException? late = await TryStopAsync(_work.StopAsync(_options.StopLimit));
         RefuseQueries();
+        if (late is null && !Completion.IsFaulted && _store is { } store)
+        {
+            await store.FlushLastAsync(_platform.Clock);
+        }
+
+        _store = null;
         if (_machine is { } machine)
         {
             late = await TryStopAsync(machine.StopAsync()) ?? late;

@@ -41,7 +41,7 @@ public sealed record ReadReplicaOptions
     /// <summary>Consecutive failed requests after which the replica switches to the next source. Default 5.</summary>
     public int FailuresMax { get; init; } = 5;
 
-    /// <summary>The state is made durable after this many applied entries. Default 10,000.</summary>
+    /// <summary>The state is made durable after this many applied entries, every ten seconds, and at a stop. Default 10,000.</summary>
     public int FlushEntries { get; init; } = 10_000;
 
     /// <summary>High-water mark of each socket. Default 1,000.</summary>
@@ -67,12 +67,12 @@ public sealed record ReadReplicaOptions
 
     /// <summary>
     /// Upper bound on the time until a stop completes or reports the tasks that are still alive, whatever the members and the disk do. It
-    /// includes waiting for a concurrent start or stop to close everything. Default 30 s.
+    /// includes waiting for a concurrent start or stop to close everything. Default 40 s.
     /// </summary>
     public TimeSpan StopBound => 2 * CloseBound;
 
-    /// <summary>Covers stopping the work, the state machine and the remaining tasks in sequence.</summary>
-    internal TimeSpan CloseBound => 3 * StopLimit;
+    /// <summary>Covers stopping the work, the last flush, and stopping the state machine and the remaining tasks, in sequence.</summary>
+    internal TimeSpan CloseBound => 4 * StopLimit;
 
     internal TimeSpan TickInterval => (ReportInterval < RequestLimit ? ReportInterval : RequestLimit) / 4;
 

@@ -150,12 +150,40 @@ public sealed class ReadReplicaTests
     [Fact]
     public void The_state_is_flushed_after_the_configured_number_of_entries() => Run(async scene =>
     {
-        await scene.PublishAsync([.. Enumerable.Range(1, FlushEntries - 1).Select(static index => Entry((ulong)index))]);
-        await scene.SettleAsync();
-        Assert.Empty(await scene.ListTablesAsync());
-        await scene.PublishAsync(Entry(FlushEntries));
+        // The first entry shows which cluster the replica follows, so it is flushed at once.
+        await scene.PublishAsync(Entry(1));
+        await scene.Platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
+        await scene.PublishAsync([.. Enumerable.Range(2, FlushEntries - 1).Select(static index => Entry((ulong)index))]);
         await scene.SettleAsync();
         Assert.Single(await scene.ListTablesAsync());
+        await scene.PublishAsync(Entry(FlushEntries + 1));
+        await scene.SettleAsync();
+        Assert.Equal(2, (await scene.ListTablesAsync()).Count());
+    });
+
+    [Fact]
+    public void A_few_entries_become_durable_after_a_while() => Run(async scene =>
+    {
+        await scene.PublishAsync(Entry(1));
+        await scene.Platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
+        await scene.PublishAsync(Entry(2));
+        await scene.Platform.Clock.DelayAsync(TimeSpan.FromSeconds(11), CancellationToken.None);
+        Assert.Equal(2, (await scene.ListTablesAsync()).Count());
+    });
+
+    [Fact]
+    public void A_restart_keeps_the_whole_copy() => Run(async scene =>
+    {
+        await scene.PublishAsync(Entry(1));
+        await scene.Platform.Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
+        await scene.PublishAsync(Entry(2), Entry(3));
+        await scene.SettleAsync();
+        await scene.Replica.StopAsync();
+
+        var restarted = new ReadReplica(scene.Platform, new ReadReplicaOptions { Name = "r1", Sources = [FixedCluster.Source("n1")] });
+        await restarted.StartAsync(CancellationToken.None);
+        Assert.Equal(3ul, restarted.Status.Applied.Index);
+        await restarted.StopAsync();
     });
 
     private static LogEntry FirstEntry(ulong uid) => new(
