@@ -42,7 +42,7 @@ internal sealed class ExportCommand : Command
         using var folder = new TemporaryFolder();
         if (files.Length == 0)
         {
-            await using Stream output = new NamedOutput(Console.OpenStandardOutput(), "standard output");
+            await using Stream output = NamedOutput.OpenStandard();
             await ExportAsync(parsed, folder, FileFormat.JsonLines, [output], cancellationToken);
             return;
         }
