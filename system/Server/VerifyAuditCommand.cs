@@ -18,12 +18,13 @@ internal sealed class VerifyAuditCommand : Command
             {
                 string data = parsed.GetValue(_data)!;
                 string directory = new AuditOptions().Directory;
-                if (!Directory.Exists(Path.Combine(data, directory)))
+                AuditVerification? found =
+                    Directory.Exists(data) ? await AuditLog.VerifyFolderAsync(new FileSystemDisk(data), directory, token) : null;
+                if (found is null || (found.IsSound && !Directory.Exists(Path.Combine(data, directory))))
                 {
                     throw new FormatException($"--data {data}: there is no audit log; a node writes one when it is started with --audit");
                 }
 
-                AuditVerification found = await AuditLog.VerifyFolderAsync(new FileSystemDisk(data), directory, token);
                 Console.WriteLine(found.IsSound
                     ? $"whole, from event {found.FirstSequence} to event {found.LastSequence}, whose hash is {found.LastHash}"
                     : throw new AuditCorruptException(found.FirstBad!));

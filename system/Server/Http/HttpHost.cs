@@ -94,8 +94,9 @@ internal sealed class HttpHost : IAsyncDisposable
         try
         {
             _tokens = _http.TokensPath is { } path ? await TokenPath.OpenAsync(_platform, path) : null;
+            var audit = new AuditOptions { HasWitness = true };
             _audit = _http.IsAudited ? await AuditLog.OpenAsync(
-                _platform, new TaskScope(_platform.Tasks, "server"), new AuditOptions(), CancellationToken.None) : null;
+                _platform, new TaskScope(_platform.Tasks, "server"), audit, CancellationToken.None) : null;
             _service = makeService(this);
             _front = await HttpFront.OpenAsync(
                 _http.Address, _platform.Network as TlsNetwork, _service, _tokens is not null, _platform.Logging);

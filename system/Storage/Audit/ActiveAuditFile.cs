@@ -22,11 +22,12 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
     /// <summary>Monotonic timestamp at which this process started writing to the file.</summary>
     public long OpenedAt { get; } = openedAt;
 
-    /// <summary>Writes complete lines and makes them durable.</summary>
-    public async Task AppendAsync(ReadOnlyMemory<byte> lines)
+    /// <summary>Writes complete lines and makes them durable, under the name of the file.</summary>
+    public async Task AppendAsync(IDisk disk, ReadOnlyMemory<byte> lines, CancellationToken stopping)
     {
         await file.WriteAsync(Length, lines, CancellationToken.None);
         await file.FlushAsync(CancellationToken.None);
+        await RequireNameAsync(disk, Length + lines.Length, stopping);
         Length += lines.Length;
     }
 
@@ -38,4 +39,21 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
     }
 
     public async ValueTask DisposeAsync() => await file.DisposeAsync();
+
+    /// <summary>A handle stays writable after another program has deleted, moved or replaced its file, but no reader finds it.</summary>
+    private async Task RequireNameAsync(IDisk disk, long expectedLength, CancellationToken stopping)
+    {
+        try
+        {
+            await using IFile named = await disk.OpenAsync(file.Path, FileOpenMode.Existing, stopping);
+            if (named.Length != expectedLength)
+            {
+                throw new DiskException(DiskError.NotFound, file.Path, "another program has replaced or changed the file");
+            }
+        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        {
+            // A stop waits for no read. Its seal reveals a lost file at the next start.
+        }
+    }
 }

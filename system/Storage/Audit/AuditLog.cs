@@ -106,7 +106,12 @@ public sealed class AuditLog
 
             Invariant.Check(folder.TryBeginAt(content.Anchor), "the folder has no readers yet");
             AuditVerification found = await new AuditScanner(folder, visit: null).ScanAsync(after: 0, cancellationToken);
-            return found with { FirstBad = found.FirstBad ?? AuditSeal.FindLoss(directory, content.Seal, found.LastSequence + 1, null) };
+            ulong next = found.LastSequence + 1;
+            return found with
+            {
+                FirstBad = found.FirstBad ?? AuditSeal.FindLoss(directory, content.Seal, next, null)
+                    ?? await AuditWitness.FindLossAsync(disk, directory, next, cancellationToken),
+            };
         }
         catch (AuditCorruptException exception)
         {

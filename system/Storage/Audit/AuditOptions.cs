@@ -45,6 +45,9 @@ public sealed record AuditOptions
     /// <summary>A log that has been idle for this time is sealed.</summary>
     internal TimeSpan SealDelay { get; init; } = TimeSpan.FromSeconds(1);
 
+    /// <summary>Whether the log writes an <see cref="AuditWitness"/>. Only the owner of the surrounding folder can allow that.</summary>
+    internal bool HasWitness { get; init; }
+
     /// <summary>Largest line in bytes; a larger event is refused. 512 to 1 MiB.</summary>
     public int EventBytesMax { get; init; } = 64 << 10;
 

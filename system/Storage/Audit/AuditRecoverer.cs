@@ -41,7 +41,9 @@ internal sealed class AuditRecoverer(IPlatform platform, AuditOptions options, I
         Invariant.Check(_folder.TryBeginAt(content.Anchor), "a log that is being opened has no readers");
         _folder.LeftBeforeAnchor = content.BeforeAnchor;
         (AuditFile? newest, AuditFileReader? end, AuditChain chain) = await ReadEndAsync(content, cancellationToken);
-        if (AuditSeal.FindLoss(options.Directory, content.Seal, chain.Next, _torn) is { } loss)
+        AuditDefect? loss = AuditSeal.FindLoss(options.Directory, content.Seal, chain.Next, _torn)
+            ?? await AuditWitness.FindLossAsync(_disk, options.Directory, chain.Next, cancellationToken);
+        if (loss is not null)
         {
             throw new AuditCorruptException(loss);
         }

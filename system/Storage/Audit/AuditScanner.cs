@@ -4,6 +4,8 @@
 // A scan of a live log sees the lines that were durable when it began. Concurrent rotation and compression do not affect it, and no file is
 // removed during the scan: see AuditFolder.
 
+using SimGraph.Runtime.Disk;
+
 namespace SimGraph.Storage.Audit;
 
 /// <summary>One pass over a log. Used once.</summary>
@@ -42,9 +44,9 @@ internal sealed class AuditScanner(AuditFolder folder, Func<AuditRecord, ReadOnl
         ulong position = begin;
         while (!_enough && _defect is null && _chain.Next <= _last)
         {
-            if (await folder.OpenNextAsync(position, cancellationToken) is not ({ } file, { } lines))
+            if (await OpenNextAsync(position, cancellationToken) is not ({ } file, { } lines))
             {
-                CheckEnd();
+                _defect ??= FindMissingEnd();
                 break;
             }
 
@@ -71,6 +73,19 @@ internal sealed class AuditScanner(AuditFolder folder, Func<AuditRecord, ReadOnl
         };
     }
 
+    private async Task<(AuditFile File, AuditLineReader Lines)?> OpenNextAsync(ulong from, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await folder.OpenNextAsync(from, cancellationToken);
+        }
+        catch (DiskException exception) when (exception.Error == DiskError.NotFound)
+        {
+            _defect = new AuditDefect(exception.Path, 1, _chain.Next, 0, "the file is missing");
+            return null;
+        }
+    }
+
     private async Task ReadAsync(AuditFileReader reader, CancellationToken cancellationToken)
     {
         while (_chain.Next <= _last && await reader.MoveNextAsync(cancellationToken))
@@ -86,18 +101,11 @@ internal sealed class AuditScanner(AuditFolder folder, Func<AuditRecord, ReadOnl
         _defect = reader.Defect;
     }
 
-    private void CheckEnd()
-    {
-        if (_last != ulong.MaxValue)
-        {
-            _defect = new AuditDefect(folder.Directory, 1, _chain.Next, 0, $"events {_chain.Next} to {_last} are missing");
-        }
-        else if (_files == 0 && _chain.Next > 1)
-        {
-            _defect = new AuditDefect(
-                folder.AnchorPath, 1, _chain.Next, 0, "the chain continues after the anchor, but none of its files exists");
-        }
-    }
+    private AuditDefect? FindMissingEnd() =>
+        _last != ulong.MaxValue ? new AuditDefect(folder.Directory, 1, _chain.Next, 0, $"events {_chain.Next} to {_last} are missing")
+        : _files == 0 && _chain.Next > 1
+            ? new AuditDefect(folder.AnchorPath, 1, _chain.Next, 0, "the chain continues after the anchor, but none of its files exists")
+        : null;
 
     private string Gap(ulong first) => first > _chain.Next
         ? $"events {_chain.Next} to {first - 1} are missing before this file"
