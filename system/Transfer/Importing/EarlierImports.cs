@@ -16,6 +16,7 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
 
     private readonly long _name = NodeSample.HashOf(name);
     private readonly HashSet<ulong> _unrelated = [];
+    private readonly RepeatedNodes _repeated = new(plan);
 
     /// <summary>Returns the record for the files with this hash. All elements that it counts exist.</summary>
     /// <exception cref="RequestRefusedException">The import would duplicate elements.</exception>
@@ -66,15 +67,26 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
         await record.FindElementsAsync(cancellation) is { } elements ? await elements.CountAsync(cancellation) : null;
 
     /// <summary>Finds the imports that these files seem to correct or to overlap.</summary>
-    private async Task<ImportConflict[]> FindConflictsAsync(List<ImportRecord> others, CancellationToken cancellation)
+    private async Task<List<ImportConflict>> FindConflictsAsync(List<ImportRecord> others, CancellationToken cancellation)
     {
         // Another name asks for a second copy, but not of a part.
         ImportRecord[] candidates = choice == EarlierElements.Keep ? []
             : [.. others.Where(record => (!record.IsDone || record.Name == _name) && !_unrelated.Contains(record.Id.Value))];
         SampleSearch search = new(plan);
         await search.RunAsync(candidates.SelectMany(static record => record.Sample ?? []), cancellation);
-        ImportConflict[] conflicts = [.. candidates.Select(search.FindConflict).OfType<ImportConflict>()];
-        _unrelated.UnionWith(candidates.Except(conflicts.Select(static one => one.Record)).Select(static record => record.Id.Value));
+        List<ImportConflict> conflicts = [];
+        foreach (ImportRecord record in candidates)
+        {
+            if ((search.FindConflict(record) ?? await _repeated.FindConflictAsync(record, cancellation)) is { } conflict)
+            {
+                conflicts.Add(conflict);
+            }
+            else
+            {
+                _unrelated.Add(record.Id.Value);
+            }
+        }
+
         return conflicts;
     }
 

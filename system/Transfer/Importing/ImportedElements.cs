@@ -62,14 +62,38 @@ internal sealed class ImportedElements(IGraphConnection connection, IEnumerable<
         }
     }
 
-    private async Task<long> VisitAsync(ElementKind kind, Func<ImmutableArray<ElementId>, Task> visit, CancellationToken cancellation)
+    /// <summary>Reads the nodes that have a label, or else all, until one matches.</summary>
+    public async Task<ElementId?> FindNodeAsync(string? label, Func<GraphNode, bool> matches, CancellationToken cancellation)
+    {
+        ElementId? found = null;
+        await VisitAsync(
+            after => label is null ? new ListElements(ElementKind.Node, after) : new FindByLabel(label, after), ReadAsync, cancellation);
+        return found;
+
+        async Task ReadAsync(ImmutableArray<ElementId> ids)
+        {
+            foreach (ElementId id in ids.TakeWhile(_ => found is null))
+            {
+                if (await connection.ReadAsync(new GetNode(id), cancellation) is NodeAnswer { Node: { } node } && matches(node))
+                {
+                    found = id;
+                }
+            }
+        }
+    }
+
+    private Task<long> VisitAsync(ElementKind kind, Func<ImmutableArray<ElementId>, Task> visit, CancellationToken cancellation) =>
+        VisitAsync(after => new ListElements(kind, after), visit, cancellation);
+
+    private async Task<long> VisitAsync(
+        Func<ElementId, GraphQuery> pageAfter, Func<ImmutableArray<ElementId>, Task> visit, CancellationToken cancellation)
     {
         long count = 0;
         ElementId after = default;
         for (int next = 0; next < _batches.Length; next = FirstFrom(after.LogIndex))
         {
             after = new ElementId(Math.Max(after.Value, ElementId.Of(_batches[next], 0).Value));
-            var page = (ElementsAnswer)await connection.ReadAsync(new ListElements(kind, after), cancellation);
+            var page = (ElementsAnswer)await connection.ReadAsync(pageAfter(after), cancellation);
             ImmutableArray<ElementId> own = page.Elements.RemoveAll(id => !Contains(id));
             count += own.Length;
             await (own.IsEmpty ? Task.CompletedTask : visit(own));

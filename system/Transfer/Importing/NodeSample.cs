@@ -30,7 +30,7 @@ internal sealed class NodeSample
         }
 
         (long keys, long content, long values, int numbers) = (0, 0, 0, 0);
-        string? fileId = node.Id?[(node.Id.IndexOf(SourceIds.Separator, StringComparison.Ordinal) + 1)..];
+        string? fileId = FileIdOf(node);
         string? storedId = null;
         for (int i = 0; i < node.Properties.Count; i++)
         {
@@ -70,6 +70,16 @@ internal sealed class NodeSample
         return hashes;
     }
 
+    /// <summary>Returns the hashes that show for certain that a node of a file is one of the graph.</summary>
+    public static IEnumerable<long> IdentitiesOf(SourceNode node)
+    {
+        string? fileId = FileIdOf(node);
+        return IdentitiesOf(node.Labels, node.Properties, (key, text) => key.Length == 2 || text == fileId);
+    }
+
+    /// <summary>The graph does not tell which key was the id in the file, so each possible one counts.</summary>
+    public static IEnumerable<long> IdentitiesOf(GraphNode node) => IdentitiesOf(node.Labels, node.Properties, static (_, _) => true);
+
     public static NodeTrait TraitOf(long hash) => (NodeTrait)(hash & TraitMask);
 
     public static long HashOf(string? text) => (long)XxHash3.HashToUInt64(MemoryMarshal.AsBytes(text.AsSpan()));
@@ -103,6 +113,31 @@ internal sealed class NodeSample
         .. _smallest.SelectMany(static hashes => hashes).Union(_first ?? [])
             .Select(hash => _commonTexts.Contains(hash) ? Hash(NodeTrait.CommonText, hash) : hash),
     ];
+
+    private static string? FileIdOf(SourceNode node) => node.Id?[(node.Id.IndexOf(SourceIds.Separator, StringComparison.Ordinal) + 1)..];
+
+    private static List<long> IdentitiesOf(LabelSet labelSet, PropertyMap properties, Func<string, string, bool> isId)
+    {
+        (long labels, long keys, long content) = (0, 0, 0);
+        foreach (string label in labelSet.AsSpan())
+        {
+            labels = Combine(labels, HashOf(label));
+        }
+
+        List<long> ids = [];
+        for (int i = 0; i < properties.Count; i++)
+        {
+            (string key, PropertyValue value) = properties[i];
+            (keys, content) = (Combine(keys, HashOf(key)), Combine(content, HashOf(value)));
+            if (key.EndsWith("id", StringComparison.OrdinalIgnoreCase) && TextOf(value) is { } text && isId(key, text))
+            {
+                ids.Add(Combine(HashOf(key), HashOf(text)));
+            }
+        }
+
+        return properties.Count == 0 ? []
+            : [Combine(labels, keys, content), .. ids.Select(id => Combine(labelSet.Count > 0 ? labels : keys, id))];
+    }
 
     private static long Hash(NodeTrait trait, params ReadOnlySpan<long> parts) => (Combine(parts) & ~TraitMask) | (long)trait;
 

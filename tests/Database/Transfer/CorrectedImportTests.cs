@@ -230,6 +230,29 @@ public sealed class CorrectedImportTests
         Assert.Equal(content, await AloneAsync(await TransferFiles.ExportAsync(store, SimGraph.Transfer.FileFormat.JsonLines)));
     }
 
+    [Theory]
+    [InlineData("id", "Town", "town")]
+    [InlineData("id", "Town", "renamed")]
+    [InlineData("id", null, "renamed")]
+    [InlineData("town_id:ID", "Town", "renamed")]
+    [InlineData("size", "Town", "town")]
+    public async Task A_single_repeated_node_of_a_large_import_is_refused(string key, string? label, string name)
+    {
+        ImportFile[] FileOf(IEnumerable<int> numbers, string prefix) =>
+            [TransferFiles.Of("a.csv", $"{key},name\n{string.Concat(numbers.Select(number => $"{number},{prefix}{number}\n"))}", label)];
+
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await ImportAsync(connection, FileOf(Enumerable.Range(0, 600), "town"));
+
+        foreach (int number in (int[])[150, 300, 450, 599])
+        {
+            await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, FileOf([number, 600, 601], name)));
+        }
+
+        await ImportAsync(connection, FileOf([600, 601], name));
+    }
+
     private static ImportFile[] Files(string towns) => [TransferFiles.Of("towns.csv", towns, "Town"), TransferFiles.Of("roads.csv", Roads)];
 
     private static Task<ImportSummary> ImportAsync(
