@@ -150,7 +150,7 @@ public sealed class CaughtExceptionTests
             app.MapGet("/slow", async (CancellationToken aborted) =>
             {
                 await using CancellationTokenRegistration registration = aborted.Register(() => Break(when is "aborted"));
-                await Task.Delay(TimeSpan.FromSeconds(11));
+                await Task.Delay(TimeSpan.FromSeconds(11), CancellationToken.None);
             });
         }
 

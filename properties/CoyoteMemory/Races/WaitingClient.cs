@@ -32,7 +32,7 @@ internal sealed class WaitingClient
         return client;
     }
 
-    internal PendingWrite Write(ulong number) => new(new LogPosition(number, 1), Link, number);
+    internal PendingWrite Write(ulong number) => new(new LogPosition(number, 1), Link, number) { ProposedAt = 0 };
 
     /// <summary>Retires the link, and asserts that each request has exactly one response.</summary>
     internal async Task AssertAnsweredAsync(int requests)
