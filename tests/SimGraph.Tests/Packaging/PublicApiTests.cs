@@ -1,5 +1,4 @@
 using System.Xml.Linq;
-using Mono.Cecil;
 using Xunit;
 
 namespace SimGraph.Tests.Packaging;
@@ -10,7 +9,7 @@ public sealed class PublicApiTests
     [Theory]
     [InlineData("system")]
     [InlineData("simulation")]
-    public void Each_assembly_with_public_types_is_checked(string part)
+    public void Exactly_the_libraries_of_packages_are_checked(string part)
     {
         string[] projects =
         [
@@ -19,18 +18,12 @@ public sealed class PublicApiTests
         ];
 
         Assert.NotEmpty(projects);
-        Assert.DoesNotContain(projects, static project => !IsChecked(project) && HasPublicTypes(project));
+        Assert.Equal(projects.Where(IsLibraryPackage), projects.Where(IsChecked));
     }
 
     private static bool IsChecked(string project) => Directory.GetParent(project)!.GetFiles("PublicAPI.Shipped.txt") is [_];
 
-    private static bool HasPublicTypes(string project)
-    {
-        string name = XDocument.Load(project).Descendants("AssemblyName").FirstOrDefault()?.Value
-            ?? Path.GetFileNameWithoutExtension(project);
-        using var module = ModuleDefinition.ReadModule(Path.Join(AppContext.BaseDirectory, $"{name}.dll"));
+    private static bool IsLibraryPackage(string project) => Sets(project, "PackageId") && !Sets(project, "PackAsTool");
 
-        // ASP.NET Core generates a public class Program.
-        return module.Types.Any(static type => type is { IsPublic: true, FullName: not "Program" });
-    }
+    private static bool Sets(string project, string property) => XDocument.Load(project).Descendants(property).Any();
 }
