@@ -111,7 +111,8 @@ public sealed class StorageRaces
     [Fact]
     public void AppendQueue_ends_each_append() => Race.Explore([typeof(AppendQueue), typeof(LogShape)], async () =>
     {
-        var queue = new AppendQueue(new WriteAheadLogOptions { QueueLengthMax = 1 }, new LogShape(default, []));
+        var shape = new LogShape(default, []);
+        var queue = new AppendQueue(new WriteAheadLogOptions { QueueLengthMax = 1 }, shape);
         using var cancellation = new CancellationTokenSource();
         Task caller = Task.Run(async () =>
         {
@@ -120,7 +121,7 @@ public sealed class StorageRaces
             cancellation.Cancel();
             queue.Close();
             Assert.Equal(1ul, await first);
-            Assert.Equal(await Race.CompletesAsync(second) ? 2ul : 1, queue.Extent.Last);
+            Assert.Equal(await Race.CompletesAsync(second) ? 2ul : 1, shape.Last);
         });
         Task flusher = Task.Run(async () =>
         {
@@ -131,7 +132,7 @@ public sealed class StorageRaces
 
             queue.Poison(new IOException());
         });
-        await Race.RepeatDuringAsync(flusher, () => Assert.InRange((ulong)queue.Count, 0ul, queue.Extent.Last));
+        await Race.RepeatDuringAsync(flusher, () => Assert.InRange(queue.Count, 0, 2));
         await caller;
     });
 

@@ -47,12 +47,12 @@ internal sealed class StorageScenario : PlannedScenario<StoragePlan>
         ArgumentNullException.ThrowIfNull(plan);
         var seed = (ulong)new PlanRandom(new PlanChoices(request.Choices ?? new SeededChoices(request.Seed)), "storage.worlds")
             .NextInt64();
-        if (request.TraceListener is null && request.InputListener is null)
+        if (request.TraceListener is null)
         {
             return new StorageRun(request, plan, seed).Run();
         }
 
-        var silent = new StorageRun(request with { TraceListener = null, InputListener = null }, plan, seed);
+        var silent = new StorageRun(request with { TraceListener = null }, plan, seed);
         ScenarioOutcome outcome = silent.Run();
         return outcome.Result.Stopped ? outcome : new StorageRun(request, plan, seed, silent).Run();
     }

@@ -8,7 +8,6 @@ using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Inputs;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
@@ -46,7 +45,6 @@ internal sealed class WorldSeries(
     private long _eventsFired;
     private TimeSpan _virtualTime;
     private bool _stopped;
-    private int _lives;
 
     /// <summary>The number of worlds that have run.</summary>
     public long Worlds { get; private set; }
@@ -131,7 +129,6 @@ internal sealed class WorldSeries(
             Coverage = request.Coverage,
             CaptureStacks = request.CaptureStacks,
             TraceListener = isShown(number) ? _trace?.Begin(_steps, _virtualTime) : null,
-            InputListener = setting.Script is not null || isShown(number) ? InputListener() : null,
             StopAtStep = request.StopAtStep == long.MaxValue ? long.MaxValue : request.StopAtStep - _steps,
             BreakAtStep = request.BreakAtStep == long.MaxValue ? long.MaxValue : Math.Max(0, request.BreakAtStep - _steps),
             Abort = request.Abort,
@@ -179,24 +176,6 @@ internal sealed class WorldSeries(
         {
             await process.Exited;
         }
-    }
-
-    // Records inputs from every world in which the workload runs, because any of them may have damaged the disk.
-    private Action<RecordedInput>? InputListener()
-    {
-        if (request.InputListener is not { } listener)
-        {
-            return null;
-        }
-
-        long steps = _steps;
-        TimeSpan time = _virtualTime;
-        int lives = _lives;
-        return input =>
-        {
-            _lives = Math.Max(_lives, lives + input.Life);
-            listener(input with { Life = lives + input.Life, Step = steps + input.Step, At = time + input.At });
-        };
     }
 
     private void Add(RunResult result, WorldSetting setting, Func<StorageMessage> context)

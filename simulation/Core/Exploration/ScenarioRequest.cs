@@ -1,7 +1,6 @@
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
-using SimGraph.Simulation.Inputs;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
@@ -21,9 +20,6 @@ public sealed record ScenarioRequest
 
     /// <summary>Receives every trace event.</summary>
     public Action<TraceRecord>? TraceListener { get; init; }
-
-    /// <summary>Receives the inputs that components record.</summary>
-    public Action<RecordedInput>? InputListener { get; init; }
 
     /// <summary>Collects the run's coverage.</summary>
     public Coverage? Coverage { get; init; }
@@ -64,7 +60,6 @@ public sealed record ScenarioRequest
         Seed = Seed,
         Choices = Choices,
         TraceListener = TraceListener,
-        InputListener = InputListener,
         Coverage = Coverage,
         CaptureStacks = CaptureStacks,
         StacksFromStep = StacksFromStep,

@@ -1,6 +1,5 @@
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Inputs;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -13,7 +12,6 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
     private const uint ActivePercent = 25;
     private const uint FirePercent = 25;
     private readonly Dictionary<string, ChoiceSite?> _chancePoints = new(StringComparer.Ordinal);
-    private int _inputLogCount;
 
     public void Always(bool condition, string name)
     {
@@ -67,10 +65,6 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
         Visit(site);
         return true;
     }
-
-    public IInputLog? OpenInputLog(string component, string name) =>
-        machine.World.Options.InputListener is { } listener
-            ? new SimulatedInputLog(machine, component, name, ++_inputLogCount, listener) : null;
 
     private void Visit(string name)
     {

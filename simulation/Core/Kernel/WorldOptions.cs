@@ -1,7 +1,6 @@
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
-using SimGraph.Simulation.Inputs;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
 
@@ -30,9 +29,6 @@ public sealed record WorldOptions
 
     /// <summary>Receives every trace event. Event text is formatted only if a listener is set.</summary>
     public Action<TraceRecord>? TraceListener { get; init; }
-
-    /// <summary>Receives the inputs that components record. It does not affect the outcome.</summary>
-    public Action<RecordedInput>? InputListener { get; init; }
 
     /// <summary>Collects the run's coverage. It does not affect the outcome.</summary>
     public Coverage? Coverage { get; init; }

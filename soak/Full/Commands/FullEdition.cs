@@ -30,7 +30,6 @@ internal sealed class FullEdition(IClusterBench? clusterBench) : IEdition
     [
         (SoakCommand.Create(scenarios, terminal), SoakCommand.Examples),
         (CoyoteCommand.Create(scenarios, terminal), CoyoteCommand.Examples),
-        (ZoomCommand.Create(scenarios, terminal), ZoomCommand.Examples),
         (CheckCommand.Create(terminal), CheckCommand.Examples),
         (BenchCommand.Create(clusterBench, terminal), []),
         (MutantsCommand.Create(scenarios, terminal), MutantsCommand.Examples),

@@ -1,5 +1,4 @@
 using SimGraph.Runtime.Concurrency;
-using SimGraph.Runtime.Probes;
 
 namespace SimGraph.Replication.Node;
 
@@ -9,46 +8,33 @@ namespace SimGraph.Replication.Node;
 internal sealed class ReplicaInbox
 {
     private readonly Mailbox<ReplicaEvent> _events;
-    private readonly IInputLog? _inputs;
     private int _wakePosted;
     private int _tickDue;
 
     /// <param name="capacity">Maximum number of queued events.</param>
-    /// <param name="inputs">Records every post; may be null.</param>
     /// <param name="bytesMax">Maximum size of the queued events; one event always fits.</param>
-    public ReplicaInbox(int capacity, IInputLog? inputs = null, long bytesMax = long.MaxValue)
-    {
+    public ReplicaInbox(int capacity, long bytesMax = long.MaxValue) =>
         _events = new Mailbox<ReplicaEvent>(capacity, bytesMax, static occurred => occurred.Bytes);
-        _inputs = inputs;
-        inputs?.Asked("open", null, new InputArgument("capacity", [capacity]));
-    }
 
     public int Count => _events.Count;
 
     public bool IsClosed => _events.IsClosed;
 
     /// <summary>Adds an event if there is room; false when full or closed.</summary>
-    public bool TryPost(in ReplicaEvent occurred)
-    {
-        bool accepted = _events.TryPost(occurred);
-        _inputs?.Asked(
-            "try-post", null, new InputArgument("kind", [(long)occurred.Kind]), new InputArgument("accepted", [accepted ? 1 : 0]));
-        return accepted;
-    }
+    public bool TryPost(in ReplicaEvent occurred) => _events.TryPost(occurred);
 
     /// <summary>Adds an event, waiting for room; false when closed.</summary>
-    public Task<bool> PostAsync(ReplicaEvent occurred, CancellationToken cancellationToken)
-    {
-        Task<bool> post = WaitToPostAsync(occurred, cancellationToken);
-        _inputs?.Asked("post", post, new InputArgument("kind", [(long)occurred.Kind]));
-        return post;
-    }
+    public async Task<bool> PostAsync(ReplicaEvent occurred, CancellationToken cancellationToken) =>
+        _events.TryPost(occurred) || await _events.PostAsync(occurred, cancellationToken);
 
     /// <summary>Makes the loop check the flags outside the queue. Calls are coalesced until it does.</summary>
     public void Wake()
     {
-        WakeLoop();
-        _inputs?.Asked("wake", null);
+        if (Interlocked.Exchange(ref _wakePosted, 1) == 0)
+        {
+            // A failed post is harmless: if the queue is full, the loop has another turn coming, and if it is closed, the loop is ending.
+            _events.TryPost(default);
+        }
     }
 
     /// <summary>
@@ -58,8 +44,7 @@ internal sealed class ReplicaInbox
     public void PostTick()
     {
         Volatile.Write(ref _tickDue, 1);
-        WakeLoop();
-        _inputs?.Asked("tick", null);
+        Wake();
     }
 
     /// <summary>
@@ -86,21 +71,5 @@ internal sealed class ReplicaInbox
     public bool TryReceive(out ReplicaEvent occurred) => _events.TryReceive(out occurred);
 
     /// <summary>Refuses new events; queued ones can still be received.</summary>
-    public void Close()
-    {
-        _events.Close();
-        _inputs?.Asked("close", null);
-    }
-
-    private async Task<bool> WaitToPostAsync(ReplicaEvent occurred, CancellationToken cancellationToken) =>
-        _events.TryPost(occurred) || await _events.PostAsync(occurred, cancellationToken);
-
-    private void WakeLoop()
-    {
-        if (Interlocked.Exchange(ref _wakePosted, 1) == 0)
-        {
-            // A failed post is harmless: if the queue is full, the loop has another turn coming, and if it is closed, the loop is ending.
-            _events.TryPost(default);
-        }
-    }
+    public void Close() => _events.Close();
 }

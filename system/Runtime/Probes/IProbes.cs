@@ -26,12 +26,4 @@ public interface IProbes
     /// or an early rotation. Always false in production.
     /// </summary>
     bool Buggify(string site);
-
-    /// <summary>
-    /// Opens the log in which a component records its calls; null if calls are not recorded, as in production and most simulated runs. Call
-    /// it once, when the component starts.
-    /// </summary>
-    /// <param name="component">The stable, lower-case name of the kind of component.</param>
-    /// <param name="name">Distinguishes several instances on one machine, for example by the folder of a log.</param>
-    IInputLog? OpenInputLog(string component, string name) => null;
 }

@@ -36,18 +36,6 @@ internal sealed class AppendQueue(WriteAheadLogOptions options, LogShape shape)
         }
     }
 
-    /// <summary>The extent of the log, including all accepted appends.</summary>
-    public LogExtent Extent
-    {
-        get
-        {
-            lock (_gate)
-            {
-                return new LogExtent(shape.Start, shape.Last);
-            }
-        }
-    }
-
     /// <summary>
     /// Accepts an append, waiting for room if necessary; the task completes when the append is done. Cancellation interrupts only the wait
     /// for room.

@@ -10,7 +10,6 @@
 using Microsoft.Extensions.Logging;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
-using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Storage.Log;
@@ -22,16 +21,13 @@ public sealed class WriteAheadLog
     private readonly WriteAheadLogOptions _options;
     private readonly AppendQueue _queue;
     private readonly TaskScope _scope;
-    private readonly IInputLog? _inputs;
 
-    private WriteAheadLog(WriteAheadLogOptions options, AppendQueue queue, TaskScope scope, LogRecovery recovered, IInputLog? inputs)
+    private WriteAheadLog(WriteAheadLogOptions options, AppendQueue queue, TaskScope scope, LogRecovery recovered)
     {
         _options = options;
         _queue = queue;
         _scope = scope;
-        _inputs = inputs;
         Recovered = recovered;
-        inputs?.Asked("open", null, LogInput.Of(options, recovered, queue.Extent));
     }
 
     /// <summary>The contents of the log when it was opened.</summary>
@@ -67,7 +63,7 @@ public sealed class WriteAheadLog
             var queue = new AppendQueue(options, new LogShape(replay.Start, replay.Entries));
             TaskScope scope = owner.CreateChild("wal");
             scope.Run("flush", new LogFlusher(platform, scope, options, queue, recovered, logger).RunAsync);
-            return new WriteAheadLog(options, queue, scope, recovery, platform.Probes.OpenInputLog("wal", options.Directory));
+            return new WriteAheadLog(options, queue, scope, recovery);
         }
         catch
         {
@@ -92,11 +88,9 @@ public sealed class WriteAheadLog
     {
         ArgumentNullException.ThrowIfNull(batch);
         long bytes = RecordEncoder.BytesOf(batch);
-        Task append = SizeRefusal(batch, bytes) is { } refusal
+        return SizeRefusal(batch, bytes) is { } refusal
             ? Task.FromException(new ArgumentException(refusal, nameof(batch)))
             : _queue.PostAsync(new PendingAppend(batch, (int)bytes), cancellationToken);
-        _inputs?.Asked("append", append, LogInput.Of(batch, _queue.Extent));
-        return append;
     }
 
     /// <summary>
@@ -109,13 +103,11 @@ public sealed class WriteAheadLog
     /// <exception cref="OperationCanceledException">The call was cancelled before the entry was accepted.</exception>
     public Task<ulong> AppendNextAsync(ulong term, LogEntryKind kind, ReadOnlyMemory<byte> payload, CancellationToken cancellationToken)
     {
-        Task<ulong> append = payload.Length > _options.RecordBytesMax
+        return payload.Length > _options.RecordBytesMax
             ? Task.FromException<ulong>(new ArgumentException(
                 $"a payload of {payload.Length} bytes is larger than the limit of {_options.RecordBytesMax} (RecordBytesMax)",
                 nameof(payload)))
             : _queue.PostAsync(new PendingAppend(new LogEntry(0, term, kind, payload)), cancellationToken);
-        _inputs?.Asked("append-next", append, LogInput.Of(term, payload.Length, _queue.Extent));
-        return append;
     }
 
     /// <summary>
@@ -124,12 +116,8 @@ public sealed class WriteAheadLog
     /// </summary>
     /// <exception cref="WriteAheadLogException">The disk failed, now or before.</exception>
     /// <exception cref="LogClosedException">The log is stopped; nothing was deleted.</exception>
-    public Task TruncatePrefixAsync(ulong index, CancellationToken cancellationToken)
-    {
-        Task truncation = _queue.PostAsync(new PendingAppend(index), cancellationToken);
-        _inputs?.Asked("truncate", truncation, LogInput.Of(index, _queue.Extent));
-        return truncation;
-    }
+    public Task TruncatePrefixAsync(ulong index, CancellationToken cancellationToken) =>
+        _queue.PostAsync(new PendingAppend(index), cancellationToken);
 
     /// <summary>Releases the recovered entries, which would otherwise stay in memory for the lifetime of the log.</summary>
     public void ReleaseRecovered() => Recovered = Recovered with { State = null, Entries = [] };
@@ -138,14 +126,7 @@ public sealed class WriteAheadLog
     /// <exception cref="StopTimeoutException">
     /// The disk did not answer within <see cref="WriteAheadLogOptions.StopLimit"/>. A later call waits again.
     /// </exception>
-    public Task StopAsync()
-    {
-        Task stop = CloseAsync();
-        _inputs?.Asked("stop", stop, LogInput.PositionOf(_queue.Extent));
-        return stop;
-    }
-
-    private async Task CloseAsync()
+    public async Task StopAsync()
     {
         _queue.Close();
         await _scope.StopAsync(_options.StopLimit);

@@ -21,7 +21,7 @@ public sealed class UserErrorTests
     // These types decode a format, and their callers add the name of the file or of the peer. For anything else, throw UsageException.
     [Fact, Slow]
     public void Only_decoders_create_a_FormatException() => Assert.Equal(
-        ["ArtifactCodec", "ArtifactReader", "CoyoteTrace", "MessageStream", "ViolationCodec", "ZoomCall", "ZoomFile"],
+        ["ArtifactCodec", "ArtifactReader", "CoyoteTrace", "MessageStream", "ViolationCodec"],
         TypesWith(static body => body.Instructions.Any(static instruction =>
             instruction.OpCode == OpCodes.Newobj && IsFormatException(((MethodReference)instruction.Operand).DeclaringType))));
 
@@ -30,7 +30,7 @@ public sealed class UserErrorTests
     public void Only_callers_of_decoders_catch_a_FormatException() => Assert.Equal(
         [
             "ContainerEngine", "FullEdition", "ImageArchive", "MessageLink", "Misuse", "PlainScalar", "PlanText", "RunArtifact",
-            "SystemVariables", "ZoomRun",
+            "SystemVariables",
         ],
         TypesWith(static body => body.ExceptionHandlers.Any(static handler => IsFormatException(handler.CatchType))
             || body.Instructions.Any(static one => one.OpCode == OpCodes.Isinst && IsFormatException(one.Operand))));
