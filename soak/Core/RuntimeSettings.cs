@@ -56,7 +56,7 @@ internal static class RuntimeSettings
             ["repro" or "demo", ..] =>
                 [QuickCode, NoProfiling, OnlyHotMethods, WritableCode, LargeYoungestGeneration, .. ShowsFrames(args) ? [] : precompiled],
             ["test", ..] => [QuickCode, NoProfiling, OnlyHotMethods, WritableCode],
-            ["run" or "explore" or "guide", ..] => ForCampaign(ExpectedTime(args), precompiled: []),
+            ["run" or "explore", ..] => ForCampaign(ExpectedTime(args), precompiled: []),
             ["shrink" or "cause", ..] => ForCampaign(TimeSpan.Zero, precompiled),
             ["mutants", ..] => [LargeYoungestGeneration],
             ["states", ..] => ForCampaign(TimeSpan.Zero, precompiled: []),

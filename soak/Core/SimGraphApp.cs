@@ -56,7 +56,6 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
             (TestCommand.Create(terminal), TestCommand.Examples),
             (RunCommand.Create(scenarios, mix, terminal), RunCommand.Examples),
             (ExploreCommand.Create(scenarios, mix, terminal), ExploreCommand.Examples),
-            (GuideCommand.Create(scenarios, terminal), GuideCommand.Examples),
             (ReproCommand.Create(scenarios, edition, terminal), ReproCommand.Examples),
             (HostCommand.Create(edition, terminal), HostCommand.Examples),
             (ShrinkCommand.Create(scenarios, edition, terminal), ShrinkCommand.Examples),

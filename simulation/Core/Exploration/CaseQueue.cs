@@ -21,7 +21,7 @@ internal sealed class CaseQueue(ICaseSource source, CampaignFold fold, ExplorerO
     // Includes the runs that wait to be counted, so that no thread runs far beyond the budget while another has a slow run.
     private long _completedWork;
 
-    public bool HasEnded => fold.Ended || fold.IsSpent || source.IsFinished;
+    public bool HasEnded => fold.Ended || fold.IsSpent;
 
     /// <summary>Returns null if no case can start now.</summary>
     public CampaignRun? Take()

@@ -9,9 +9,6 @@ internal interface ICaseSource
     /// </summary>
     bool IsOrdered => true;
 
-    /// <summary>True ends the campaign at once: the runs that have not been observed do not count.</summary>
-    bool IsFinished => false;
-
     /// <summary>Returns null to wait for the next result. If no run is in progress, that ends the campaign.</summary>
     RunCase? Next();
 

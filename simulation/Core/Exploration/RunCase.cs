@@ -1,7 +1,6 @@
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Exploration;
 
@@ -17,9 +16,6 @@ internal record RunCase(ulong Seed)
 
     /// <summary>Creates the source of the choices, with the same answers each time; null for those of the seed.</summary>
     public Func<IChoiceSource>? Choices { get; init; }
-
-    /// <summary>Collects the coverage of the first run.</summary>
-    public Coverage? Coverage { get; init; }
 
     /// <summary>Distinguishes the file name of its recording from that of the seed's own run.</summary>
     public string? Label { get; init; }
@@ -48,7 +44,7 @@ internal record RunCase(ulong Seed)
     /// <param name="request">The profile and the observers.</param>
     /// <param name="mayRepeat">False if the returned case will not run, so that nothing needs to be recorded for it.</param>
     public virtual (ScenarioOutcome Outcome, RunCase Repeatable) RunFirst(IScenario scenario, ScenarioRequest request, bool mayRepeat) =>
-        (Run(scenario, request with { Coverage = Coverage }), this);
+        (Run(scenario, request), this);
 
     public virtual ScenarioOutcome Run(IScenario scenario, ScenarioRequest request)
     {

@@ -10,15 +10,9 @@ internal sealed class SeedSource(ulong fromSeed, ISweepPlanner? planner) : ICase
 
     public Func<ulong, RunCase> CaseOf { get; init; } = static seed => new RunCase(seed);
 
-    public Action<RunDigest>? Observer { get; init; }
-
     public RunCase? Next() => _next <= ulong.MaxValue ? CaseOf((ulong)_next++) : null;
 
-    public IReadOnlyList<RunCase> Observe(RunDigest run)
-    {
-        Observer?.Invoke(run);
-        return planner?.Add(run) is [_, ..] due ? [.. due.Select(Labelled)] : [];
-    }
+    public IReadOnlyList<RunCase> Observe(RunDigest run) => planner?.Add(run) is [_, ..] due ? [.. due.Select(Labelled)] : [];
 
     private RunCase Labelled(RunCase sweep) => sweep with { Label = sweep.Label ?? FormattableString.Invariant($"sweep-{++_sweeps}") };
 }

@@ -40,7 +40,7 @@ internal sealed class CampaignOptions(Option<long?>? seeds = null)
 
     /// <summary>Without any limit, the campaign gets a default time.</summary>
     /// <exception cref="UsageException">The seeds are out of range.</exception>
-    public ExplorerOptions Of(ParseResult parsed, string profile, bool hasOwnLimit = false)
+    public ExplorerOptions Of(ParseResult parsed, string profile)
     {
         long? count = parsed.GetValue(_seeds);
         TimeSpan? cpuTime = parsed.GetValue(_cpuTime);
@@ -55,7 +55,7 @@ internal sealed class CampaignOptions(Option<long?>? seeds = null)
             Profile = profile,
             FromSeed = (ulong)first,
             Seeds = count,
-            Time = parsed.GetValue(_time) ?? (count is null && cpuTime is null && !hasOwnLimit ? DefaultTime : null),
+            Time = parsed.GetValue(_time) ?? (count is null && cpuTime is null ? DefaultTime : null),
             CpuTime = cpuTime,
             Jobs = parsed.GetValue(_jobs) ?? Environment.ProcessorCount,
             KeepGoing = parsed.GetValue(_keepGoing),

@@ -14,7 +14,6 @@ internal static class OptionGroups
         [HostCommand.Name] = "--time --seeds --seed --races --keep-going",
         [RunCommand.Name] = "--scenario --assembly --profile --time --seeds",
         [ExploreCommand.Name] = "--strategy --scenario --assembly --profile --time --seeds",
-        [GuideCommand.Name] = "--scenario --assembly --profile --time --runs",
         [IEdition.SoakCommandName] = "--tests --faults --compose --assembly --time --change",
         [ReproCommand.Name] = "--events --picture --until --break --no-build",
     };
@@ -26,10 +25,10 @@ internal static class OptionGroups
         ("Checks", "--fail-on --baseline --update-baseline --races --leaks --allow-leak --ignore --duration --twice"),
         ("Histories", "--history"),
         ("Reports", "--markdown --sarif --junit --trx --html --summary --logger --results-directory --artifacts --verbose"),
-        ("Seeds and limits", "--seeds --from --cpu-time --until-flat --jobs --keep-going --shrink-time --run-limit --memory-limit"),
+        ("Seeds and limits", "--seeds --from --cpu-time --jobs --keep-going --shrink-time --run-limit --memory-limit"),
         ("Reproducing one run", "--seed --parallel --until --break --events --no-events --stacks --output --picture --trace"),
         ("Build", "--configuration --framework --property --no-build --no-restore --settings --precompile"),
-        ("Search method", "--method --strategy --depth --delays --preemptions --decisions --fresh --warm --no-warm"),
+        ("Search method", "--method --strategy --depth --delays --preemptions --decisions --warm --no-warm"),
         ("Sessions", "--state --on-new --bisect --planted --build"),
         ("Several machines", "--shard --merge --postgres --campaign --lease --reconnect"),
     ];

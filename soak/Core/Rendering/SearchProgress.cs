@@ -3,9 +3,9 @@ using System.Diagnostics;
 namespace SimGraph.Soak.Rendering;
 
 /// <summary>Prints the progress of a search.</summary>
-internal sealed class SearchProgress(Terminal terminal, bool isVerbose = true) : IDisposable
+internal sealed class SearchProgress(Terminal terminal) : IDisposable
 {
-    private readonly ProgressSchedule _schedule = new(isVerbose);
+    private readonly ProgressSchedule _schedule = new(isVerbose: true);
     private readonly Stopwatch _clock = Stopwatch.StartNew();
     private string? _last;
 

@@ -1,13 +1,7 @@
-// The corpus holds seeds and not plans, because plans change with the code.
-
-using System.Globalization;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Exploration.Guidance;
-using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Strategies;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Soak.Variants;
 
@@ -15,50 +9,41 @@ namespace SimGraph.Soak.Variants;
 /// Defines how the seeds of a turn become runs. A run depends only on its seed and its variant, so it can be repeated in other commits.
 /// </summary>
 /// <param name="Method">One of <see cref="Methods"/>, or <see cref="Swept"/>.</param>
-/// <param name="Corpus">For <see cref="Guide"/>: the seeds whose runs reached new coverage.</param>
-internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
+internal sealed record Variant(string Method)
 {
     public const string Run = "run";
     public const string Explore = "explore";
-    public const string Guide = "guide";
 
     /// <summary>Repeats one sweep that the method <see cref="Run"/> has made.</summary>
     public const string Swept = "sweep";
 
-    public const int CorpusMax = 200;
+    public static IReadOnlyList<string> Methods { get; } = [Run, Explore];
 
-    public static IReadOnlyList<string> Methods { get; } = [Run, Explore, Guide];
-
-    public static Variant Plain { get; } = new(Run, []);
+    public static Variant Plain { get; } = new(Run);
 
     /// <summary>For <see cref="Swept"/>: its <see cref="RunCase.Swept"/>, which only its scenario can read.</summary>
     public string? Faults { get; init; }
 
     /// <summary>Returns null if the case is not a sweep.</summary>
-    public static Variant? OfSweep(RunCase run) => run.Swept is null ? null : new(Swept, []) { Faults = run.Swept };
+    public static Variant? OfSweep(RunCase run) => run.Swept is null ? null : new(Swept) { Faults = run.Swept };
 
     /// <summary>Reads the text of <see cref="ToString"/>.</summary>
     /// <exception cref="UsageException">The text is not a variant.</exception>
     public static Variant Parse(string text) => text.Split(' ', StringSplitOptions.RemoveEmptyEntries) switch
     {
-        [Swept, ..] => new Variant(Swept, []) { Faults = text.Trim()[Swept.Length..].TrimStart() },
-        [var method, .. var seeds] when Methods.Contains(method) && seeds.All(static seed => ulong.TryParse(seed, out _)) =>
-            new Variant(method, [.. seeds.Select(static seed => ulong.Parse(seed, CultureInfo.InvariantCulture))]),
+        [Swept, ..] => new Variant(Swept) { Faults = text.Trim()[Swept.Length..].TrimStart() },
+        [var method] when Methods.Contains(method) => new Variant(method),
         _ => throw new UsageException($"'{text}' is not a variant of a scenario"),
     };
 
-    /// <summary>In a guided turn, even seeds vary the plans of the corpus. Odd seeds run their own plan, and collect coverage.</summary>
     public RunCase CaseOf(ulong seed) => Method switch
     {
         Explore => new RunCase(seed) { Choices = () => ScheduleOf(seed), Label = Method },
-        Guide when Corpus.Count == 0 || seed % 2 == 1 => new Guided(seed, []) { Coverage = new Coverage(), Label = Method },
-        Guide => new Guided(seed, Corpus) { Label = Method },
         Swept => new RepeatedSweep(seed, Faults!) { Label = Method },
         _ => new RunCase(seed),
     };
 
-    public override string ToString() =>
-        Faults is null ? string.Join(' ', [Method, .. Corpus.Select(static seed => $"{seed}")]) : $"{Method} {Faults}";
+    public override string ToString() => Faults is null ? Method : $"{Method} {Faults}";
 
     /// <summary>Only fair strategies are used, because polling code exceeds the step limit under others.</summary>
     private static IChoiceSource ScheduleOf(ulong seed) => (seed % 3) switch
@@ -74,21 +59,5 @@ internal sealed record Variant(string Method, IReadOnlyList<ulong> Corpus)
     private sealed record RepeatedSweep(ulong Seed, string Text) : RunCase(Seed)
     {
         public override object? PlanIn(IScenario scenario, string profile) => Plan ?? Sweep.PlanOf(scenario, Seed, profile, Text);
-    }
-
-    private sealed record Guided(ulong Seed, IReadOnlyList<ulong> Kept) : RunCase(Seed)
-    {
-        public override object? PlanIn(IScenario scenario, string profile)
-        {
-            if (Plan is not null || scenario is not IPlannedScenario planned)
-            {
-                return Plan;
-            }
-
-            var draws = new PlanChoices(new SeededChoices(~Seed));
-            FailingCase Fresh(ulong own) => FailingCase.Of(own, planned.Plan(new ScenarioRequest { Seed = own, Profile = profile }));
-            FailingCase Choose() => Fresh(Kept[draws.Draw("corpus", Kept.Count)]);
-            return (Kept.Count == 0 ? Fresh(Seed) : GuidedCorpus.Vary(Choose, Fresh, Seed, draws)).Plan;
-        }
     }
 }

@@ -4,7 +4,6 @@ using System.Text.Json;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Exploration.Guidance;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Workers;
@@ -47,7 +46,6 @@ internal static class WorkerCommand
             output.WriteLine($"\n{WorkerProtocol.ReplyPrefix}{JsonSerializer.Serialize(reply, WorkerProtocol.Default.WorkerReply)}");
         using var requests = new BlockingCollection<string>(boundedCapacity: 1);
         new Thread(() => ReadRequests(requests)) { IsBackground = true }.Start();
-        var corpora = new Dictionary<string, GuidedCorpus>(StringComparer.Ordinal);
 
         // A turn is too short to learn what is rare, so the planners outlive it.
         var planners = new Dictionary<(string Scenario, string Profile), ISweepPlanner?>();
@@ -59,17 +57,14 @@ internal static class WorkerCommand
             WorkerRequest request = JsonSerializer.Deserialize(line, WorkerProtocol.Default.WorkerRequest)!;
             hosted ??= request.Compose?.ToScenario(warm);
             IScenario scenario = hosted ?? scenarios.Open(request.Turn.Scenario);
-            corpora.TryAdd(scenario.Name, new GuidedCorpus(Variant.CorpusMax));
-            GuidedCorpus corpus = corpora[scenario.Name];
             planners.TryAdd((scenario.Name, request.Turn.Profile), Sweep.PlannerFor(scenario, request.Turn.Profile));
             ISweepPlanner? sweeps = request.Turn is { IsRepetition: false, Seeds: not 1, Variant.Method: Variant.Run }
                 ? planners[(scenario.Name, request.Turn.Profile)] : null;
             bool isWarm = !started.Add(scenario.Name);
             Reply(request.Kind switch
             {
-                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, corpus, sweeps, isWarm, announce: null)),
-                WorkKind.ExploreOneByOne =>
-                    new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, corpus, null, isWarm, Reply)),
+                WorkKind.Explore => new WorkerReply(Result: Explore(scenario, request, sweeps, isWarm, announce: null)),
+                WorkKind.ExploreOneByOne => new WorkerReply(Result: Explore(scenario, request with { Jobs = 1 }, null, isWarm, Reply)),
                 _ => new WorkerReply(Diagnosis: new FailureExplanation(scenario, request).Write()),
             });
         }
@@ -86,7 +81,7 @@ internal static class WorkerCommand
     }
 
     private static TurnResult Explore(
-        IScenario scenario, WorkerRequest request, GuidedCorpus corpus, ISweepPlanner? sweeps, bool isWarm, Action<WorkerReply>? announce)
+        IScenario scenario, WorkerRequest request, ISweepPlanner? sweeps, bool isWarm, Action<WorkerReply>? announce)
     {
         RunCase CaseOf(ulong seed)
         {
@@ -95,8 +90,7 @@ internal static class WorkerCommand
         }
 
         CampaignReport Run(ExplorerOptions limits) =>
-            new Explorer(scenario, limits, new SeedSource(limits.FromSeed, sweeps) { CaseOf = CaseOf, Observer = corpus.Offer })
-                .Run(CancellationToken.None);
+            new Explorer(scenario, limits, new SeedSource(limits.FromSeed, sweeps) { CaseOf = CaseOf }).Run(CancellationToken.None);
 
         var options = new ExplorerOptions
         {
@@ -120,6 +114,6 @@ internal static class WorkerCommand
             report = ScenarioAssembly.CompareWithNewProcess(scenario, report, CancellationToken.None);
         }
 
-        return TurnResult.Of(report, request.Folder) with { NovelSeeds = corpus.TakeSeeds() };
+        return TurnResult.Of(report, request.Folder);
     }
 }

@@ -1,6 +1,7 @@
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly;
 
@@ -49,10 +50,10 @@ internal static class LocalSchedule
             else
             {
                 Subject subject = order.Next();
-                (string scenario, string profile, _) = subject;
+                (string scenario, string profile, string method) = subject;
                 var turn = new Turn(scenario, profile, state.History.NextSeed(scenario, profile, options.FirstSeed, options.LastSeed))
                 {
-                    Variant = state.History.NextVariant(subject),
+                    Variant = new Variant(method),
                     Time = TurnOf(order.PartOf(subject)),
                 };
                 TurnResult result = await RunTurnAsync(session, state.Turns, turn, clock, terminal);

@@ -1,5 +1,5 @@
-// The method `explore` uses only fair strategies, and its failures are not shrunk. The method `guide` saves its kept runs between
-// sessions. The command of --on-new runs again for a failure only if the session was killed meanwhile.
+// The method `explore` uses only fair strategies, and its failures are not shrunk. The command of --on-new runs again for a failure
+// only if the session was killed meanwhile.
 //
 // A session writes the report of a failure as soon as that is new. It writes it again at its end if it has found a simpler run, or if the
 // report is of another build.
@@ -36,14 +36,13 @@ internal sealed class SoakSession(SessionPrograms programs, SoakState state, Soa
     /// <summary>The end of the line about a turn.</summary>
     public string Progress => Elapsed is null ? string.Empty : $"; {Quantity.Time(Elapsed())} of {Quantity.Time(options.Time)}";
 
-    /// <summary>What to explore. A scenario without plans cannot be guided, and runs as it is instead.</summary>
+    /// <summary>What to explore.</summary>
     /// <remarks>A Compose system gets only the profile of <c>host</c>, because its workload is written to outlast those faults.</remarks>
     public IEnumerable<Subject> Subjects => (
         from method in options.Methods
         from profile in method == Variant.Run && options.Compose is null ? [Profiles.Swarm, Profiles.Brutal] : new[] { Profiles.Swarm }
         from scenario in programs.Scenarios.Where(options.Explores)
-        select new Subject(scenario.Name, profile, method == Variant.Guide && scenario is not IPlannedScenario ? Variant.Run : method))
-        .Distinct();
+        select new Subject(scenario.Name, profile, method)).Distinct();
 
     /// <summary>The <see cref="SoakFailure.ToTurn">run</see> of each failure that this session has not shown yet.</summary>
     public IEnumerable<Turn> Repetitions() => state.History.Failures()

@@ -6,8 +6,8 @@ namespace SimGraph.Soak.Nightly;
 
 /// <summary>
 /// Shares the CPU time by stride scheduling. Plain runs of <see cref="Profiles.Swarm"/> have a double share. Without weights, nothing is
-/// known about the scenarios. Then a share shrinks with the runs since the last new failure, probe or corpus entry, so small scenarios,
-/// which are soon exhausted, leave their time to large ones.
+/// known about the scenarios. Then a share shrinks with the runs since the last new failure or probe, so small scenarios, which are soon
+/// exhausted, leave their time to large ones.
 /// </summary>
 internal sealed class TurnOrder(IEnumerable<Subject> subjects, IReadOnlyDictionary<string, int> weights)
 {
@@ -30,7 +30,7 @@ internal sealed class TurnOrder(IEnumerable<Subject> subjects, IReadOnlyDictiona
         Share share = _shares.Single(one => one.Subject == subject);
         int before = _probes.Count;
         _probes.UnionWith(result.ProbesHit.Select(probe => (subject.Scenario, probe)));
-        bool hasNews = hasNewFailure || _probes.Count > before || result.NovelSeeds.Count > 0;
+        bool hasNews = hasNewFailure || _probes.Count > before;
         int weight = WeightOf(subject) * (subject is { Profile: Profiles.Swarm, Method: Variant.Run } ? 2 : 1);
         share.RunsWithoutNews = hasNews ? 0 : share.RunsWithoutNews + result.Runs;
         double stride = weights.Count > 0 ? 1 : Math.Min(1 + (share.RunsWithoutNews / RunsForHalfShare), StrideMax);

@@ -63,7 +63,7 @@ public sealed class HostedRecordingTests : IDisposable
     [InlineData("host FILE --shipped", "cannot be combined with --machine or --shipped")]
     [InlineData("host FILE --sedes 3", "unrecognized command or argument '--sedes'")]
     [InlineData("soak --compose FILE --scenario cluster", "--compose cannot be combined with --assembly or --scenario")]
-    [InlineData("soak --compose FILE --method guide", "--compose supports only --method run")]
+    [InlineData("soak --compose FILE --method explore", "--compose supports only --method run")]
     [InlineData("soak --compose FILE --compose missing.yaml", "missing.yaml")]
     public void Wrong_usage_is_one_line(string line, string message)
     {

@@ -14,11 +14,11 @@ public sealed class CampaignCommandTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
-    public static TheoryData<string> Searches => ["run", "guide", "explore"];
+    public static TheoryData<string> Searches => ["run", "explore"];
 
     public static TheoryData<string, string, int> Outcomes =>
     [
-        .. from command in (string[])["run", "guide", "explore", "coyote"]
+        .. from command in (string[])["run", "explore", "coyote"]
            from outcome in ((string Name, int Code)[])
            [
                ("sound", 0), ("safety", 2), ("liveness", 3), ("leak", 4), ("nondeterministic", 5), ("unhandled", 6), ("untested", 7),

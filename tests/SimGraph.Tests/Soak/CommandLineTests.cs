@@ -256,7 +256,7 @@ public sealed class CommandLineTests
             ["run", "StopTest", "CoyoteTest", "states", "test", "test", "host", "soak", "repro", "shrink", "cause"],
             lines.Where(static line => line.StartsWith(' ')).Select(static line => line.Split(' ')[2]));
         Assert.EndsWith(" simgraph demo", lines[1], StringComparison.Ordinal);
-        Assert.Contains("Advanced: explore guide scenarios coyote check bench mutants coverage", lines);
+        Assert.Contains("Advanced: explore scenarios coyote check bench mutants coverage", lines);
     }
 
     [Fact]

@@ -30,7 +30,6 @@ public sealed class ResultFileTests : IDisposable
     [InlineData("run --unknown", "unrecognized")]
     [InlineData("run --scenario subject --baseline absent", "there is no file absent")]
     [InlineData("run --scenario subject --summary absent/file", "there is no folder")]
-    [InlineData("guide --scenario subject", "has no plans")]
     [InlineData("explore --scenario absent", "absent")]
     [InlineData("soak --scenario absent", "absent")]
     [InlineData("soak --postgres nonsense", "postgres")]

@@ -11,7 +11,7 @@ internal sealed record RunSample(ulong Seed, string? Swept, ulong Hash, long Ste
 {
     public RunCase Case => new(Seed) { Swept = Swept };
 
-    /// <summary>Returns null if the run has no result, or if a strategy or guidance has decided the run.</summary>
+    /// <summary>Returns null if the run has no result, or if a strategy has decided the run.</summary>
     public static RunSample? Of(RunCase run, RunResult? result) =>
         result is not null && (run.IsPlain || run is { Swept: not null, Choices: null })
             ? new(run.Seed, run.Swept, result.Hash, result.Steps) : null;

@@ -42,6 +42,7 @@ internal sealed record SoakFailure
 
     public required ulong Seed { get; init; }
 
+    /// <summary>Older state also has the method <c>guide</c>, whose runs only their recordings repeat.</summary>
     public Variant Variant { get; init; } = Variant.Plain;
 
     /// <summary>Null for tests, for a crash of the process, and in older state.</summary>
@@ -101,8 +102,8 @@ internal sealed record SoakFailure
     /// <summary>Whether it is a difference between two runs of its seed, each of which may pass.</summary>
     private bool NeedsTwoRuns => Name == "nondeterminism.run-twice";
 
-    /// <summary>A turn that begins with its run.</summary>
-    public Turn ToTurn() => new(Scenario, Profile, Seed) { Variant = Variant };
+    /// <summary>A turn that begins with its run, or with the plain run of its seed if its method no longer exists.</summary>
+    public Turn ToTurn() => new(Scenario, Profile, Seed) { Variant = Variant.Methods.Contains(Subject.Method) ? Variant : Variant.Plain };
 
     /// <summary>The command that repeats its run; null if its scenario is neither one of these nor a set of tests.</summary>
     public string? ToCommand(IEnumerable<IScenario> scenarios) =>
@@ -110,7 +111,7 @@ internal sealed record SoakFailure
         : TestSuite.Find(Scenario) is null ? StoredTestRun.Of(this)?.Command : ReproduceCommand.ForTest($"{Scenario}/{Profile}", Seed);
 
     public string ToCommand(IScenario scenario) =>
-        Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed) + (NeedsTwoRuns ? " --twice" : string.Empty)
-        : File.Exists(Artifact) ? ReproduceCommand.For(Artifact, scenario)
-        : ReproduceCommand.ForVariant(scenario, Profile, Seed, Variant.ToString());
+        Variant != Variant.Plain && File.Exists(Artifact) ? ReproduceCommand.For(Artifact, scenario)
+        : ToTurn().Variant != Variant.Plain ? ReproduceCommand.ForVariant(scenario, Profile, Seed, Variant.ToString())
+        : ReproduceCommand.For(scenario, Profile, Seed) + (NeedsTwoRuns ? " --twice" : string.Empty);
 }

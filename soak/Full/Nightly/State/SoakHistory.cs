@@ -38,20 +38,6 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
         """,
         subject.Scenario, subject.Profile, subject.Method)[0][0];
 
-    /// <summary>The variant for the next turn of a subject: its corpus is that of the last turn, and what that turn found.</summary>
-    public Variant NextVariant(Subject subject)
-    {
-        List<object[]> last = database.Query(
-            """
-            SELECT v.corpus || ' ' || v.novel
-            FROM variant v JOIN turn t ON t.session = v.session AND t.number = v.number JOIN session s ON s.id = v.session
-            WHERE explores = 1 AND scenario = @p0 AND profile = @p1 AND method = @p2 ORDER BY s.started DESC, v.number DESC LIMIT 1
-            """,
-            subject.Scenario, subject.Profile, subject.Method);
-        Variant all = Variant.Parse($"{subject.Method} {last.FirstOrDefault()?[0]}");
-        return all with { Corpus = [.. all.Corpus.TakeLast(Variant.CorpusMax)] };
-    }
-
     /// <summary>The planted defect of this session; null if it has none.</summary>
     public CanaryResult? Canary() =>
         database.Query("SELECT found, description FROM canary WHERE session = @p0", session) is [[long found, string description]]
@@ -112,7 +98,7 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
             """
             SELECT
                 t.scenario, f.class, f.name, f.message, t.profile, f.seed, f.artifact, f.runs * t.explores, s.id,
-                coalesce(w.variant, v.method || ' ' || v.corpus), z.faults, z.steps
+                w.variant, z.faults, z.steps, coalesce(v.method, 'run')
             FROM failure f JOIN turn t ON t.session = f.session AND t.number = f.number JOIN session s ON s.id = f.session
                 LEFT JOIN variant v ON v.session = f.session AND v.number = f.number
                 LEFT JOIN sweep w ON w.session = f.session AND w.number = f.number AND w.class = f.class AND w.name = f.name
@@ -189,7 +175,7 @@ internal sealed class SoakHistory(SoakDatabase database, string session, string 
         Message = (string)row[3],
         Profile = (string)row[4],
         Seed = (ulong)(long)row[5],
-        Variant = row[9] is string variant ? Variant.Parse(variant) : Variant.Plain,
+        Variant = row[9] is string sweep ? Variant.Parse(sweep) : new Variant((string)row[12]),
         Size = SizeOf(row[10], row[11]),
         Artifact = row[6] as string,
         FirstRevision = seenBy.Revision,

@@ -179,8 +179,7 @@ internal sealed class SoakState(SoakDatabase database, string session, string re
 
         if (turn.Variant is { Method: not Variant.Run } variant)
         {
-            database.TryInsert(
-                "variant", session, number, variant.Method, string.Join(' ', variant.Corpus), string.Join(' ', result.NovelSeeds));
+            database.TryInsert("variant", session, number, variant.Method, string.Empty, string.Empty);
         }
 
         foreach (RunSummaryViolation violation in result.Violations)

@@ -15,9 +15,6 @@ internal sealed record TurnResult(
 {
     public static TurnResult Empty { get; } = new(0, TimeSpan.Zero, TimeSpan.Zero, [], [], []);
 
-    /// <summary>Seeds of a guided turn that have shown new behaviour.</summary>
-    public IReadOnlyList<ulong> NovelSeeds { get; init; } = [];
-
     /// <summary>See <see cref="CampaignReport.CountersAndFaults"/>. Only the <see cref="Premises"/> among them are stored.</summary>
     public IReadOnlyDictionary<string, long> Counters { get; init; } = new Dictionary<string, long>();
 
@@ -46,7 +43,6 @@ internal sealed record TurnResult(
         [.. ProbesHit.Union(next.ProbesHit)],
         [.. ProbesMissed.Union(next.ProbesMissed).Except(ProbesHit).Except(next.ProbesHit)])
     {
-        NovelSeeds = [.. NovelSeeds, .. next.NovelSeeds],
         Schedules = Schedules.AddRange(next.Schedules),
         Counters = Premises.Sum(Counters.Concat(next.Counters)),
     };

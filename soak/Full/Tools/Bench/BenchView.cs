@@ -35,8 +35,7 @@ internal static class BenchView
     private static string Extra(KernelWork work) => work switch
     {
         { Step: KernelStep.Sleep } => ", a timer each step",
-        { Step: KernelStep.Probe, Covers: false } => ", a probe each step",
-        { Step: KernelStep.Probe, Covers: true } => ", a probe each step, coverage noted",
+        { Step: KernelStep.Probe } => ", a probe each step",
         _ => string.Empty,
     };
 

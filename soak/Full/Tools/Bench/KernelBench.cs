@@ -24,7 +24,7 @@ internal sealed class KernelBench(CancellationToken abort)
         List<KernelWork> works =
         [
             .. TaskCounts.Select(tasks => new KernelWork(tasks, KernelStep.Yield)), new KernelWork(TasksOfLongRun, KernelStep.Sleep),
-            new KernelWork(TasksOfLongRun, KernelStep.Probe), new KernelWork(TasksOfLongRun, KernelStep.Probe, Covers: true),
+            new KernelWork(TasksOfLongRun, KernelStep.Probe),
         ];
         foreach (KernelWork work in works)
         {

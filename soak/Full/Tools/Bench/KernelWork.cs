@@ -3,5 +3,4 @@ namespace SimGraph.Soak.Tools.Bench;
 /// <summary>The workload of a measurement.</summary>
 /// <param name="Tasks">The number of concurrent tasks.</param>
 /// <param name="Step">The work of each step.</param>
-/// <param name="Covers">Whether coverage is recorded, as in guided exploration.</param>
-internal readonly record struct KernelWork(int Tasks, KernelStep Step, bool Covers = false);
+internal readonly record struct KernelWork(int Tasks, KernelStep Step);

@@ -4,7 +4,6 @@ using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Soak.Tools.Bench;
 
@@ -17,8 +16,7 @@ internal static class KernelWorkload
 
     public static RunResult Run(KernelWork work, int steps, ulong seed, CancellationToken abort)
     {
-        var world = new World(
-            new WorldOptions { Seed = seed, StepsMax = long.MaxValue, Abort = abort, Coverage = work.Covers ? new Coverage() : null });
+        var world = new World(new WorldOptions { Seed = seed, StepsMax = long.MaxValue, Abort = abort });
         RunResult result = world.Run(async (_, platform) =>
         {
             var scope = new TaskScope(platform.Tasks, "bench");

@@ -5,7 +5,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Properties.Plans;
 
-/// <summary>Guided exploration and shrinking combine fault scripts with clusters other than the ones they were generated for.</summary>
+/// <summary>Shrinking combines fault scripts with clusters other than the ones they were generated for.</summary>
 public sealed class CrossedPlanTests
 {
     [Theory]

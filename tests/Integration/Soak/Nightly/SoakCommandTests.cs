@@ -127,7 +127,7 @@ public sealed class SoakCommandTests : IDisposable
     [Theory]
     [InlineData("--shard 4/3", "--shard")]
     [InlineData("--method other", "other")]
-    [InlineData("--postgres x --campaign c --seeds 1 --method guide", "only --method run")]
+    [InlineData("--postgres x --campaign c --seeds 1 --method explore", "only --method run")]
     [InlineData("--update-baseline", "needs --baseline")]
     [InlineData("--tests . --baseline b --update-baseline", "cannot be combined with --update-baseline")]
     [InlineData("--seeds 5", "need --postgres")]

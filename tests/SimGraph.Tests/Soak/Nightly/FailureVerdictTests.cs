@@ -56,7 +56,6 @@ public sealed class FailureVerdictTests : IDisposable
     [Theory]
     [InlineData("swarm", Variant.Explore, "Unseen")]
     [InlineData("brutal", Variant.Run, "Unseen")]
-    [InlineData("brutal", Variant.Guide, "Unseen")]
     [InlineData("brutal", Variant.Explore, "Fixed")]
     public void Only_the_profile_and_method_that_showed_a_failure_can_clear_it(string profile, string method, string status)
     {
@@ -121,7 +120,7 @@ public sealed class FailureVerdictTests : IDisposable
 
         var violation = new RunSummaryViolation { Class = ViolationClass.Safety, Name = "n", Message = "m", Seed = 1, Runs = failedRuns };
         state.Add(
-            0, new Turn("s", profile, 1) { Variant = new Variant(method, []) },
+            0, new Turn("s", profile, 1) { Variant = new Variant(method) },
             TurnResult.Empty with { Runs = runs ?? (kind == "clean" ? 1000 : 100), Violations = kind == "clean" ? [] : [violation] });
         state.End();
         state.History.Ancestry = new Ancestry(Parents, state.History.Revisions());

@@ -35,14 +35,13 @@ public sealed class SoakHistoryTests
     }
 
     [Fact]
-    public void The_next_session_inherits_the_corpus_and_the_novel_seeds()
+    public void The_turns_of_each_method_are_counted_apart()
     {
         using var database = SoakDatabase.OpenFile(":memory:");
-        var guided = new Turn("s", "swarm", 11) { Variant = new Variant(Variant.Guide, [3]) };
-        Session(database, runs: 10, fails: false).Add(1, guided, TurnResult.Empty with { NovelSeeds = [13] });
+        var explored = new Turn("s", "swarm", 11) { Variant = new Variant(Variant.Explore) };
+        Session(database, runs: 10, fails: false).Add(1, explored, TurnResult.Empty);
         SoakHistory next = Session(database, runs: 10, fails: false).History;
-        Assert.Equal("guide 3 13", next.NextVariant(new Subject("s", "swarm", Variant.Guide)).ToString());
-        Assert.Equal([2, 0, 1], Variant.Methods.Select(method => next.TurnsOf(new Subject("s", "swarm", method))));
+        Assert.Equal([2, 1], Variant.Methods.Select(method => next.TurnsOf(new Subject("s", "swarm", method))));
     }
 
     [Theory]

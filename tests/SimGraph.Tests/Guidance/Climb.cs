@@ -1,3 +1,0 @@
-namespace SimGraph.Tests.Guidance;
-
-public sealed record Climb(TimeSpan At, int Steps);
