@@ -49,13 +49,13 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
 
     internal RootCommand Build()
     {
-        WeightedScenario[] mix = WeightedScenario.Select(edition.Mix, scenarios);
+        var search = new SearchCommand(scenarios, WeightedScenario.Select(edition.Mix, scenarios), terminal);
         List<(Command Command, Example[] Examples)> commands =
         [
             (DemoCommand.Create(terminal), DemoCommand.Examples),
             (TestCommand.Create(terminal), TestCommand.Examples),
-            (RunCommand.Create(scenarios, mix, terminal), RunCommand.Examples),
-            (ExploreCommand.Create(scenarios, mix, terminal), ExploreCommand.Examples),
+            (RunCommand.Create(search), RunCommand.Examples),
+            (ExploreCommand.Create(search), ExploreCommand.Examples),
             (ReproCommand.Create(scenarios, edition, terminal), ReproCommand.Examples),
             (HostCommand.Create(edition, terminal), HostCommand.Examples),
             (ShrinkCommand.Create(scenarios, edition, terminal), ShrinkCommand.Examples),

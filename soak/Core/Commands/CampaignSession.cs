@@ -16,12 +16,6 @@ internal sealed class CampaignSession(ResultFiles files, BaselineFile baseline, 
     /// <summary>That of the concluded campaign.</summary>
     public int ExitCode { get; private set; }
 
-    /// <param name="scenario">The scenario.</param>
-    /// <param name="options">The limits.</param>
-    /// <param name="explore">Runs the campaign, and prints its figures.</param>
-    public void Run(IScenario scenario, ExplorerOptions options, Func<ExplorerOptions, CampaignReport> explore) =>
-        Conclude(new MixReport([(scenario, explore(WithBaseline(scenario, options)))]), options);
-
     // A failure of the harness says nothing about the system.
     public ExplorerOptions WithBaseline(IScenario scenario, ExplorerOptions options) =>
         baseline is { Baseline.IsEmpty: true, Updates: false } ? options

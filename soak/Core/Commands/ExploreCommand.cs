@@ -1,8 +1,5 @@
 using System.CommandLine;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Strategies;
-using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Scenarios;
 
 namespace SimGraph.Soak.Commands;
 
@@ -23,7 +20,7 @@ internal static class ExploreCommand
         new("simgraph explore --strategy pct --depth 2 --scenario mailboxes --seeds 1000", "a thousand runs"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, IReadOnlyList<WeightedScenario> mix, Terminal terminal)
+    public static Command Create(SearchCommand search)
     {
         var strategy = new StrategyArguments(StrategyCatalog.Names);
         strategy.Strategy.DefaultValueFactory = static _ => StrategyCatalog.Portfolio;
@@ -36,14 +33,8 @@ internal static class ExploreCommand
             HelpName = "N",
             CustomParser = static result => Parsing.Number(result, "--preemptions", 0, 1_000_000),
         };
-        var what = new ScenarioArguments(scenarios);
-        Option<string> profile = Parsing.ProfileOption();
-        var command = new Command(Name, Description)
-        {
-            strategy.Strategy, what.Scenario, what.Assembly, profile, strategy.Depth, strategy.Delays, preemptions, decisions,
-        };
-        campaign.AddTo(command);
-        command.Action = new ReportingAction(terminal, campaign.FilesOf, (parsed, files) =>
+        var command = new Command(Name, Description) { strategy.Strategy, strategy.Depth, strategy.Delays, preemptions, decisions };
+        return search.Complete(command, campaign, parsed =>
         {
             string name = strategy.NameOf(parsed)!;
             int? bound = parsed.GetValue(preemptions);
@@ -52,41 +43,7 @@ internal static class ExploreCommand
                 throw new UsageException($"--preemptions is a bound of dfs, and the strategy is {name}: pass --strategy dfs");
             }
 
-            IReadOnlyList<IStrategy> CreateStrategies() =>
-                StrategyCatalog.CreateAll(name, strategy.BoundsOf(parsed) with { DecisionsMax = parsed.GetValue(decisions) }, bound);
-            IReadOnlyList<IStrategy> strategies = CreateStrategies();
-            ExplorerOptions options = campaign.Of(parsed, parsed.GetRequiredValue(profile));
-            IScenario scenario = what.Of(parsed).Wanted;
-            CampaignSession session = campaign.Open(parsed, files, terminal);
-
-            // A number of runs and a finished bound each belong to one scenario.
-            bool needsOneScenario = options.Seeds is not null || bound is not null || name == StrategyCatalog.DepthFirst;
-            if (mix is not [] && what.IsDefault(parsed) && !needsOneScenario)
-            {
-                Dictionary<IScenario, StrategySource> sources =
-                    mix.ToDictionary(static one => one.Scenario, _ => new StrategySource(CreateStrategies(), options.FromSeed));
-                MixedSearch.Run(
-                    mix, options, (one, own) => new CampaignPart(one.Scenario, own, sources[one.Scenario], one.Weight), session, terminal,
-                    (failed, report) => StrategyView.Write(sources[failed].Report(report.WithAccepted()), terminal));
-                return session.ExitCode;
-            }
-
-            string seeds = name == StrategyCatalog.DepthFirst ? "seed" : "seeds from";
-            terminal.Out.WriteLine($"{scenario.Name}, profile {options.Profile}, strategy {name}, {seeds} {options.FromSeed}");
-            session.Run(scenario, options, limits => Explore(scenario, strategies, limits, session.IsVerbose, terminal));
-            return session.ExitCode;
+            return new StrategySearch(name, strategy.BoundsOf(parsed) with { DecisionsMax = parsed.GetValue(decisions) }, bound);
         });
-        return command;
-    }
-
-    private static CampaignReport Explore(
-        IScenario scenario, IReadOnlyList<IStrategy> strategies, ExplorerOptions options, bool isVerbose, Terminal terminal)
-    {
-        var source = new StrategySource(strategies, options.FromSeed);
-        var explorer = new Explorer(scenario, options with { Jobs = Math.Min(options.Jobs, strategies.Count) }, source);
-        CampaignReport report = source.WithCoverage(explorer.Run(terminal.Interrupted));
-        StrategyView.Write(source.Report(report.WithAccepted()), terminal);
-        SummaryView.WriteVerdict(report, isVerbose, terminal.Console);
-        return report;
     }
 }

@@ -55,7 +55,7 @@ internal static class HostCommand
         reuse.AddTo(command);
         view.AddHostedTo(command);
         campaign.AddTo(command);
-        Option<string> variant = RunCommand.VariantOption();
+        Option<string> variant = SeedSearch.VariantOption();
         command.Options.Add(variant);
         command.Action = new ReportingAction(terminal, campaign.FilesOf, (parsed, files) =>
         {
@@ -85,7 +85,8 @@ internal static class HostCommand
             HostedScenario scenario =
                 HostedPrograms.Prepare(programs.Of(parsed, print: null, pool, listsAllNotes: shown.IsVerbose), terminal.Interrupted);
             scenario.ShrinksWarm = reuse.AllowsReuse(parsed);
-            RunCommand.Run(scenario, Variant.Parse(parsed.GetRequiredValue(variant)), options, session, terminal);
+            var method = new SeedSearch(Variant.Parse(parsed.GetRequiredValue(variant)));
+            SearchCommand.Run([new(scenario, 1)], method, options, session, terminal);
             return session.ExitCode;
         });
         return command;

@@ -5,13 +5,13 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Soak.Rendering;
 
 /// <summary>The title of a campaign, and its progress towards its limit.</summary>
-internal sealed class CampaignHeading(string name, string description, ExplorerOptions options)
+internal sealed class CampaignHeading(string name, string description, string seedLabel, ExplorerOptions options)
 {
     public string Subject => $"Simulating: {SafeText.Of(description).ReplaceLineEndings(" ")}";
 
     public string Title => string.Create(
         CultureInfo.InvariantCulture,
-        $"{name}, profile {options.Profile}, seeds from {options.FromSeed}, {Quantity.Count(options.Jobs, "job")}");
+        $"{name}, profile {options.Profile}, {seedLabel} {options.FromSeed}, {Quantity.Count(options.Jobs, "job")}");
 
     /// <summary>The completed fraction, from 0 to 1; 0 if the campaign has no limit.</summary>
     public double Done(CampaignProgress progress) => Math.Min(
