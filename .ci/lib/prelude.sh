@@ -10,6 +10,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 root=$PWD
 built=bin/Release/net10.0
 tool=$root/soak/$built/simgraph.dll
+tools_program=$root/tests/Tools/$built/simgraph-tools.dll
 simgraph=(dotnet "$tool")
 [ -z "${SIMGRAPH:-}" ] || read -ra simgraph <<< "$SIMGRAPH"
 

@@ -1,6 +1,6 @@
 # The check of a commit. Each function part_NAME can run alone, as `.ci/run NAME`, and is a job of the workflow.
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # .ci/run and the prelude set root, seed, simgraph, tool and work.
+# shellcheck disable=SC2154 # .ci/run and the prelude set root, seed, simgraph, tools_program and work.
 
 # All parts on one machine. A part that leaves a core free runs beside another. The scenarios have a time budget, so they run alone.
 # The quick tests build again, which replaces files of the Coyote tests, so nothing that starts those can run beside them.
@@ -94,7 +94,7 @@ with_shared_compiler() { env CustomAfterMicrosoftCommonProps="$root/.ci/lib/shar
 # The processes that the tests start, and the build tools, end before profiled code would pay. The tests choose their own caches.
 with_test_settings() { with_shared_compiler env -u XDG_CACHE_HOME SIMGRAPH_KILLS=40 DOTNET_TieredPGO=0 "$@"; }
 
-mutants() { .ci/compile "$tool" mutants --no-build --jobs 1 "$@"; }
+mutants() { .ci/compile "$tools_program" mutants --no-build --jobs 1 "$@"; }
 
 planted_defects_apply() {
     local patch

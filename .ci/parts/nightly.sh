@@ -1,12 +1,12 @@
 # The nightly job. Each function nightly_NAME runs as `.ci/run --long NAME`, may take 30 CPU minutes, and installs its Debian packages.
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # .ci/run and the prelude set built, seed, simgraph and work.
+# shellcheck disable=SC2154 # .ci/run and the prelude set built, seed, simgraph, tools_program and work.
 
 nightly_exploration() {
     prepare
     explore_scenarios 9
     step "kills" env SIMGRAPH_KILLS=200 dotnet "tests/Integration/$built/SimGraph.Integration.Tests.dll" -class '*.KillTests'
-    step "coverage" "${simgraph[@]}" coverage --known properties/unexercised.txt
+    step "coverage" dotnet "$tools_program" coverage --known properties/unexercised.txt
 }
 
 # The seed of the FsCheck properties is the date. SIMGRAPH_TEST_SEED repeats an earlier night.

@@ -1,5 +1,4 @@
 using SimGraph.Properties.Backup;
-using SimGraph.Properties.Bench;
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Consensus;
 using SimGraph.Properties.Discovery;
@@ -24,7 +23,4 @@ public static class ScenarioCatalog
         new BackupScenario(), new QueryScenario(), new HttpScenario(), new ConsensusCoresScenario(), .. StorageSubjects.Scenarios(),
         .. InterleavingScenarios.Broken, .. InterleavingScenarios.Repaired,
     ];
-
-    /// <summary>The benchmark that <c>bench cluster</c> runs.</summary>
-    public static IClusterBench? ClusterBench { get; } = new ClusterBench();
 }

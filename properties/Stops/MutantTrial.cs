@@ -8,7 +8,7 @@ using Xunit;
 
 namespace SimGraph.Tests.Stops;
 
-/// <summary>Tries the switchable mutants of <c>simgraph mutants --stops</c> on the plans of the properties. Not thread-safe.</summary>
+/// <summary>Tries the switchable mutants of <c>mutants --stops</c> on the plans of the properties. Not thread-safe.</summary>
 internal sealed class MutantTrial(IEnumerable<string> mutants, Action<string, string> append)
 {
     private readonly SortedSet<string> _remaining = new(mutants, StringComparer.Ordinal);

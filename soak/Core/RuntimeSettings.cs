@@ -58,7 +58,6 @@ internal static class RuntimeSettings
             ["test", ..] => [QuickCode, NoProfiling, OnlyHotMethods, WritableCode],
             ["run" or "explore", ..] => ForCampaign(ExpectedTime(args), precompiled: []),
             ["shrink" or "cause", ..] => ForCampaign(TimeSpan.Zero, precompiled),
-            ["mutants", ..] => [LargeYoungestGeneration],
             ["states", ..] => ForCampaign(TimeSpan.Zero, precompiled: []),
             _ => [],
         };

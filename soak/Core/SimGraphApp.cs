@@ -13,10 +13,10 @@ namespace SimGraph.Soak;
 /// <summary>The command <c>simgraph</c>.</summary>
 internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
 {
-    public int Run(string[] args) => Invoke(Build, args, terminal);
+    public int Run(string[] args) => Invoke("simgraph", Build, args, terminal);
 
     /// <summary>Parses and runs a command line, and turns errors into messages and exit codes.</summary>
-    internal static int Invoke(Func<RootCommand> build, string[] args, Terminal terminal)
+    internal static int Invoke(string program, Func<RootCommand> build, string[] args, Terminal terminal)
     {
         try
         {
@@ -24,7 +24,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
             ParseResult parsed = root.Parse(args);
             if (parsed.Errors.Count > 0)
             {
-                var mistake = new UsageException($"{BestOf(parsed.Errors)} (see {PathOf(parsed.CommandResult)} --help)");
+                var mistake = new UsageException($"{BestOf(parsed.Errors)} (see {PathOf(parsed.CommandResult, program)} --help)");
                 return parsed.CommandResult.Command.Action is ReportingAction action
                     ? action.Refuse(parsed, CommandFailure.Of(mistake, terminal.Interrupted)) : throw mistake;
             }
@@ -66,7 +66,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
         ];
         var root = new RootCommand();
         commands.ForEach(one => root.Add(one.Command));
-        HelpWithExamples.AddTo(root, commands.ToDictionary(static one => one.Command.Name, static one => one.Examples));
+        HelpWithExamples.AddTo(root, commands.ToDictionary(static one => one.Command.Name, static one => one.Examples), Overview.Write);
         root.SetAction(int (_) => throw new UsageException("a command is required, such as test or host (see simgraph --help)"));
         return root;
     }
@@ -80,9 +80,6 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
             ? char.ToLowerInvariant(message[0]) + message[1..] : message;
     }
 
-    private static string PathOf(CommandResult command)
-    {
-        string name = command.Command is RootCommand ? "simgraph" : command.Command.Name;
-        return command.Parent is CommandResult parent ? $"{PathOf(parent)} {name}" : name;
-    }
+    private static string PathOf(CommandResult command, string program) =>
+        command.Parent is CommandResult parent ? $"{PathOf(parent, program)} {command.Command.Name}" : program;
 }

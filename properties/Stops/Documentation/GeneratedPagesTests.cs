@@ -4,7 +4,7 @@ using SimGraph.Tests.Stops;
 using Xunit;
 using static System.FormattableString;
 
-// Not below Stops, because `simgraph mutants` runs the tests of that namespace outside a checkout.
+// Not below Stops, because `simgraph-tools mutants` runs the tests of that namespace outside a checkout.
 namespace SimGraph.Tests.Documentation;
 
 /// <summary>Generates the bounds of the stops in the architecture from their subjects. See <see cref="GeneratedRegion"/>.</summary>

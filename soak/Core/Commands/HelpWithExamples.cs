@@ -11,28 +11,30 @@ internal sealed class HelpWithExamples : SynchronousCommandLineAction
 
     private readonly HelpAction _help;
     private readonly Dictionary<string, Example[]> _examples;
+    private readonly Action<Command, TextWriter>? _writeOverview;
 
-    private HelpWithExamples(HelpAction help, Dictionary<string, Example[]> examples)
+    private HelpWithExamples(HelpAction help, Dictionary<string, Example[]> examples, Action<Command, TextWriter>? writeOverview)
     {
         _help = help;
         _examples = examples;
+        _writeOverview = writeOverview;
     }
 
     public override bool ClearsParseErrors => true;
 
-    public static void AddTo(RootCommand root, Dictionary<string, Example[]> examples)
+    public static void AddTo(RootCommand root, Dictionary<string, Example[]> examples, Action<Command, TextWriter>? writeOverview = null)
     {
         HelpOption option = root.Options.OfType<HelpOption>().Single();
-        option.Action = new HelpWithExamples((HelpAction)option.Action!, examples);
+        option.Action = new HelpWithExamples((HelpAction)option.Action!, examples, writeOverview);
     }
 
     public override int Invoke(ParseResult parseResult)
     {
         Command command = parseResult.CommandResult.Command;
         TextWriter output = parseResult.InvocationConfiguration.Output;
-        if (command is RootCommand)
+        if (command is RootCommand && _writeOverview is not null)
         {
-            Overview.Write(command, output);
+            _writeOverview(command, output);
             return ExitCodes.Held;
         }
 

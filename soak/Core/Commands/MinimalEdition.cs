@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Commands;
 internal sealed class MinimalEdition : IEdition
 {
     private static readonly string[] Missing =
-        [IEdition.SoakCommandName, "coyote", "check", "bench", "mutants", "coverage", IEdition.StatesCommandName];
+        [IEdition.SoakCommandName, "coyote", "check", IEdition.StatesCommandName];
 
     public IReadOnlyList<IScenario> Scenarios => [];
 

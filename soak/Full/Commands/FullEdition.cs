@@ -1,6 +1,5 @@
 using System.CommandLine;
 using SimGraph.Properties;
-using SimGraph.Properties.Bench;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Suites;
@@ -12,14 +11,8 @@ using SimGraph.Soak.Tools.Coyote;
 namespace SimGraph.Soak.Commands;
 
 /// <summary>The commands that need the graph database, Coyote or the state of soak sessions.</summary>
-internal sealed class FullEdition(IClusterBench? clusterBench) : IEdition
+internal sealed class FullEdition : IEdition
 {
-    /// <summary>The program finds this class by its name, and calls this constructor.</summary>
-    public FullEdition()
-        : this(ScenarioCatalog.ClusterBench)
-    {
-    }
-
     public IReadOnlyList<IScenario> Scenarios => ScenarioCatalog.All;
 
     public IReadOnlyList<(string Scenario, int Weight)> Mix => ScenarioMix.Weights;
@@ -31,9 +24,6 @@ internal sealed class FullEdition(IClusterBench? clusterBench) : IEdition
         (SoakCommand.Create(scenarios, terminal), SoakCommand.Examples),
         (CoyoteCommand.Create(scenarios, terminal), CoyoteCommand.Examples),
         (CheckCommand.Create(terminal), CheckCommand.Examples),
-        (BenchCommand.Create(clusterBench, terminal), []),
-        (MutantsCommand.Create(scenarios, terminal), MutantsCommand.Examples),
-        (CoverageCommand.Create(terminal), CoverageCommand.Examples),
         (StatesCommand.Create(terminal), StatesCommand.Examples),
         (WorkerCommand.Create(scenarios, terminal), []),
         (CoyoteTestsCommand.Create(), []),

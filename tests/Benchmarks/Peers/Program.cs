@@ -7,8 +7,8 @@ using SimGraph.Peers.Logs;
 using SimGraph.Peers.Replication;
 using SimGraph.Peers.Stores;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Bench.Storage;
+using SimGraph.Soak.Tools.Commands;
 
 using var signals = new StopSignals();
 Terminal terminal = Terminal.OfProcess(signals.Interrupted);
@@ -26,6 +26,7 @@ StoreContender[] stores =
     SqliteStore.Contender,
 ];
 return SimGraphApp.Invoke(
+    "SimGraph.Peers",
     () =>
     {
         RootCommand root = StorageBenchCommand.Complete(

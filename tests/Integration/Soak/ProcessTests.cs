@@ -43,16 +43,6 @@ public sealed class ProcessTests
         Assert.Equal(130, exitCode);
     }
 
-    [Fact]
-    public async Task Planted_defects_are_listed_only_inside_a_checkout()
-    {
-        string[] args = ["mutants", "--list", "--only", "C02"];
-        string checkout = Path.GetDirectoryName(RepositoryFiles.Find("SimGraph.sln"))!;
-        Assert.Equal(
-            (0, $"C02-vote-not-persisted  cluster: the vote is not persisted{Environment.NewLine}"), await RunAsync(args, checkout));
-        Assert.Equal((1, string.Empty), await RunAsync(args));
-    }
-
     [Theory]
     [InlineData("GITHUB_ACTIONS")]
     [InlineData("TF_BUILD")]
@@ -88,18 +78,17 @@ public sealed class ProcessTests
         return ignored is not null && (Convert.ToUInt64(ignored[name.Length..].Trim(), 16) & 2) != 0;
     }
 
-    private static async Task<(int ExitCode, string Out)> RunAsync(
-        string[] args, string? folder = null, Dictionary<string, string>? environment = null)
+    private static async Task<(int ExitCode, string Out)> RunAsync(string[] args, Dictionary<string, string>? environment = null)
     {
-        using TestProcess process = Start(args, folder, environment);
+        using TestProcess process = Start(args, environment);
         (int exitCode, string output, _) = await process.ReadToExitAsync();
         return (exitCode, output);
     }
 
-    private static TestProcess Start(string[] args, string? folder = null, Dictionary<string, string>? environment = null)
+    private static TestProcess Start(string[] args, Dictionary<string, string>? environment = null)
     {
         ProcessStartInfo start = TestProcess.Dotnet("simgraph.dll", args);
-        start.WorkingDirectory = folder ?? Path.GetTempPath();
+        start.WorkingDirectory = Path.GetTempPath();
         foreach ((string name, string value) in environment ?? [])
         {
             start.Environment[name] = value;

@@ -26,7 +26,7 @@ public sealed class HostedStopProperties(PatchingFixture fixture)
 {
     private const int StopsEach = 30;
 
-    // The program is in the folder of the tests, because that is where `simgraph mutants` plants its defects.
+    // The program is in the folder of the tests, because that is where `simgraph-tools mutants` plants its defects.
     private static readonly string Program = typeof(HostedStopPlan).Assembly.Location;
 
     private static readonly string[] Components =

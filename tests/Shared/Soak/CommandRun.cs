@@ -11,15 +11,16 @@ internal sealed record CommandRun(int ExitCode, string Out, string Error)
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, params string[] args) => Of(scenarios, CancellationToken.None, args);
 
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, CancellationToken interrupted, params string[] args) =>
-        Of(scenarios, new FullEdition(clusterBench: null), args, interrupted);
+        Of(terminal => new SimGraphApp(scenarios, new FullEdition(), terminal).Run(args), interrupted);
 
-    public static CommandRun OfMinimalEdition(params string[] args) => Of([], new MinimalEdition(), args, CancellationToken.None);
+    public static CommandRun OfMinimalEdition(params string[] args) =>
+        Of(terminal => new SimGraphApp([], new MinimalEdition(), terminal).Run(args), CancellationToken.None);
 
-    private static CommandRun Of(IReadOnlyList<IScenario> scenarios, IEdition edition, string[] args, CancellationToken interrupted)
+    public static CommandRun Of(Func<Terminal, int> run, CancellationToken interrupted)
     {
         using var output = new StringWriter();
         using var error = new StringWriter();
-        int exitCode = new SimGraphApp(scenarios, edition, Terminal.Of(output, error, isInteractive: false, interrupted)).Run(args);
+        int exitCode = run(Terminal.Of(output, error, isInteractive: false, interrupted));
         return new CommandRun(exitCode, TextOf(output), TextOf(error));
     }
 

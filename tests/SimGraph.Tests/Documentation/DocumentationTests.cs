@@ -3,6 +3,7 @@ using SimGraph.Properties;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Tools;
 using Xunit;
 
 namespace SimGraph.Tests.Documentation;
@@ -54,11 +55,13 @@ public sealed class DocumentationTests
     public void Documented_command_lines_parse(string name)
     {
         SimGraphApp app = CreateApp();
+        var tools = new ToolsApp([], Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None));
         Assert.All(MarkdownPage.Load(name).ShellLines, line =>
         {
-            if (DocumentedCommand.ArgumentsOf(line) is { Length: > 0 } arguments)
+            string[]? ofTools = DocumentedCommand.ToolsArgumentsOf(line);
+            if ((ofTools ?? DocumentedCommand.ArgumentsOf(line)) is { Length: > 0 } arguments)
             {
-                ParseResult parsed = app.Build().Parse(arguments);
+                ParseResult parsed = (ofTools is null ? app.Build() : tools.Build()).Parse(arguments);
 
                 // A single word is a command mentioned in a sentence, so its required arguments are absent.
                 bool isUnderstood = arguments is [var command] && !command.StartsWith('-')

@@ -6,11 +6,17 @@ namespace SimGraph.Tests.Documentation;
 internal static class DocumentedCommand
 {
     private static readonly string[] Prefixes = ["simgraph ", "./simgraph ", "dotnet run -c Release --project soak -- "];
+    private static readonly string[] ToolsPrefixes = ["simgraph-tools ", "dotnet run -c Release --project tests/Tools -- "];
 
     /// <summary>Returns the arguments, or null if the line runs another program.</summary>
-    public static string[]? ArgumentsOf(string line)
+    public static string[]? ArgumentsOf(string line) => ArgumentsAfter(Prefixes, line);
+
+    /// <summary>The same for <c>simgraph-tools</c>.</summary>
+    public static string[]? ToolsArgumentsOf(string line) => ArgumentsAfter(ToolsPrefixes, line);
+
+    private static string[]? ArgumentsAfter(string[] prefixes, string line)
     {
-        string? beginning = Prefixes.FirstOrDefault(beginning => line.StartsWith(beginning, StringComparison.Ordinal));
+        string? beginning = prefixes.FirstOrDefault(beginning => line.StartsWith(beginning, StringComparison.Ordinal));
         return beginning is null ? null : [.. Words(line[beginning.Length..])];
     }
 

@@ -87,6 +87,7 @@ public sealed class ArchitectureTests
     [MemberData(nameof(Projects))]
     [InlineData("SimGraph.Soak.Core")]
     [InlineData("SimGraph.Soak.Full")]
+    [InlineData("simgraph-tools")]
     public void No_static_field_can_change(string project)
     {
         IEnumerable<string> mutable = Assembly.Load(project).GetTypes()
@@ -180,6 +181,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
     [InlineData("soak/Core", "SimGraph.Soak.Core")]
     [InlineData("soak/Full", "SimGraph.Soak.Full")]
+    [InlineData("tests/Tools", "simgraph-tools")]
     public void Folders_form_exactly_the_listed_cycles(string project, string assembly)
     {
         IEnumerable<(string, string)> exempt =
@@ -204,6 +206,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Regression", "SimGraph.Regression")]
     [InlineData("soak/Core", "SimGraph.Soak")]
     [InlineData("soak/Full", "SimGraph.Soak")]
+    [InlineData("tests/Tools", "SimGraph.Soak.Tools")]
     public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(
         from type in SourceType.AllIn(project)
         let expected = string.Join('.', type.Folders.Prepend(root))

@@ -15,7 +15,7 @@ public sealed class UserErrorTests
     private static readonly string[] Assemblies =
     [
         "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests", "SimGraph.Hosting",
-        "SimGraph.Hosting.Testing", "SimGraph.Soak.Core", "SimGraph.Soak.Full",
+        "SimGraph.Hosting.Testing", "SimGraph.Soak.Core", "SimGraph.Soak.Full", "simgraph-tools",
     ];
 
     // These types decode a format, and their callers add the name of the file or of the peer. For anything else, throw UsageException.

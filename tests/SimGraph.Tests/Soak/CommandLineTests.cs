@@ -37,22 +37,7 @@ public sealed class CommandLineTests
     [InlineData("repro 1 --events --no-events --scenario sound")]
     [InlineData("repro 1 --scenario sound --output /no/such/folder/log")]
     [InlineData("repro 1 --scenario sound --picture /no/such/folder/page.html")]
-    [InlineData("bench")]
-    [InlineData("bench cluster")]
-    [InlineData("bench storage --rounds 0")]
-    [InlineData("bench storage --part nothing")]
-    [InlineData("bench storage --slice soon")]
-    [InlineData("bench storage --keys 999")]
-    [InlineData("bench failover --crashes 0")]
-    [InlineData("bench replication --clients 0")]
-    [InlineData("bench replication --entries 10")]
     [InlineData("run --scenario sound --summary /no/such/folder/summary.json")]
-    [InlineData("mutants --only X99")]
-    [InlineData("mutants --time soon")]
-    [InlineData("mutants --jobs 0")]
-    [InlineData("mutants C01")]
-    [InlineData("mutants --list --fast")]
-    [InlineData("mutants --list --tests")]
     public void A_usage_error_prints_one_line_and_exits_with_1(string line)
     {
         CommandRun run = CommandRun.Of(Scenarios, line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
@@ -231,11 +216,6 @@ public sealed class CommandLineTests
     [InlineData("--help", "Exit codes")]
     [InlineData("run --help", "--keep-going")]
     [InlineData("repro --help", "docs/reference/reports.md")]
-    [InlineData("bench kernel --help", "Release")]
-    [InlineData("bench storage --help", "--rounds")]
-    [InlineData("bench failover --help", "--crashes")]
-    [InlineData("bench replication --help", "--clients")]
-    [InlineData("mutants --help", "--markdown")]
     [InlineData("scenarios", "lost-update  for tests: lost-update")]
     public void Help_contains_the_expected_text(string line, string expected)
     {
@@ -256,7 +236,7 @@ public sealed class CommandLineTests
             ["run", "StopTest", "CoyoteTest", "states", "test", "test", "host", "soak", "repro", "shrink", "cause"],
             lines.Where(static line => line.StartsWith(' ')).Select(static line => line.Split(' ')[2]));
         Assert.EndsWith(" simgraph demo", lines[1], StringComparison.Ordinal);
-        Assert.Contains("Advanced: explore scenarios coyote check bench mutants coverage", lines);
+        Assert.Contains("Advanced: explore scenarios coyote check", lines);
     }
 
     [Fact]
@@ -266,59 +246,6 @@ public sealed class CommandLineTests
             .Count(static line => line.StartsWith("interleavings-", StringComparison.Ordinal));
 
         Assert.Equal((1, 26), (Entries("scenarios"), Entries("scenarios", "--all")));
-    }
-
-    [Fact, Slow]
-    public void A_short_failover_benchmark_shows_the_histogram_of_every_kind_of_crash()
-    {
-        CommandRun run = CommandRun.Of(Scenarios, "bench", "failover", "--crashes", "2");
-
-        Assert.Equal(0, run.ExitCode);
-        Assert.Equal(5, run.Out.Split("of that, until a node leads").Length - 1);
-        Assert.Contains("█", run.Out, StringComparison.Ordinal);
-        Assert.Contains("3 nodes, leader without power", run.Out, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void A_storage_benchmark_refuses_a_folder_that_cannot_be_created()
-    {
-        string belowFile = Path.Join(typeof(CommandLineTests).Assembly.Location, "folder");
-        CommandRun.Of(Scenarios, "bench", "storage", "--folder", belowFile).AssertIsUsageError("cannot be made");
-    }
-
-    [Fact]
-    public void An_interrupted_storage_benchmark_reports_the_interrupt_and_leaves_no_file()
-    {
-        using var folder = new TemporaryFolder();
-        CommandRun run = CommandRun.Of(
-            Scenarios, new CancellationToken(canceled: true), "bench", "storage", "--folder", folder.Path, "--keys", "1000");
-        Assert.Equal((130, "simgraph: interrupted\n"), (run.ExitCode, run.Error));
-        Assert.Empty(Directory.GetFileSystemEntries(folder.Path));
-    }
-
-    [Fact]
-    public void A_short_storage_benchmark_measures_everything_and_leaves_no_file()
-    {
-        using var folder = new TemporaryFolder();
-        CommandRun run = CommandRun.Of(
-            Scenarios, "bench", "storage", "--folder", folder.Path, "--keys", "1000", "--rounds", "1", "--slice", "10ms");
-        Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
-        Assert.Equal(9, run.Out.Split("SimGraph  ").Length - 1);
-        Assert.Empty(Directory.GetFileSystemEntries(folder.Path));
-    }
-
-    [Fact, Slow]
-    public void A_short_replication_benchmark_measures_everything_and_leaves_no_file()
-    {
-        using var folder = new TemporaryFolder();
-        CommandRun run = CommandRun.Of(
-            Scenarios, "bench", "replication", "--folder", folder.Path, "--clients", "1", "--entries", "1000", "--rounds", "1", "--slice",
-            "10ms");
-        Assert.Equal((0, string.Empty), (run.ExitCode, run.Error));
-        Assert.Contains("three logs  ", run.Out, StringComparison.Ordinal);
-        Assert.Contains("read replicas  ", run.Out, StringComparison.Ordinal);
-        Assert.Contains("  1,000  ", run.Out, StringComparison.Ordinal);
-        Assert.Empty(Directory.GetFileSystemEntries(folder.Path));
     }
 
     [Fact]

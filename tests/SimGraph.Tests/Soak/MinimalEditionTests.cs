@@ -16,7 +16,6 @@ public sealed class MinimalEditionTests
     [Theory]
     [InlineData("soak --time 1m")]
     [InlineData("check --model kv history.txt")]
-    [InlineData("bench kernel")]
     [InlineData("run")]
     [InlineData("scenarios")]
     [InlineData("repro 42")]

@@ -68,7 +68,7 @@ public sealed class MutantsTests
             ["C02-vote-not-persisted", "C10-members-never-expire"],
             index.Select(["C10-members-never-expire", "C02"]).Select(defect => defect.Patch));
         Assert.Equal(
-            "--only: there is no planted defect 'C99'; `simgraph mutants --list` lists them",
+            "--only: there is no planted defect 'C99'; `simgraph-tools mutants --list` lists them",
             Assert.Throws<UsageException>(() => index.Select(["C02", "C99"])).Message);
     }
 
@@ -87,11 +87,11 @@ public sealed class MutantsTests
     {
         using var folder = new TemporaryFolder();
         string kept = Path.Combine(folder.Path, "kept");
-        Workspace.Create(kept, TextWriter.Null).Dispose();
+        new Workspace(kept, TextWriter.Null).Dispose();
         Assert.True(Directory.Exists(kept));
-        Assert.Throws<UsageException>(() => Workspace.Create(folder.Path, TextWriter.Null));
+        Assert.Throws<UsageException>(() => new Workspace(folder.Path, TextWriter.Null));
 
-        Workspace workspace = Workspace.Create(keepFolder: null, TextWriter.Null);
+        Workspace workspace = new Workspace(keepFolder: null, TextWriter.Null);
         File.WriteAllText(Path.Combine(workspace.Folder, "file"), "text");
         workspace.Dispose();
         Assert.False(Directory.Exists(workspace.Folder));

@@ -148,7 +148,7 @@ public sealed class ResultFileTests : IDisposable
             throw new InvalidCastException("odd");
         });
 
-        Assert.Equal(ExitCodes.Harness, SimGraphApp.Invoke(() => root, Options[..^2], terminal));
+        Assert.Equal(ExitCodes.Harness, SimGraphApp.Invoke("simgraph", () => root, Options[..^2], terminal));
 
         AssertAllSay("InvalidCastException: odd");
         Assert.Contains("name=\"Adds\"", Read("junit"), StringComparison.Ordinal);
@@ -184,8 +184,6 @@ public sealed class ResultFileTests : IDisposable
 
     [Theory]
     [InlineData("shrink 1 --scenario subject --summary", "nothing to shrink|subject")]
-    [InlineData("coverage --quick --lines", "needs --known")]
-    [InlineData("mutants --tests --markdown", "requires --generic")]
     [InlineData("soak --scenario absent --html", "absent")]
     [InlineData("run --scenario absent --summary", "absent")]
     public void Other_reports_name_the_mistake_too(string command, string cause)

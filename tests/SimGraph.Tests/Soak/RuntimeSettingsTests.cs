@@ -15,8 +15,6 @@ public sealed class RuntimeSettingsTests
     [InlineData("repro 3 --stacks", false)]
     [InlineData("repro 3 --picture=3.html", false)]
     [InlineData("repro 3 --until 9 --break", false)]
-    [InlineData("mutants --generic", false)]
-    [InlineData("coverage", false)]
     [InlineData("coyote", false)]
     [InlineData("host", false)]
     [InlineData("test", false)]

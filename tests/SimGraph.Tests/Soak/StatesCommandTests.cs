@@ -38,7 +38,6 @@ public sealed class StatesCommandTests
     [InlineData("states --terms 1 --entries 1 --crashes 0", "--crashes: cannot be combined")]
     [InlineData("states --terms 1 --entries 1 --nodes 5", "three nodes")]
     [InlineData("states --terms 1 --entries 1 --reads 3", "two reads")]
-    [InlineData("mutants --states --generic 5", "cannot be combined with --generic")]
     public void Options_that_a_closure_search_would_ignore_are_refused(string arguments, string problem) =>
         CommandRun.Of([], arguments.Split(' ')).AssertIsUsageError(problem);
 

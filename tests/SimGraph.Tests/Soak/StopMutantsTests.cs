@@ -29,7 +29,7 @@ public sealed class StopMutantsTests
     [InlineData("mutants --stops --generic 5 --locks", "cannot be combined with --locks")]
     [InlineData("mutants --stops --generic 5 --time 5s", "cannot be combined with --time")]
     public void Options_that_would_be_ignored_are_refused(string arguments, string problem) =>
-        CommandRun.Of([], arguments.Split(' ')).AssertIsUsageError(problem);
+        ToolsRun.Of(arguments.Split(' ')).AssertIsUsageError(problem);
 
     [Theory]
     [InlineData(19, nameof(DefectVerdict.Survived), "- met: at least 95 % are found: 19 of 20, 95.0 %")]

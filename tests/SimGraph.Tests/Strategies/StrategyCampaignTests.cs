@@ -118,7 +118,6 @@ public sealed class StrategyCampaignTests
     [InlineData("explore --seeds 0 --scenario interleavings-aba")]
     [InlineData("explore --strategy dfs --preemptions few --scenario interleavings-aba")]
     [InlineData("explore --strategy pct --preemptions 2 --scenario interleavings-aba")]
-    [InlineData("bench strategies --trials 0")]
     public void A_usage_error_prints_one_line_and_exits_with_1(string line)
     {
         CommandRun run = CommandRun.Of(InterleavingScenarios.Broken, line.Split(' '));

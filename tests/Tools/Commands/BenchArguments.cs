@@ -1,6 +1,7 @@
 using System.CommandLine;
+using SimGraph.Soak.Commands;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
 /// <summary>Options of the benchmarks in which contenders take turns on a real disk.</summary>
 internal static class BenchArguments

@@ -1,16 +1,18 @@
 using System.CommandLine;
 using SimGraph.Properties.Bench;
+using SimGraph.Properties.Cluster;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Bench;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
-/// <summary><c>simgraph bench</c>: measures the simulator and the storage engine, and compares the results with their targets.</summary>
+/// <summary><c>bench</c>: measures the simulator and the storage engine, and compares the results with their targets.</summary>
 internal static class BenchCommand
 {
     private const int CrashesMax = 1_000_000;
 
-    public static Command Create(IClusterBench? clusterBench, Terminal terminal)
+    public static Command Create(Terminal terminal)
     {
         var kernel = new Command(
             "kernel",
@@ -20,8 +22,7 @@ internal static class BenchCommand
         var cluster = new Command(
             "cluster",
             "Virtual seconds and committed writes for each second of CPU time, for a cluster of three machines, with and without faults.");
-        cluster.SetAction(_ => RunCluster(
-            clusterBench ?? throw new UsageException("bench cluster: this build has no cluster to measure"), terminal));
+        cluster.SetAction(_ => RunCluster(terminal));
         var storage = new Command(
             "storage", "The log and the stores on this machine's disk, compared with the raw disk. Takes about a minute; use a "
                 + "Release build.");
@@ -81,10 +82,10 @@ internal static class BenchCommand
         return ExitCodes.Held;
     }
 
-    private static int RunCluster(IClusterBench clusterBench, Terminal terminal)
+    private static int RunCluster(Terminal terminal)
     {
         BenchView.WriteMachine(terminal);
-        var runner = new ClusterBenchRunner(clusterBench, terminal.Interrupted);
+        var runner = new ClusterBenchRunner(new ClusterBench(), terminal.Interrupted);
         var steady = new ClusterBenchLoad(WritesPerVirtualSecond: 20, Clients: 4, VirtualTime: TimeSpan.FromMinutes(10));
         var full = new ClusterBenchLoad(WritesPerVirtualSecond: null, Clients: 64, VirtualTime: TimeSpan.FromSeconds(30));
         ClusterRate[] rates =

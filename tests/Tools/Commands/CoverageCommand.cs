@@ -1,12 +1,13 @@
 using System.CommandLine;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.CodeCoverage;
 using SimGraph.Soak.Tools.Mutants.Generic;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
-/// <summary><c>simgraph coverage</c>: reports the database code that no run executes.</summary>
+/// <summary><c>coverage</c>: reports the database code that no run executes.</summary>
 internal static class CoverageCommand
 {
     public const string Name = "coverage";
@@ -21,9 +22,9 @@ internal static class CoverageCommand
 
     public static Example[] Examples { get; } =
     [
-        new("simgraph coverage --known properties/unexercised.txt --quick", "stop when every required method was called"),
-        new("simgraph coverage --seeds 2000 --lines gaps.txt", "every statement with a branch that no run takes"),
-        new("simgraph coverage --scenario fanout --seeds 500 --lines gaps.txt", "what one scenario leaves out"),
+        new("simgraph-tools coverage --known properties/unexercised.txt --quick", "stop when every required method was called"),
+        new("simgraph-tools coverage --seeds 2000 --lines gaps.txt", "every statement with a branch that no run takes"),
+        new("simgraph-tools coverage --scenario fanout --seeds 500 --lines gaps.txt", "what one scenario leaves out"),
     ];
 
     public static Command Create(Terminal terminal)

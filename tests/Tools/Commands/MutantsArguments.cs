@@ -1,7 +1,8 @@
 using System.CommandLine;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Mutants;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
 internal sealed class MutantsArguments
 {

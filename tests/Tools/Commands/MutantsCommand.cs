@@ -3,6 +3,7 @@
 
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
@@ -10,9 +11,9 @@ using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Tools.Mutants.Compilation;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
-/// <summary><c>simgraph mutants</c>: checks whether the harness finds known defects.</summary>
+/// <summary><c>mutants</c>: checks whether the harness finds known defects.</summary>
 internal static class MutantsCommand
 {
     public const string Name = "mutants";
@@ -26,17 +27,17 @@ internal static class MutantsCommand
 
     public static Example[] Examples { get; } =
     [
-        new("simgraph mutants --list", "what is planted, and what explores it"),
-        new("simgraph mutants --only C01,W05 --time 30s", "two of them"),
+        new("simgraph-tools mutants --list", "what is planted, and what explores it"),
+        new("simgraph-tools mutants --only C01,W05 --time 30s", "two of them"),
         new(
-            "simgraph mutants --edit properties/planted/edits/system.patch",
+            "simgraph-tools mutants --edit properties/planted/edits/system.patch",
             "check whether seeds still show the defects after an unrelated change of the code"),
         new(
-            "simgraph mutants --only V03 --time 10s --campaigns 20 --edit properties/planted/edits/no-triggers.patch",
+            "simgraph-tools mutants --only V03 --time 10s --campaigns 20 --edit properties/planted/edits/no-triggers.patch",
             "how often a defect is found with and without faults at events"),
-        new("simgraph mutants --generic 120 --time 20s", "120 generated mutants"),
-        new("simgraph mutants --generic 120 --time 60s --tests", "the same, and unit tests try what no run finds"),
-        new("simgraph mutants --markdown table.md", "all of them, with a table of the results"),
+        new("simgraph-tools mutants --generic 120 --time 20s", "120 generated mutants"),
+        new("simgraph-tools mutants --generic 120 --time 60s --tests", "the same, and unit tests try what no run finds"),
+        new("simgraph-tools mutants --markdown table.md", "all of them, with a table of the results"),
     ];
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
@@ -54,7 +55,7 @@ internal static class MutantsCommand
         DefectChoice choice, IReadOnlyList<IScenario> scenarios, MutantsOptions options, bool onlyList, ResultFiles files,
         Terminal terminal)
     {
-        using var workspace = Workspace.Create(onlyList ? null : options.KeepFolder, terminal.Error);
+        using var workspace = new Workspace(onlyList ? null : options.KeepFolder, terminal.Error);
         if (options.UsesExistingBuild)
         {
             workspace.UseBuildOf(Checkout.Find(Environment.CurrentDirectory));

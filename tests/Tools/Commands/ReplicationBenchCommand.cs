@@ -1,9 +1,10 @@
 using System.CommandLine;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Bench.Replication;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
-/// <summary><c>simgraph bench replication</c>: measures acknowledged writes on three nodes, the fan-out, and recovery.</summary>
+/// <summary><c>bench replication</c>: measures acknowledged writes on three nodes, the fan-out, and recovery.</summary>
 internal static class ReplicationBenchCommand
 {
     private const int ClientsMax = 1000;

@@ -1,9 +1,10 @@
 using System.CommandLine;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Bench.Storage;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
-/// <summary><c>simgraph bench storage</c>: measures logs and stores on this machine's disk, and compares them with the raw disk.</summary>
+/// <summary><c>bench storage</c>: measures logs and stores on this machine's disk, and compares them with the raw disk.</summary>
 internal static class StorageBenchCommand
 {
     private const int KeysMin = 1000;

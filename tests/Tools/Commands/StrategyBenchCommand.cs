@@ -1,9 +1,10 @@
 using System.CommandLine;
+using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools.Bench;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Tools.Commands;
 
-/// <summary><c>simgraph bench strategies</c>: how many schedules each strategy needs for each known bug.</summary>
+/// <summary><c>bench strategies</c>: how many schedules each strategy needs for each known bug.</summary>
 internal static class StrategyBenchCommand
 {
     public static Command Create(Terminal terminal)

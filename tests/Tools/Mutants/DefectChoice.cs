@@ -82,7 +82,7 @@ internal sealed record DefectChoice(string[] Names, int? Generated, int Sample, 
         if (Names.Except(ids, StringComparer.Ordinal).FirstOrDefault() is { } unknown)
         {
             throw new UsageException(
-                $"--only: there is no mutation called '{unknown}'; `simgraph mutants --generic 100000 {option}--list` lists them");
+                $"--only: there is no mutation called '{unknown}'; `simgraph-tools mutants --generic 100000 {option}--list` lists them");
         }
     }
 }

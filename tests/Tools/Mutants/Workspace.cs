@@ -1,7 +1,6 @@
 // Defects are planted in a plain copy of the checkout's files, not in a git worktree. This includes uncommitted changes, and leaves the
 // checkout and its repository untouched even if this process is killed.
 
-using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Tools.Mutants.Compilation;
@@ -10,19 +9,14 @@ using static SimGraph.Soak.Processes.ChildCommand;
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>A copy of a checkout, with the program built from it.</summary>
-internal sealed class Workspace : IDisposable
+internal sealed class Workspace(string? keepFolder, TextWriter error) : ScratchTree(keepFolder, error)
 {
     public const string ToolProject = "soak/SimGraph.Soak.csproj";
     public const string ServerProject = "system/Server/SimGraph.Server.csproj";
 
-    private const int DeleteAttempts = 20;
-    private const string CompilerEnding = ".compiler";
     private const string RewriteTargets = "CoyoteRewrite.targets";
-    private static readonly TimeSpan DeleteInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan GitTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
-
-    private static readonly string BuildOutput = Path.Combine("bin", "Release", "net10.0");
 
     /// <summary>
     /// A defect is usually found in one of the first runs. Quick JIT with early optimization halves the time of those runs.
@@ -32,92 +26,20 @@ internal sealed class Workspace : IDisposable
         ["DOTNET_TC_QuickJit"] = "1", ["DOTNET_TC_CallCountingDelayMs"] = "10", ["DOTNET_TieredPGO"] = "0",
     };
 
-    private readonly bool _isKept;
-    private readonly TextWriter _error;
-    private readonly Dictionary<string, string?> _environment;
     private string? _builtCheckout;
-    private string? _compiler;
     private string[] _projectFolders = [];
-
-    private Workspace(string folder, bool isKept, TextWriter error)
-    {
-        Folder = folder;
-        _isKept = isKept;
-        _error = error;
-        string recorder = Path.Combine(folder, "record.targets");
-        File.WriteAllText(recorder, $"""
-            <Project>
-              <Target Name="RecordCompiler" BeforeTargets="CoreCompile">
-                <WriteLinesToFile File="{folder}/$(MSBuildProjectName){CompilerEnding}" Overwrite="true"
-                                  Lines="$(RoslynTargetsPath)/bincore/csc.dll" />
-              </Target>
-            </Project>
-            """);
-        _environment = new Dictionary<string, string?>
-        {
-            // Git must treat the copy as a plain folder, even inside another working tree or when called from a hook.
-            ["GIT_CEILING_DIRECTORIES"] = folder,
-            ["GIT_DIR"] = null,
-            ["GIT_WORK_TREE"] = null,
-            ["GIT_INDEX_FILE"] = null,
-
-            // A CI build needs a repository root, which the copy lacks.
-            ["CI"] = null,
-
-            // No build process may outlive the build.
-            ["MSBUILDDISABLENODEREUSE"] = "1",
-            ["DOTNET_CLI_USE_MSBUILD_SERVER"] = "0",
-
-            // A warm compiler is several times faster. Each copy has its own compiler server, which stops with it.
-            ["SharedCompilationId"] = CompilerServer,
-
-            // Many defects make a test hang, and the tests that are tried against them need seconds.
-            ["TEST_LIMIT_MINUTES"] = "2",
-            ["CustomAfterMicrosoftCommonTargets"] = recorder,
-        };
-    }
-
-    public string Folder { get; }
-
-    /// <summary>The root of the copy.</summary>
-    public string Tree => Path.Combine(Folder, "tree");
-
-    /// <summary>The compiler makes a file of this name in the temporary folder, where the workspace usually is, too.</summary>
-    private string CompilerServer => $"{Path.GetFileName(Folder)}-compiler";
 
     /// <summary>The program built from the unchanged system.</summary>
     public string Unchanged => Path.Combine(Folder, "unchanged");
 
     /// <summary>The most recently built program.</summary>
-    public string Built => PathInTree(Path.Combine("soak", BuildOutput));
+    public string Built => PathInTree(ToolFolder);
 
     /// <summary>The recorded compiler invocations of the unchanged system.</summary>
     public IReadOnlyList<CompilerCall> ReadCompilerCalls() => CompilerCall.ReadAll(_projectFolders.Select(PathInTree));
 
     /// <summary>Takes sources and programs from a checkout that is built already, and builds no project.</summary>
     public void UseBuildOf(Checkout checkout) => _builtCheckout = checkout.Root;
-
-    public static Workspace Create(string? keepFolder, TextWriter error)
-    {
-        try
-        {
-            if (keepFolder is null)
-            {
-                return new Workspace(Directory.CreateTempSubdirectory("simgraph-mutants-").FullName, isKept: false, error);
-            }
-
-            if (File.Exists(keepFolder) || (Directory.Exists(keepFolder) && Directory.EnumerateFileSystemEntries(keepFolder).Any()))
-            {
-                throw new UsageException($"--keep: {keepFolder} exists and is not an empty folder");
-            }
-
-            return new Workspace(Directory.CreateDirectory(keepFolder).FullName, isKept: true, error);
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-        {
-            throw new UsageException($"the copy of the checkout cannot be made: {exception.Message}");
-        }
-    }
 
     private async Task CopyAsync(Checkout checkout, CancellationToken cancellation)
     {
@@ -191,7 +113,7 @@ internal sealed class Workspace : IDisposable
 
     public Task<ChildResult> CompileAsync(CompilerCall call, string responseFile, CancellationToken cancellation)
     {
-        _compiler = call.Compiler;
+        Compiler = call.Compiler;
         string[] arguments = ["exec", call.Compiler, $"/shared:{CompilerServer}", "/nologo", "/noconfig", $"@{responseFile}"];
         return RunAsync(new ChildCommand(Dotnet, arguments, call.ProjectFolder, BuildTimeout), cancellation);
     }
@@ -204,7 +126,7 @@ internal sealed class Workspace : IDisposable
     }
 
     public Task<ChildResult> ApplyAsync(string patch, string folder, CancellationToken cancellation) =>
-        ChildProcess.RunAsync(new ChildCommand("git", ["apply", patch], folder, GitTimeout) { Environment = _environment }, cancellation);
+        RunAsync(new ChildCommand("git", ["apply", patch], folder, GitTimeout), cancellation);
 
     public Task<ChildResult> RunProgramAsync(
         string program, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation) => ChildProcess.RunAsync(
@@ -248,9 +170,7 @@ internal sealed class Workspace : IDisposable
         string project, string folder, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation)
     {
         string program = Path.Combine(folder, $"{Path.GetFileNameWithoutExtension(project)}.dll");
-        return ChildProcess.RunAsync(
-            new ChildCommand(Dotnet, ["exec", program, "-noColor", .. arguments], folder, timeout) { Environment = _environment },
-            cancellation);
+        return RunAsync(new ChildCommand(Dotnet, ["exec", program, "-noColor", .. arguments], folder, timeout), cancellation);
     }
 
     public string OutputOf(string project) => Path.Combine(Path.GetDirectoryName(PathInTree(project))!, BuildOutput);
@@ -267,33 +187,9 @@ internal sealed class Workspace : IDisposable
     /// <summary>Deletes the folder of a defect, unless the copy is kept.</summary>
     public void DeleteDefectFolder(string folder)
     {
-        if (!_isKept)
+        if (!IsKept)
         {
             Directory.Delete(folder, recursive: true);
-        }
-    }
-
-    /// <summary>Removes the copy, unless it is to be kept.</summary>
-    public void Dispose()
-    {
-        StopCompiler();
-        for (int attempt = 1; !_isKept && Directory.Exists(Folder); attempt++)
-        {
-            try
-            {
-                Directory.Delete(Folder, recursive: true);
-            }
-            catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
-            {
-                // A killed process may still be exiting, and still be using its files.
-                if (attempt == DeleteAttempts)
-                {
-                    _error.WriteLine($"simgraph: the copy {Folder} could not be removed: {exception.Message}");
-                    return;
-                }
-
-                Thread.Sleep(DeleteInterval);
-            }
         }
     }
 
@@ -305,21 +201,6 @@ internal sealed class Workspace : IDisposable
             string to = Path.Combine(target, Path.GetRelativePath(source, from));
             Directory.CreateDirectory(Path.GetDirectoryName(to)!);
             File.Copy(from, to, overwrite: true);
-        }
-    }
-
-    /// <summary>Runs a command in an environment that treats the copy as a separate checkout.</summary>
-    public Task<ChildResult> RunAsync(ChildCommand command, CancellationToken cancellation) =>
-        ChildProcess.RunAsync(command with { Environment = _environment }, cancellation);
-
-    private void StopCompiler()
-    {
-        IEnumerable<string> records = Directory.Exists(Folder) ? Directory.EnumerateFiles(Folder, $"*{CompilerEnding}") : [];
-        if ((_compiler ?? records.SelectMany(File.ReadLines).FirstOrDefault()) is { } compiler)
-        {
-            string server = Path.Combine(Path.GetDirectoryName(compiler)!, "VBCSCompiler.dll");
-            using var stop = Process.Start(Dotnet, ["exec", server, "-shutdown", $"-pipename:{CompilerServer}"]);
-            stop.WaitForExit(GitTimeout);
         }
     }
 

@@ -2,7 +2,6 @@ using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.Commits;
@@ -12,12 +11,12 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
 {
     private static readonly TimeSpan CommandTimeout = TimeSpan.FromMinutes(30);
 
-    private Workspace? _workspace;
+    private ScratchTree? _workspace;
 
     // The folder of the clone that corresponds to the current one.
     private string? _folder;
 
-    private Workspace Workspace => _workspace ??= Workspace.Create(keepFolder: null, error);
+    private ScratchTree Workspace => _workspace ??= new ScratchTree(keepFolder: null, error);
 
     /// <summary>Why the latest <see cref="RunAsync"/> had no result, if its process has said so.</summary>
     public string? Problem { get; private set; }
@@ -61,7 +60,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
             { Compose: not null } =>
                 [self, ChildTool.Host, .. options.ComposeFiles.Select(static file => Path.Join(".", file)), .. options.HostOptions],
             { Assembly: { } assembly } => [self, .. run, "--assembly", Path.GetRelativePath(Environment.CurrentDirectory, assembly)],
-            _ => [Path.Combine(Workspace.Built, "simgraph.dll"), .. run],
+            _ => [Path.Combine(Workspace.Tree, ScratchTree.ToolFolder, "simgraph.dll"), .. run],
         };
         string[] arguments =
         [
@@ -111,7 +110,7 @@ internal sealed class ScratchClone(SoakOptions options, TextWriter error) : IDis
 
         await GitAsync(["clone", "--quiet", "--shared", "--no-checkout", root, Workspace.Tree], cancellation);
         return inputs is [] && options.Compose is null ? Workspace.Tree
-            : Workspace.PathInTree(Path.GetRelativePath(root, Environment.CurrentDirectory));
+            : Path.Combine(Workspace.Tree, Path.GetRelativePath(root, Environment.CurrentDirectory));
     }
 
     private async Task GitInCloneAsync(string[] arguments, CancellationToken cancellation) =>

@@ -40,7 +40,7 @@ internal sealed class PlantedIndex
     {
         string? unknown = names.FirstOrDefault(name => !Defects.Any(defect => IsCalled(defect, name)));
         return unknown is not null
-            ? throw new UsageException($"--only: there is no planted defect '{unknown}'; `simgraph mutants --list` lists them")
+            ? throw new UsageException($"--only: there is no planted defect '{unknown}'; `simgraph-tools mutants --list` lists them")
             : [.. Defects.Where(defect => names.Count == 0 || names.Any(name => IsCalled(defect, name)))];
     }
 
