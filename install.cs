@@ -12,8 +12,6 @@ const string Help = """
 
     Usage: dotnet run install.cs [-- OPTIONS]
 
-      --minimal        Install only what `simgraph test` needs. This leaves out the graph database,
-                       commands such as soak, the template and the libraries. An existing full installation stays full.
       --precompile     Also compile simgraph to native code on Linux. This takes longer; demo and repro then start faster.
       --no-precompile  Do not. This is the default, except with --pack.
       --pack DIR       Only write the packages to DIR, and install nothing.
@@ -57,21 +55,11 @@ static async Task RunAsync(string[] arguments, CancellationToken stop)
     // A newcomer begins with `simgraph test`, which gains nothing from it. Packages for a feed are built once for many users.
     string? choice = arguments.LastOrDefault(argument => argument is "--precompile" or "--no-precompile");
     bool precompile = choice is null ? arguments.Contains("--pack") : choice == "--precompile";
-    bool isMinimal = arguments.Contains("--minimal");
-    string[] action = [.. arguments.Where(argument => argument != choice && argument != "--minimal")];
+    string[] action = [.. arguments.Where(argument => argument != choice)];
     var installation = new Installation(stop);
-    if (isMinimal && action is [] && Installation.IsFull)
-    {
-        Console.WriteLine("Found a full installation; updating all of it. For a minimal installation, uninstall first.");
-        isMinimal = false;
-    }
-
-    var packer = new Packer((string)AppContext.GetData("EntryPointFileDirectoryPath")!, precompile, isMinimal, stop);
+    var packer = new Packer((string)AppContext.GetData("EntryPointFileDirectoryPath")!, precompile, stop);
     switch (action)
     {
-        case [] when isMinimal:
-            await installation.InstallMinimalAsync(packer);
-            break;
         case []:
             await installation.InstallAsync(packer);
             break;
@@ -92,7 +80,7 @@ internal sealed class InstallException(string message) : Exception(message);
 internal sealed record Packages(string Version, string[] Ids);
 
 /// <summary>Builds the packages of a clone in folders of their own, because an ordinary build contains paths of this machine.</summary>
-internal sealed class Packer(string clone, bool precompile, bool isMinimal, CancellationToken stop)
+internal sealed class Packer(string clone, bool precompile, CancellationToken stop)
 {
     private readonly Commands _commands = new(clone, stop);
     private readonly string _work = Path.Combine(clone, "obj", "package");
@@ -108,10 +96,9 @@ internal sealed class Packer(string clone, bool precompile, bool isMinimal, Canc
         Folders.Delete(File.Exists(unfinished) ? _work : output);
         Directory.CreateDirectory(output);
         File.WriteAllText(unfinished, "");
-        string projects = isMinimal ? "soak" : Path.Combine(".ci", "packages.slnf");
         int exitCode = await _commands.BuildAsync(
-            "pack", projects, "-c", "Release", "-nologo", "-nodeReuse:false", "--artifacts-path", _work,
-            $"-p:PackageOutputPath={output}", $"-p:SimGraphChange={await ChangeAsync()}", $"-p:SimGraphMinimal={isMinimal}",
+            "pack", Path.Combine(".ci", "packages.slnf"), "-c", "Release", "-nologo", "-nodeReuse:false", "--artifacts-path", _work,
+            $"-p:PackageOutputPath={output}", $"-p:SimGraphChange={await ChangeAsync()}",
             $"-p:Precompile={(precompile && OperatingSystem.IsLinux() ? "true" : "false")}");
         stop.ThrowIfCancellationRequested();
         File.Delete(unfinished);
@@ -168,9 +155,6 @@ internal sealed class Installation(CancellationToken stop)
     // In the home folder, NuGet changes the user's configuration, and not that of a project around the current folder.
     private readonly Commands _commands = new(Home, stop);
 
-    /// <summary>Only the full installation puts packages into the feed.</summary>
-    public static bool IsFull => Directory.Exists(Feed) && Directory.EnumerateFiles(Feed, "*.nupkg").Any();
-
     public async Task InstallAsync(Packer packer)
     {
         Packages packages = await packer.PackAsync(Directory.CreateDirectory(Feed).FullName);
@@ -180,7 +164,7 @@ internal sealed class Installation(CancellationToken stop)
             ? ["nuget", "update", "source", Source, "--source", Feed]
             : ["nuget", "add", "source", Feed, "--name", Source]);
         await _commands.DotnetAsync("nuget", "enable", "source", Source);
-        await InstallToolsAsync(packages, Feed);
+        await InstallToolsAsync(packages);
 
         Console.WriteLine("Installing the template.");
         await RemoveTemplatesAsync();
@@ -196,24 +180,6 @@ internal sealed class Installation(CancellationToken stop)
                 dotnet new simgraph --output Shop.Tests
                 dotnet test Shop.Tests
             """);
-    }
-
-    // The minimal package has the name and version of the full one, so it stays out of the NuGet source.
-    public async Task InstallMinimalAsync(Packer packer)
-    {
-        string folder = Directory.CreateTempSubdirectory("simgraph-").FullName;
-        try
-        {
-            Packages packages = await packer.PackAsync(folder);
-            await InstallToolsAsync(packages, folder);
-            Console.WriteLine($"\nThe minimal edition of SimGraph {packages.Version} is installed.");
-            PrintPathHint();
-            Console.WriteLine("\nTry it in the folder of your integration tests:\n\n    simgraph test --faults");
-        }
-        finally
-        {
-            Folders.Delete(folder);
-        }
     }
 
     public async Task UninstallAsync()
@@ -236,16 +202,16 @@ internal sealed class Installation(CancellationToken stop)
         Console.WriteLine("SimGraph is uninstalled.");
     }
 
-    private async Task InstallToolsAsync(Packages packages, string folder)
+    private async Task InstallToolsAsync(Packages packages)
     {
         await RemoveCachedAsync(packages);
 
         // With only this source, the installation needs no network and cannot take another package of the same name.
-        string configuration = Path.Combine(folder, "tools.config");
+        string configuration = Path.Combine(Feed, "tools.config");
         File.WriteAllText(
             configuration,
             """<configuration><packageSources><clear /><add key="simgraph" value="." /></packageSources></configuration>""");
-        foreach (string tool in Tools.Intersect(packages.Ids))
+        foreach (string tool in Tools)
         {
             // "dotnet tool update" would keep an earlier build that has the same version.
             Console.WriteLine($"Installing the tool {tool}.");

@@ -3,6 +3,7 @@
 
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using SimGraph.Properties;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
@@ -11,7 +12,7 @@ using SimGraph.Soak.Scenarios;
 namespace SimGraph.Soak;
 
 /// <summary>The command <c>simgraph</c>.</summary>
-internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
+internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, Terminal terminal)
 {
     public int Run(string[] args) => Invoke("simgraph", Build, args, terminal);
 
@@ -49,20 +50,25 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
 
     internal RootCommand Build()
     {
-        var search = new SearchCommand(scenarios, WeightedScenario.Select(edition.Mix, scenarios), terminal);
+        var search = new SearchCommand(scenarios, WeightedScenario.Select(ScenarioMix.Weights, scenarios), terminal);
         List<(Command Command, Example[] Examples)> commands =
         [
             (DemoCommand.Create(terminal), DemoCommand.Examples),
             (TestCommand.Create(terminal), TestCommand.Examples),
             (RunCommand.Create(search), RunCommand.Examples),
             (ExploreCommand.Create(search), ExploreCommand.Examples),
-            (ReproCommand.Create(scenarios, edition, terminal), ReproCommand.Examples),
-            (HostCommand.Create(edition, terminal), HostCommand.Examples),
-            (ShrinkCommand.Create(scenarios, edition, terminal), ShrinkCommand.Examples),
-            (CauseCommand.Create(scenarios, edition, terminal), CauseCommand.Examples),
+            (ReproCommand.Create(scenarios, terminal), ReproCommand.Examples),
+            (HostCommand.Create(terminal), HostCommand.Examples),
+            (ShrinkCommand.Create(scenarios, terminal), ShrinkCommand.Examples),
+            (CauseCommand.Create(scenarios, terminal), CauseCommand.Examples),
             (ScenariosCommand.Create(scenarios, terminal), []),
             (RepeatRunsCommand.Create(), []),
-            .. edition.CreateCommands(scenarios, terminal),
+            (SoakCommand.Create(scenarios, terminal), SoakCommand.Examples),
+            (CoyoteCommand.Create(scenarios, terminal), CoyoteCommand.Examples),
+            (CheckCommand.Create(terminal), CheckCommand.Examples),
+            (StatesCommand.Create(terminal), StatesCommand.Examples),
+            (WorkerCommand.Create(scenarios, terminal), []),
+            (CoyoteTestsCommand.Create(), []),
         ];
         var root = new RootCommand();
         commands.ForEach(one => root.Add(one.Command));

@@ -7,7 +7,6 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
 using SimGraph.Tests.Hosting;
 using SimGraph.Tests.Simulation;
 using Xunit;
@@ -101,7 +100,7 @@ public sealed class PlatformTests
         using var output = new StringWriter();
         using var error = new StringWriter();
         Terminal terminal = Terminal.Of(output, error, isInteractive: false, CancellationToken.None) with { Platform = Windows };
-        int exitCode = new SimGraphApp([ExplorationScenario.Sound()], new FullEdition(), terminal).Run(arguments);
+        int exitCode = new SimGraphApp([ExplorationScenario.Sound()], terminal).Run(arguments);
         return (exitCode, output.ToString(), error.ToString());
     }
 }

@@ -24,7 +24,7 @@ internal static class CauseCommand
         new("simgraph cause 42 --time 10m --courses 64", "a seed, with more variants"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
+    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
         var target = new Argument<string>("SEED|FILE") { Description = "A seed, or a recorded run." };
         var what = new ScenarioArguments(scenarios);
@@ -42,7 +42,7 @@ internal static class CauseCommand
         command.SetAction(parsed =>
         {
             var failing = FailingTarget.Of(
-                what.Of(parsed), edition.Shipped, parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile), terminal.Interrupted);
+                what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile), terminal.Interrupted);
             using var pool = new WarmPool(terminal.Error.WriteLine);
             if (failing.Scenario is HostedScenario hosted)
             {

@@ -9,11 +9,10 @@ namespace SimGraph.Soak.Commands;
 internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case, string Profile)
 {
     /// <exception cref="UsageException">The run does not exist, or has no plan that can be changed.</exception>
-    public static FailingTarget Of(
-        ScenarioChoice scenarios, ShippedScenario.Factory shipped, string target, string profile, CancellationToken cancellation) =>
+    public static FailingTarget Of(ScenarioChoice scenarios, string target, string profile, CancellationToken cancellation) =>
         ulong.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed)
             ? OfSeed(scenarios.Wanted, profile, seed)
-            : OfArtifact(scenarios, shipped, HostedPrograms.LoadRecording(target, scenarios, cancellation), cancellation);
+            : OfArtifact(scenarios, HostedPrograms.LoadRecording(target, scenarios, cancellation), cancellation);
 
     private static FailingTarget OfSeed(IScenario wanted, string profile, ulong seed)
     {
@@ -22,10 +21,9 @@ internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case
         return new FailingTarget(scenario, FailingCase.Of(seed, plan), profile);
     }
 
-    private static FailingTarget OfArtifact(
-        ScenarioChoice scenarios, ShippedScenario.Factory shipped, RunArtifact artifact, CancellationToken cancellation)
+    private static FailingTarget OfArtifact(ScenarioChoice scenarios, RunArtifact artifact, CancellationToken cancellation)
     {
-        IPlannedScenario scenario = Planned(scenarios.Of(artifact, shipped, print: null, cancellation));
+        IPlannedScenario scenario = Planned(scenarios.Of(artifact, print: null, cancellation));
         if (artifact.Choices.Picks)
         {
             throw new UsageException(

@@ -35,9 +35,9 @@ internal static class HostCommand
         new("simgraph host --shipped --time 10m", "the database server of this checkout, under faults"),
     ];
 
-    public static Command Create(IEdition edition, Terminal terminal)
+    public static Command Create(Terminal terminal)
     {
-        var programs = new HostedArguments(edition.Shipped, terminal.Error, terminal.Interrupted);
+        var programs = new HostedArguments(terminal.Error, terminal.Interrupted);
         var seed = new Option<ulong?>("--seed")
         {
             Description = "Run this seed only, and print what the programs print.",

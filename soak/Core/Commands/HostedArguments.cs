@@ -13,10 +13,9 @@ using SimGraph.Soak.Scenarios;
 namespace SimGraph.Soak.Commands;
 
 /// <summary>The options that select the hosted programs and how they run.</summary>
-/// <param name="shipped">Creates the scenario of <c>--shipped</c>.</param>
 /// <param name="notes">Receives what the simulator does differently than a Compose file says.</param>
 /// <param name="cancellation">Interrupts the reading of an AppHost.</param>
-internal sealed class HostedArguments(ShippedScenario.Factory shipped, TextWriter notes, CancellationToken cancellation)
+internal sealed class HostedArguments(TextWriter notes, CancellationToken cancellation)
 {
     private readonly Argument<string[]> _files = new("COMPOSE")
     {
@@ -203,7 +202,7 @@ internal sealed class HostedArguments(ShippedScenario.Factory shipped, TextWrite
             }
 
             ShippedScenario.Update(notes, cancellation);
-            return shipped(print, warm, parsed.GetValue(_limit), plan.FindsRaces);
+            return ShippedSystems.Create(print, warm, parsed.GetValue(_limit), plan.FindsRaces);
         }
 
         Check(plan, machines);

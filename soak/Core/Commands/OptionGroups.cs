@@ -14,7 +14,7 @@ internal static class OptionGroups
         [HostCommand.Name] = "--time --seeds --seed --races --keep-going",
         [RunCommand.Name] = "--scenario --assembly --profile --time --seeds",
         [ExploreCommand.Name] = "--strategy --scenario --assembly --profile --time --seeds",
-        [IEdition.SoakCommandName] = "--tests --faults --compose --assembly --time --change",
+        [SoakCommand.Name] = "--tests --faults --compose --assembly --time --change",
         [ReproCommand.Name] = "--events --picture --until --break --no-build",
     };
 

@@ -11,7 +11,7 @@ internal static class Overview
         (RunCommand.Name, "Does my system survive crashes, partitions and disk faults?"),
         ("StopTest", "Does a task outlive Stop?"),
         ("CoyoteTest", "Can threads race or deadlock?"),
-        (IEdition.StatesCommandName, "Is my protocol safe in every state?"),
+        (StatesCommand.Name, "Is my protocol safe in every state?"),
     ];
 
     private static readonly (string Name, string Summary)[] LinuxChecks =
@@ -23,7 +23,7 @@ internal static class Overview
 
     private static readonly (string Name, string Summary)[] FailureCommands =
     [
-        (IEdition.SoakCommandName, "Explore for hours, and track new, known and fixed failures"),
+        (SoakCommand.Name, "Explore for hours, and track new, known and fixed failures"),
         (ReproCommand.Name, "Reproduce a failure, or check that it is fixed"),
         (ShrinkCommand.Name, "Minimize a failed run, and write it as an xunit test"),
         (CauseCommand.Name, "Find the faults and choices that a failure needs"),

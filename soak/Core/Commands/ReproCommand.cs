@@ -37,7 +37,7 @@ internal static class ReproCommand
         new("simgraph repro Races.Stop.trace --assembly My.Tests.dll", "replay the schedule of a failed Coyote test"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
+    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
         var target = new Argument<string>("SEED|FILE")
         {
@@ -62,7 +62,7 @@ internal static class ReproCommand
             Repro CreateRepro() => new(what.Of(parsed).Wanted, options, terminal);
             if (ulong.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
             {
-                return await edition.RepeatTestAsync(parsed.GetRequiredValue(what.Scenario), assembly, seed, terminal)
+                return await SuiteReplay.RepeatTestAsync(parsed.GetRequiredValue(what.Scenario), assembly, seed, terminal)
                     ?? CreateRepro().OfSeed(seed, profileName);
             }
 
@@ -73,7 +73,7 @@ internal static class ReproCommand
 
             if (wanted.EndsWith(CoyoteTraceEnding, StringComparison.Ordinal))
             {
-                return await edition.ReplayTraceAsync(wanted, profileName, assembly, parsed.GetValue(noBuild), CreateRepro, terminal);
+                return await SuiteReplay.ReplayTraceAsync(wanted, profileName, assembly, parsed.GetValue(noBuild), CreateRepro, terminal);
             }
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };
@@ -88,7 +88,7 @@ internal static class ReproCommand
             Check(parsed, profile, artifact.Profile);
             bool eventsSuffice = options is { Events: true, StopsEarly: false, Break: false };
             Action<string>? print = eventsSuffice ? null : terminal.WriteProgramOutput;
-            IScenario scenario = choice.Of(artifact, edition.Shipped, print, terminal.Interrupted);
+            IScenario scenario = choice.Of(artifact, print, terminal.Interrupted);
             if (scenario is HostedScenario && options.Stacks)
             {
                 throw new UsageException("--stacks does not work with hosted programs");

@@ -18,8 +18,7 @@ internal static class ScenariosCommand
             List<(string Name, string Description)> rows = ScenarioNames.Rows(what.Of(parsed).All, parsed.GetValue(listsAll));
             if (rows is [])
             {
-                throw parsed.GetValue(what.Assembly) is { } path
-                    ? ScenarioAssembly.HasNoScenario(path) : new UsageException(MinimalInstallation.Lacks("the built-in scenarios"));
+                throw ScenarioAssembly.HasNoScenario(parsed.GetValue(what.Assembly)!);
             }
 
             int width = rows.Max(static row => row.Name.Length);

@@ -30,7 +30,7 @@ internal static class ShrinkCommand
         new("simgraph shrink artifacts/cluster-swarm-42-shrunk.simgraph --time 10m", "continue to shrink an earlier result"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
+    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
         var target = new Argument<string>("SEED|FILE") { Description = "A seed, or a recorded run." };
         var what = new ScenarioArguments(scenarios);
@@ -47,7 +47,7 @@ internal static class ShrinkCommand
         command.Action = new ReportingAction(terminal, FilesOf, (parsed, files) =>
         {
             var failing = FailingTarget.Of(
-                what.Of(parsed), edition.Shipped, parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile), terminal.Interrupted);
+                what.Of(parsed), parsed.GetRequiredValue(target), parsed.GetRequiredValue(profile), terminal.Interrupted);
             using var pool = new WarmPool(terminal.Error.WriteLine);
             (failing.Scenario as HostedScenario)?.Warm = pool;
             var options = new ShrinkOptions { Time = parsed.GetValue(time), Jobs = parsed.GetValue(jobs) ?? Environment.ProcessorCount };

@@ -48,7 +48,7 @@ internal sealed class DemoTour(ulong from, string folder, Terminal terminal)
             Next, open the page in a browser, or try:
               {simgraph} test --help    # run your own tests under faults, or find the flaky ones (Linux)
               {simgraph} host --help    # test your own programs or a Compose file (Linux)
-              {simgraph} run            # test the included Raft database (not in a minimal installation)
+              {simgraph} run            # test the included Raft database
             """);
         return ExitCodes.Held;
     }

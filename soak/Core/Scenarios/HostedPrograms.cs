@@ -56,8 +56,7 @@ internal static class HostedPrograms
 
     /// <summary>The scenario of a recorded run; null if the run did not use hosted programs.</summary>
     /// <exception cref="UsageException">The programs no longer exist, or cannot run here.</exception>
-    public static IScenario? Of(
-        RunArtifact artifact, ShippedScenario.Factory shipped, Action<string>? print, bool skipsBuild, CancellationToken cancellation)
+    public static IScenario? Of(RunArtifact artifact, Action<string>? print, bool skipsBuild, CancellationToken cancellation)
     {
         if (!IsHosted(artifact))
         {
@@ -73,7 +72,7 @@ internal static class HostedPrograms
         }
 
         bool findsRaces = recorded.Plans[0].System.ForbidsRaces;
-        return Prepare(isShipped ? shipped(print, warm: null, runLimit: null, findsRaces) : recorded, cancellation);
+        return Prepare(isShipped ? ShippedSystems.Create(print, warm: null, runLimit: null, findsRaces) : recorded, cancellation);
     }
 
     /// <summary>Reads Compose files, and applies the options of a command to their system.</summary>

@@ -48,12 +48,11 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> Classes, string? 
 
     /// <summary>The scenario of a recording.</summary>
     /// <param name="artifact">The recording.</param>
-    /// <param name="shipped">Creates the scenario if the run is one of <c>--shipped</c>.</param>
     /// <param name="print">Receives the output of hosted programs.</param>
     /// <param name="cancellation">Cancels the build of hosted programs.</param>
     /// <exception cref="UsageException">No scenario has the recorded name, or the hosted programs no longer exist.</exception>
-    public IScenario Of(RunArtifact artifact, ShippedScenario.Factory shipped, Action<string>? print, CancellationToken cancellation) =>
-        (Has(artifact.Scenario) ? null : HostedPrograms.Of(artifact, shipped, print, SkipsBuild, cancellation))
+    public IScenario Of(RunArtifact artifact, Action<string>? print, CancellationToken cancellation) =>
+        (Has(artifact.Scenario) ? null : HostedPrograms.Of(artifact, print, SkipsBuild, cancellation))
         ?? Open(artifact.Scenario);
 
     /// <inheritdoc cref="TestScenario.Adopt"/>

@@ -7,12 +7,9 @@ namespace SimGraph.Soak.Scenarios;
 /// <summary>Finds and lists scenarios by their names.</summary>
 internal static class ScenarioNames
 {
-    // Only a minimal installation has no scenarios, because --assembly refuses a file without any.
     public static IScenario Find(IReadOnlyList<IScenario> scenarios, string name) =>
         scenarios.Concat(DemoScenario.All).FirstOrDefault(scenario => scenario.Name == name) ?? FindTest(scenarios, name)
-        ?? throw new UsageException(scenarios is []
-            ? $"there is no scenario '{name}': {MinimalInstallation.Lacks("the built-in scenarios")}"
-            : $"there is no scenario '{name}'; there are: {Join(scenarios)}");
+        ?? throw new UsageException($"there is no scenario '{name}'; there are: {Join(scenarios)}");
 
     /// <summary>The name of a test is long, so any part that only one test has will do. Returns null if there is no such test.</summary>
     public static IScenario? FindTest(IReadOnlyList<IScenario> scenarios, string part) =>

@@ -15,10 +15,6 @@ internal static class ShippedScenario
     private static readonly string[] Projects =
         ["system/Server/SimGraph.Server.csproj", "properties/Shipped/Clients/SimGraph.ShippedClients.csproj"];
 
-    /// <summary>Creates the scenario.</summary>
-    /// <exception cref="UsageException">The installation is minimal, or the current folder is not in a built checkout.</exception>
-    public delegate HostedScenario Factory(Action<string>? print, WarmPool? warm, TimeSpan? runLimit, bool findsRaces);
-
     /// <summary>Builds the server and its clients if the <see cref="Launcher"/> has started the tool.</summary>
     /// <exception cref="UsageException">One of them does not build.</exception>
     public static void Update(TextWriter progress, CancellationToken cancellation)

@@ -7,16 +7,15 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Properties.Tracing;
 using SimGraph.Shipped;
 using SimGraph.Soak.Processes;
-using SimGraph.Soak.Scenarios;
 
-namespace SimGraph.Soak.Commands;
+namespace SimGraph.Soak.Scenarios;
 
 /// <summary>Connects the option <c>--shipped</c> to the systems in <c>properties/Shipped</c>.</summary>
 internal static class ShippedSystems
 {
     private static readonly TimeSpan DefaultRunTimeout = TimeSpan.FromMinutes(10);
 
-    /// <inheritdoc cref="ShippedScenario.Factory"/>
+    /// <exception cref="UsageException">The current folder is not in a built checkout.</exception>
     public static HostedScenario Create(Action<string>? print, WarmPool? warm, TimeSpan? runLimit, bool findsRaces)
     {
         TimeSpan runTimeout = runLimit ?? DefaultRunTimeout;

@@ -26,7 +26,7 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     /// <summary>A shorter session is not worth building the suites.</summary>
     private static readonly TimeSpan SuitesTimeMin = TimeSpan.FromMinutes(1);
 
-    private readonly HostedArguments _hosted = new(ShippedSystems.Create, notes, cancellation);
+    private readonly HostedArguments _hosted = new(notes, cancellation);
     private readonly Option<TimeSpan> _time = Parsing.TimeOption(TimeSpan.FromMinutes(10), "For how long, such as 5m or 8h.");
     private readonly Option<int?> _jobs = CampaignArguments.Jobs();
     private readonly Option<string> _artifacts = CampaignArguments.Artifacts("Folder for recordings, pictures and tests of failures.");

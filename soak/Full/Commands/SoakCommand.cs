@@ -14,7 +14,7 @@ namespace SimGraph.Soak.Commands;
 /// <summary><c>simgraph soak</c>: explores scenarios, night after night.</summary>
 internal static class SoakCommand
 {
-    public const string Name = IEdition.SoakCommandName;
+    public const string Name = "soak";
 
     private const string Description =
         """

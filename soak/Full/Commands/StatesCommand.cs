@@ -11,7 +11,7 @@ namespace SimGraph.Soak.Commands;
 /// <summary><c>simgraph states</c>: model checking of a user's protocol, or of the database's consensus core.</summary>
 internal static class StatesCommand
 {
-    public const string Name = IEdition.StatesCommandName;
+    public const string Name = "states";
 
     private const string Description =
         """

@@ -1,40 +1,22 @@
-using System.CommandLine;
-using SimGraph.Properties;
 using SimGraph.Properties.Coyote;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
-using SimGraph.Soak.Scenarios;
 using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary>The commands that need the graph database, Coyote or the state of soak sessions.</summary>
-internal sealed class FullEdition : IEdition
+/// <summary>What <c>repro</c> does with a seed of a suite, or with a trace of Coyote.</summary>
+internal static class SuiteReplay
 {
-    public IReadOnlyList<IScenario> Scenarios => ScenarioCatalog.All;
-
-    public IReadOnlyList<(string Scenario, int Weight)> Mix => ScenarioMix.Weights;
-
-    public ShippedScenario.Factory Shipped => ShippedSystems.Create;
-
-    public IEnumerable<(Command Command, Example[] Examples)> CreateCommands(IReadOnlyList<IScenario> scenarios, Terminal terminal) =>
-    [
-        (SoakCommand.Create(scenarios, terminal), SoakCommand.Examples),
-        (CoyoteCommand.Create(scenarios, terminal), CoyoteCommand.Examples),
-        (CheckCommand.Create(terminal), CheckCommand.Examples),
-        (StatesCommand.Create(terminal), StatesCommand.Examples),
-        (WorkerCommand.Create(scenarios, terminal), []),
-        (CoyoteTestsCommand.Create(), []),
-    ];
-
-    // A user's scenario may have the name of a suite.
-    public async Task<int?> RepeatTestAsync(string name, string? assembly, ulong seed, Terminal terminal) =>
+    /// <summary>Repeats a seed of a test such as <c>stops/AuditLog</c>. Returns the exit code, or null for any other name.</summary>
+    /// <remarks>A user's scenario may have the name of a suite.</remarks>
+    public static async Task<int?> RepeatTestAsync(string name, string? assembly, ulong seed, Terminal terminal) =>
         SuiteChoice.Parse(name) is { } test && (assembly is null || (test.Suite == TestSuite.Coyote && test.Test is not null))
             ? await SuiteRepro.RunAsync(test, assembly, seed, terminal) : null;
 
-    public async Task<int> ReplayTraceAsync(
+    public static async Task<int> ReplayTraceAsync(
         string path, string profile, string? assembly, bool skipsBuild, Func<Repro> createRepro, Terminal terminal)
     {
         string text = Parsing.Read(path);

@@ -1,6 +1,5 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;
@@ -11,10 +10,7 @@ internal sealed record CommandRun(int ExitCode, string Out, string Error)
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, params string[] args) => Of(scenarios, CancellationToken.None, args);
 
     public static CommandRun Of(IReadOnlyList<IScenario> scenarios, CancellationToken interrupted, params string[] args) =>
-        Of(terminal => new SimGraphApp(scenarios, new FullEdition(), terminal).Run(args), interrupted);
-
-    public static CommandRun OfMinimalEdition(params string[] args) =>
-        Of(terminal => new SimGraphApp([], new MinimalEdition(), terminal).Run(args), CancellationToken.None);
+        Of(terminal => new SimGraphApp(scenarios, terminal).Run(args), interrupted);
 
     public static CommandRun Of(Func<Terminal, int> run, CancellationToken interrupted)
     {

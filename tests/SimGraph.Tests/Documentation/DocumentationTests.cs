@@ -2,7 +2,6 @@ using System.CommandLine;
 using SimGraph.Properties;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Tools;
 using Xunit;
 
@@ -96,7 +95,7 @@ public sealed class DocumentationTests
     internal static SimGraphApp CreateApp()
     {
         var terminal = Terminal.Of(TextWriter.Null, TextWriter.Null, isInteractive: false, CancellationToken.None);
-        return new SimGraphApp(ScenarioCatalog.All, new FullEdition(), terminal);
+        return new SimGraphApp(ScenarioCatalog.All, terminal);
     }
 
     /// <summary>Returns the Markdown files at any depth. The folder is empty for the repository's root, or ends with a slash.</summary>

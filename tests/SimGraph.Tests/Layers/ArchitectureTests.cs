@@ -85,8 +85,7 @@ public sealed class ArchitectureTests
 
     [Theory]
     [MemberData(nameof(Projects))]
-    [InlineData("SimGraph.Soak.Core")]
-    [InlineData("SimGraph.Soak.Full")]
+    [InlineData("simgraph")]
     [InlineData("simgraph-tools")]
     public void No_static_field_can_change(string project)
     {
@@ -179,8 +178,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
     [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
-    [InlineData("soak/Core", "SimGraph.Soak.Core")]
-    [InlineData("soak/Full", "SimGraph.Soak.Full")]
+    [InlineData("soak", "simgraph")]
     [InlineData("tests/Tools", "simgraph-tools")]
     public void Folders_form_exactly_the_listed_cycles(string project, string assembly)
     {
@@ -204,8 +202,7 @@ public sealed class ArchitectureTests
     [InlineData("simulation/Hosting", "SimGraph.Hosting")]
     [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
     [InlineData("simulation/Regression", "SimGraph.Regression")]
-    [InlineData("soak/Core", "SimGraph.Soak")]
-    [InlineData("soak/Full", "SimGraph.Soak")]
+    [InlineData("soak", "SimGraph.Soak")]
     [InlineData("tests/Tools", "SimGraph.Soak.Tools")]
     public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(
         from type in SourceType.AllIn(project)

@@ -15,7 +15,7 @@ public sealed class UserErrorTests
     private static readonly string[] Assemblies =
     [
         "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests", "SimGraph.Hosting",
-        "SimGraph.Hosting.Testing", "SimGraph.Soak.Core", "SimGraph.Soak.Full", "simgraph-tools",
+        "SimGraph.Hosting.Testing", "simgraph", "simgraph-tools",
     ];
 
     // These types decode a format, and their callers add the name of the file or of the peer. For anything else, throw UsageException.
@@ -29,8 +29,8 @@ public sealed class UserErrorTests
     [Fact, Slow]
     public void Only_callers_of_decoders_catch_a_FormatException() => Assert.Equal(
         [
-            "ContainerEngine", "FullEdition", "ImageArchive", "MessageLink", "Misuse", "PlainScalar", "PlanText", "RunArtifact",
-            "SystemVariables",
+            "ContainerEngine", "ImageArchive", "MessageLink", "Misuse", "PlainScalar", "PlanText", "RunArtifact",
+            "SuiteReplay", "SystemVariables",
         ],
         TypesWith(static body => body.ExceptionHandlers.Any(static handler => IsFormatException(handler.CatchType))
             || body.Instructions.Any(static one => one.OpCode == OpCodes.Isinst && IsFormatException(one.Operand))));

@@ -9,7 +9,7 @@ namespace SimGraph.Tests.Soak;
 public sealed class GroupedHelpTests
 {
     private static readonly RootCommand Root =
-        new SimGraphApp(ScenarioCatalog.All, new FullEdition(), Terminal.Of(TextWriter.Null, TextWriter.Null, false, default)).Build();
+        new SimGraphApp(ScenarioCatalog.All, Terminal.Of(TextWriter.Null, TextWriter.Null, false, default)).Build();
 
     [Fact]
     public void Each_option_is_listed_once_under_a_topic() => Assert.All(Root.Subcommands.Where(OptionGroups.Has), static command =>
