@@ -77,9 +77,20 @@ public sealed class HostedSweepTests(PatchingFixture fixture) : IDisposable
         CancellationToken cancellation = TestContext.Current.CancellationToken;
         var options = new ExplorerOptions { Seeds = seeds, Jobs = 1, KeepGoing = true, Sweeps = scenario.CreatePlanner(Profiles.Swarm) };
         List<RunDigest> runs = [];
-        new Explorer(scenario, options, new SeedSource(1, options.Sweeps) { Observer = runs.Add }).Run(cancellation);
+        new Explorer(scenario, options, new ListedSource(new SeedSource(1, options.Sweeps), runs)).Run(cancellation);
         RunCase failed = runs.First(static run => run is { IsSweep: true, Violation.Name: "hosted.exit-code" }).Case;
         var shrinker = new Shrinker(scenario, FailingCase.Of(failed.Seed, failed.Plan!), new() { Jobs = 1, Time = TimeSpan.MaxValue });
         return shrinker.Run(cancellation)!.Smallest;
+    }
+
+    private sealed class ListedSource(SeedSource seeds, List<RunDigest> runs) : ICaseSource
+    {
+        public RunCase? Next() => seeds.Next();
+
+        public IReadOnlyList<RunCase> Observe(RunDigest run)
+        {
+            runs.Add(run);
+            return seeds.Observe(run);
+        }
     }
 }
