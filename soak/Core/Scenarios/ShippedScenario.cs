@@ -1,6 +1,4 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Driver.Launching;
-using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Processes;
