@@ -36,11 +36,7 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
     public override ScenarioOutcome Run(ScenarioRequest request, ClusterPlan plan)
     {
         ArgumentNullException.ThrowIfNull(request);
-        return RunWithHistory(request.ToWorldOptions(), plan, request.HistoryListener);
-    }
-
-    internal ScenarioOutcome RunWithHistory(WorldOptions options, ClusterPlan plan, Action<string>? historyListener)
-    {
+        (WorldOptions options, Action<string>? historyListener) = (request.ToWorldOptions(), request.HistoryListener);
         ClusterRun? run = null;
         ScenarioOutcome outcome = Run(options, plan, (world, harness) => (run = new ClusterRun(world, harness, plan)).RunAsync());
         foreach (string line in historyListener is null ? [] : run?.Find<ClientsWorkload>().History.Lines() ?? [])

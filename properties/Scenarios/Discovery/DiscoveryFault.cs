@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Serialization;
 using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
@@ -9,14 +8,8 @@ namespace SimGraph.Properties.Discovery;
 /// One line of the fault script. <c>At</c> counts from the start of the safety phase, and <c>Node</c> from 0. The <c>Amount</c> of a clock
 /// jump is in seconds.
 /// </summary>
-[method: JsonConstructor]
 public sealed record DiscoveryFault(TimeSpan At, MachineFaultKind Kind, int Node, TimeSpan Duration, int Amount)
 {
-    public DiscoveryFault(TimeSpan At, DiscoveryFaultKind Kind, int Node, TimeSpan Duration, int Amount)
-        : this(At, FaultNames.Parse(Kind.ToString()), Node, Duration, Amount)
-    {
-    }
-
     /// <summary>Whether the fault cuts links.</summary>
     public bool IsOfLinks => Kind is CutOff or Split or OneWayCut;
 

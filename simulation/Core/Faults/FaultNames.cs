@@ -6,7 +6,7 @@ using System.Text.Json.Serialization;
 
 namespace SimGraph.Simulation.Faults;
 
-/// <summary>Reads and writes the names of faults. It also accepts the former names that recordings and regression tests contain.</summary>
+/// <summary>Reads and writes the names of faults. It also accepts the former names that recordings contain.</summary>
 internal sealed class FaultNames : JsonConverter<MachineFaultKind>
 {
     public static MachineFaultKind Parse(string name) => name switch

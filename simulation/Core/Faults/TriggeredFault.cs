@@ -19,14 +19,6 @@ public sealed record TriggeredFault<TKind>(TimeSpan From, string Event, int Skip
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Task { get; init; }
 
-    /// <summary>Converts a fault of another enum by its name, so that a test written for that enum still compiles.</summary>
-    /// <exception cref="NotSupportedException">The library has no fault of that name.</exception>
-    public static implicit operator TriggeredFault<MachineFaultKind>(TriggeredFault<TKind> fault) => new(
-        fault.From, fault.Event, fault.Skip, fault.Machine, FaultNames.Parse(fault.Kind.ToString()), fault.Argument, fault.Duration)
-    {
-        Task = fault.Task,
-    };
-
     /// <inheritdoc/>
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,

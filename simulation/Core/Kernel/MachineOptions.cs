@@ -44,9 +44,6 @@ public sealed record MachineOptions
     /// </summary>
     public bool RequiresStopTokens { get; init; }
 
-    /// <summary>Another name for <see cref="RequiresStopTokens"/>.</summary>
-    public bool StopsAreHeard { get => RequiresStopTokens; init => RequiresStopTokens = value; }
-
     /// <summary>
     /// Whether overlapping disk changes cause the violation <c>disk.change-not-awaited</c>. It occurs if a file is written, flushed or
     /// resized while an earlier write or resize of that file is in progress, or if a task starts a disk call or is resumed while its own

@@ -72,9 +72,6 @@ public sealed class MemberSnapshot
     public IReadOnlyList<ObservedMember> SeenWithin(TimeSpan limit) =>
         [.. _members.Where(member => member.LastHeard is { } seen && At - seen <= limit)];
 
-    /// <summary>Another name for <see cref="SeenWithin"/>.</summary>
-    public IReadOnlyList<ObservedMember> HeardWithin(TimeSpan limit) => SeenWithin(limit);
-
     public int Count(MemberState state) => _members.Count(member => member.State == state);
 
     /// <summary>True if a quorum of the given voters is healthy. An unknown voter counts as missing.</summary>

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.IO.Hashing;
 using SimGraph.Properties.Storage.Graph.Model;
 using SimGraph.Storage.Graph;
 using Xunit;
@@ -165,15 +164,6 @@ public sealed class GraphCodecTests
         string known = ((CountNodes)GraphQuery.Decode(GraphScript.Bytes(first.Encode), names)).Label!;
         Assert.Same(known, ((CountNodes)GraphQuery.Decode(GraphScript.Bytes(first.Encode), names)).Label);
     }
-
-    [Fact]
-    public void A_hashing_buffer_has_the_hash_of_the_encoded_bytes() => GraphChoices.Check(tests: 50, sizeMax: 100, choices =>
-    {
-        GraphCommand command = GraphScript.Command(choices, SomeIds, SomeIds);
-        HashingBuffer buffer = new();
-        command.Encode(buffer);
-        Assert.Equal(XxHash3.HashToUInt64(GraphScript.Bytes(command.Encode)), buffer.Hash);
-    });
 
     private static bool Refuses(byte[] command)
     {

@@ -10,10 +10,9 @@ public sealed class TestsUnderFaultsTests(PatchingFixture fixture) : IDisposable
     public void Dispose() => _tool.Dispose();
 
     [Fact]
-    public async Task Routes_without_calls_get_simultaneous_copies_and_SIMGRAPH_SNAPSHOTS_is_accepted()
+    public async Task Routes_without_calls_get_simultaneous_copies()
     {
         string tests = BuiltPrograms.Of("tests/Programs/DatabaseTests", "SimGraph.DatabaseTests");
-        _tool.Variables["SIMGRAPH_SNAPSHOTS"] = "compare";
 
         string report = await _tool.RunAsync(
             7, ["test", tests, "--jobs", "1", "--filter", "GreetingTests", "--faults", "--route", "*", "--verbose"]);

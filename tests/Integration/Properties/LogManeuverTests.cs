@@ -18,8 +18,6 @@ public sealed class LogManeuverTests
     [InlineData(ManeuverKind.LeadersAlternate, 5)]
     [InlineData(ManeuverKind.FollowerStopsWhileItWrites, 3)]
     [InlineData(ManeuverKind.FollowerStopsWhileItWrites, 5)]
-    [InlineData(ManeuverKind.StateStalls, 3)]
-    [InlineData(ManeuverKind.LeaderStopsWhileStateStalls, 3)]
     public void Each_maneuver_completes_without_a_violation(ManeuverKind kind, int nodes)
     {
         long completed = 0;

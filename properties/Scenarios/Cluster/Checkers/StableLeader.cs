@@ -25,5 +25,5 @@ internal sealed class StableLeader(World world, TimeProvider clock, ClusterUnder
         }
     }
 
-    private static bool IsHarmless(string fault) => fault is StarvedWork.ReadsCounter or "script.Starve" or "maneuver.StateStalls";
+    private static bool IsHarmless(string fault) => fault is StarvedWork.ReadsCounter or "script.Starve";
 }

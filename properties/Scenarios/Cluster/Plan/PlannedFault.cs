@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text.Json.Serialization;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Properties.Cluster.Plan;
@@ -8,14 +7,8 @@ namespace SimGraph.Properties.Cluster.Plan;
 /// One line of the fault script. <c>At</c> counts from the start of the safety phase. <c>Ordinal</c> selects among the nodes that match
 /// <c>Target</c>, modulo their number. The kind defines <c>Amount</c>.
 /// </summary>
-[method: JsonConstructor]
 public sealed record PlannedFault(TimeSpan At, MachineFaultKind Kind, FaultTarget Target, int Ordinal, TimeSpan Duration, int Amount)
 {
-    public PlannedFault(TimeSpan At, FaultKind Kind, FaultTarget Target, int Ordinal, TimeSpan Duration, int Amount)
-        : this(At, FaultNames.Parse(Kind.ToString()), Target, Ordinal, Duration, Amount)
-    {
-    }
-
     public override string ToString() => string.Create(
         CultureInfo.InvariantCulture,
         $"{At.TotalSeconds:0.000}s {Kind} {Target}#{Ordinal} for {Duration.TotalSeconds:0.000}s amount {Amount}");

@@ -101,11 +101,10 @@ internal sealed class ContainerTools(Func<string, string?> variables, Action<str
 
     private string? LatestCopy(ImageName name)
     {
-        // Older versions have stored a copy under its name alone.
-        string byName = FolderOf(name.Qualified), parent = Path.GetDirectoryName(byName)!;
+        string parent = Path.GetDirectoryName(FolderOf(name.Qualified))!;
         bool HasName(string file) => File.Exists(file) && File.ReadAllText(file) == name.Qualified;
         string[] folders = Directory.Exists(parent) ? Directory.GetDirectories(parent) : [];
-        IEnumerable<string> copies = folders.Where(folder => folder == byName || HasName(Path.Join(folder, NameFile)));
+        IEnumerable<string> copies = folders.Where(folder => HasName(Path.Join(folder, NameFile)));
         if (copies.OrderByDescending(Directory.GetLastWriteTimeUtc).FirstOrDefault(CachedFolder.TryUse) is not { } latest)
         {
             return null;

@@ -96,7 +96,8 @@ internal static partial class CachedFolder
                     bytes += FolderManifest.Below(folder.FullName).OfType<FileInfo>().Sum(static file => file.Length);
                 }
 
-                if (isEntry ? bytes > bytesMax : TemporaryName.IsMatch(folder.Name) && IsAbandoned(folder))
+                bool isTemporary = folder.Name.StartsWith(CacheFiles.TemporaryPrefix, StringComparison.Ordinal);
+                if (isEntry ? bytes > bytesMax : isTemporary && IsAbandoned(folder))
                 {
                     RemoveUnused(folder);
                 }
@@ -126,8 +127,4 @@ internal static partial class CachedFolder
 
     [GeneratedRegex("[0-9a-f]{16}$")]
     private static partial Regex EntryName { get; }
-
-    // Older versions use the second prefix.
-    [GeneratedRegex($"^({CacheFiles.TemporaryPrefix}|.private-runtime-)")]
-    private static partial Regex TemporaryName { get; }
 }

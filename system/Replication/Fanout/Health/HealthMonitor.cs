@@ -75,10 +75,6 @@ public sealed class HealthMonitor
         }
     }
 
-    /// <summary>Another name for <see cref="RecordReport"/>.</summary>
-    public (ReplicaHealth Before, ReplicaStanding After) Heard(string name, ulong appliedIndex, TimeSpan now) =>
-        RecordReport(name, appliedIndex, now);
-
     /// <summary>The current standing of every replica, sorted by name.</summary>
     public IReadOnlyList<ReplicaStanding> Assess(TimeSpan now)
     {

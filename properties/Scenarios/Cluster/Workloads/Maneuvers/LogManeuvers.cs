@@ -26,8 +26,6 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
     private const int VotersMin = 3;
     private const int CrawlPartsPerMillion = (1_000_000 / ClusterNode.CrawlFactor) - 1_000_000;
 
-    private (TimeSpan Start, TimeSpan End) _stall;
-
     private TimeSpan Patience => plan.ElectionTimeout * PatienceElectionTimeouts;
 
     private DurableLogs Logs => cluster.Logs;
@@ -55,8 +53,6 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
                 ManeuverKind.LeaderMissesTwoTerms => await LeaderMissesTwoTermsAsync(leader, maneuver.Duration, cancellationToken),
                 ManeuverKind.FollowerStopsWhileItWrites =>
                     await FollowerStopsWhileItWritesAsync(leader, maneuver.Duration, cancellationToken),
-                ManeuverKind.StateStalls or ManeuverKind.LeaderStopsWhileStateStalls =>
-                    await StarveAsync(leader.Machine, maneuver, cancellationToken),
                 ManeuverKind.LeaderStops or ManeuverKind.LeaderStopsAsFollowerFails =>
                     await new HandoverManeuver(world, harness.Clock, cluster, faults).PlayAsync(leader, maneuver, cancellationToken),
                 _ => throw new InvalidOperationException($"no such maneuver: {maneuver.Kind}"),
@@ -213,25 +209,6 @@ internal sealed class LogManeuvers(World world, IPlatform harness, ClusterPlan p
         Array.ForEach(rest, faults.HealPeerLinks);
         await faults.RecoverAsync(waits ? [decisive.Machine] : [], duration, cancellationToken);
         return waits;
-    }
-
-    /// <summary>Plays the former maneuvers that existing plans may contain.</summary>
-    private async Task<bool> StarveAsync(Machine leader, PlannedManeuver maneuver, CancellationToken cancellationToken)
-    {
-        Fault fault = faults.Translate(MachineFaultKind.Starve, leader, maneuver.Duration, (int)StarvationTarget.Reads);
-        await faults.PlayAsync(fault, cancellationToken);
-
-        // Stalls without a pause between them are one long hang, after which the leader must hand over.
-        _stall = (world.Now <= _stall.End ? _stall.Start : world.Now, world.Now + maneuver.Duration);
-        TimeSpan toleratedUntil = _stall.Start + cluster.NodeOf(leader).ToleratedPartOf(_stall.End - _stall.Start);
-        TimeSpan tolerated = toleratedUntil > world.Now ? toleratedUntil - world.Now : TimeSpan.Zero;
-        await new StableLeader(world, harness.Clock, cluster).WatchAsync(tolerated, cancellationToken);
-        if (maneuver.Kind == ManeuverKind.LeaderStopsWhileStateStalls)
-        {
-            await faults.PlayAsync(new(MachineFaultKind.Stop, [leader], maneuver.Duration), cancellationToken);
-        }
-
-        return true;
     }
 
     private Task<bool> HappensAsync(Func<bool> condition, Action action, CancellationToken cancellationToken) =>

@@ -27,14 +27,9 @@ public enum ManeuverKind
     /// </summary>
     FollowerStopsWhileItWrites,
 
-    /// <summary>No longer drawn. In an existing plan, it starves the leader's work that reads from the disk.</summary>
-    StateStalls,
-
-    /// <summary>No longer drawn. In an existing plan, it acts like <see cref="StateStalls"/>, and then stops the leader.</summary>
-    LeaderStopsWhileStateStalls,
-
     /// <summary>Stop the leader gracefully. A successor must commit an entry before an election timeout has passed.</summary>
-    LeaderStops,
+    /// <remarks>The number of a kind is part of a run's hash.</remarks>
+    LeaderStops = 6,
 
     /// <summary>Like <see cref="LeaderStops"/>, but the follower with the longest log loses its power at the same moment.</summary>
     LeaderStopsAsFollowerFails,

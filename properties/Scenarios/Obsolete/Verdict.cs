@@ -1,9 +1,0 @@
-namespace SimGraph.Properties.Linearizability;
-
-[Obsolete(HistoryModels.Advice)]
-public enum Verdict
-{
-    Linearizable,
-    NotLinearizable,
-    Unknown,
-}
