@@ -28,12 +28,12 @@ public static class CoyoteExplorer
     /// <param name="options">The options, which this method validates.</param>
     /// <param name="run">Executes one run with the given source of choices.</param>
     /// <param name="cancellationToken">Checked between runs.</param>
-    public static CoyoteFinding Explore(
+    internal static CoyoteFinding Explore(
         CoyoteOptions options, Func<IChoiceSource, RunResult> run, CancellationToken cancellationToken = default) =>
         Explore(options, (choices, _) => run(choices), cancellationToken);
 
     /// <summary>Explores runs that also report their coverage state, from which Q-learning learns.</summary>
-    public static CoyoteFinding Explore(
+    internal static CoyoteFinding Explore(
         CoyoteOptions options, Func<IChoiceSource, Coverage, RunResult> run, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(options);

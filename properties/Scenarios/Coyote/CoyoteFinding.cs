@@ -16,7 +16,7 @@ public sealed record CoyoteFinding
     public required RunResult? Result { get; init; }
 
     /// <summary>The choices of the failing run, for this project's own replay and shrinking; null if none failed.</summary>
-    public ChoiceRecording? Choices { get; init; }
+    internal ChoiceRecording? Choices { get; init; }
 
     /// <summary>Coyote's report of the failure; null if none failed.</summary>
     public string? Report { get; init; }

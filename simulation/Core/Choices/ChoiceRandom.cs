@@ -2,7 +2,7 @@ namespace SimGraph.Simulation.Choices;
 
 /// <summary>A <see cref="Random"/> whose every draw is a choice, so that it can be recorded, replayed and shrunk.</summary>
 #pragma warning disable RS0030 // The base class's own stream is never drawn from.
-public abstract class ChoiceRandom() : Random(0)
+internal abstract class ChoiceRandom() : Random(0)
 #pragma warning restore RS0030
 {
     private const double Scale = 1.0 / (1UL << 53);

@@ -4,7 +4,7 @@ namespace SimGraph.Simulation.Choices;
 /// The choices of one run, in order, each with a fingerprint of the request. Stored as two flat lists because a long run makes many
 /// choices.
 /// </summary>
-public sealed class ChoiceRecording
+internal sealed class ChoiceRecording
 {
     private readonly List<uint> _values = [];
     private readonly List<ushort> _questions = [];

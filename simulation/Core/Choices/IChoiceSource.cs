@@ -28,5 +28,5 @@ public interface IChoiceSource
     /// <param name="site">The site of these choices.</param>
     /// <param name="ordinal">The number of earlier picks.</param>
     /// <param name="ready">The ready continuations, oldest first; never empty.</param>
-    uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready) => Next(site, machine: 0, ordinal, (uint)ready.Count);
+    internal uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready) => Next(site, machine: 0, ordinal, (uint)ready.Count);
 }

@@ -6,4 +6,4 @@ namespace SimGraph.Simulation.Choices;
 /// <param name="Ordinal">The number of earlier choices at this site for this machine.</param>
 /// <param name="Bound">The exclusive upper bound of the answer.</param>
 /// <param name="Value">The answer.</param>
-public sealed record MadeChoice(string Site, int Machine, ulong Ordinal, uint Bound, uint Value);
+internal sealed record MadeChoice(string Site, int Machine, ulong Ordinal, uint Bound, uint Value);

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Choices;
 
 /// <summary>Forwards every choice to another source and records the answers.</summary>
-public sealed class RecordingChoices(IChoiceSource inner) : IChoiceSource
+internal sealed class RecordingChoices(IChoiceSource inner) : IChoiceSource
 {
     /// <summary>The choices made so far.</summary>
     public ChoiceRecording Recording { get; } = new() { Picks = inner.Picks };

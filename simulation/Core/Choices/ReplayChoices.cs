@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Choices;
 
 /// <summary>Answers from a recording, and checks that each request matches the recorded one.</summary>
-public sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
+internal sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
 {
     private readonly IChoiceSource? _omitted;
     private int _position;

@@ -1,4 +1,4 @@
 namespace SimGraph.Simulation.Choices;
 
 /// <summary>A replay diverged from its recording: the code has changed, or the run is not deterministic.</summary>
-public sealed class ReplayDivergedException(string message) : Exception(message);
+internal sealed class ReplayDivergedException(string message) : Exception(message);

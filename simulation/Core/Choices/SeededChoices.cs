@@ -4,7 +4,7 @@
 namespace SimGraph.Simulation.Choices;
 
 /// <summary>Reproducible random choices: the default.</summary>
-public sealed class SeededChoices(ulong seed) : IChoiceSource
+internal sealed class SeededChoices(ulong seed) : IChoiceSource
 {
     private readonly ulong _seed = StableHash.Mix(seed);
 

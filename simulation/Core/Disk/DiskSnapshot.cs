@@ -5,7 +5,7 @@
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>An immutable disk state, with the calls that were in flight.</summary>
-public sealed class DiskSnapshot
+internal sealed class DiskSnapshot
 {
     private readonly List<InFlightChange> _inFlight;
 

@@ -115,7 +115,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     public long OpportunitiesOf(DiskFaultKind kind) => _requests.OpportunitiesOf(kind);
 
     /// <summary>Captures the current disk state and the calls in flight. Later changes do not affect the snapshot.</summary>
-    public DiskSnapshot TakeSnapshot()
+    internal DiskSnapshot TakeSnapshot()
     {
         var changes = new List<InFlightChange>();
         DiskImage image = Image.Fork(out DiskCopies copies);
@@ -131,7 +131,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     }
 
     /// <summary>Replaces the contents of the disk with a snapshot. The machine must be off.</summary>
-    public void Load(DiskSnapshot snapshot)
+    internal void Load(DiskSnapshot snapshot)
     {
         ArgumentNullException.ThrowIfNull(snapshot);
         Invariant.Check(!HasProcesses && _inFlight.All.Count == 0, "a disk is exchanged while its machine is off");

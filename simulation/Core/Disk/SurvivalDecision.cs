@@ -6,7 +6,7 @@ namespace SimGraph.Simulation.Disk;
 /// <param name="What">Name of the choice, such as <c>disk.loss.write</c>.</param>
 /// <param name="Value">The chosen value; 0 is the mildest outcome.</param>
 /// <param name="Bound">The exclusive upper bound of the value.</param>
-public readonly record struct SurvivalDecision(string What, uint Value, uint Bound)
+internal readonly record struct SurvivalDecision(string What, uint Value, uint Bound)
 {
     /// <inheritdoc/>
     public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{What} {Value}/{Bound}");

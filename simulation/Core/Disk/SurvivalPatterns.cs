@@ -12,7 +12,7 @@ namespace SimGraph.Simulation.Disk;
 /// <param name="subsetsMax">The maximum number of subsets.</param>
 /// <param name="chosenMax">The number of random patterns.</param>
 /// <param name="seed">The seed for samples and random patterns.</param>
-public sealed class SurvivalPatterns(DiskSnapshot snapshot, int subsetsMax, int chosenMax, ulong seed)
+internal sealed class SurvivalPatterns(DiskSnapshot snapshot, int subsetsMax, int chosenMax, ulong seed)
 {
     private const uint EachAlone = 3;
 

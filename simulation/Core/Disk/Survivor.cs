@@ -5,7 +5,7 @@ namespace SimGraph.Simulation.Disk;
 /// <param name="LosesPower">False when only the process was killed.</param>
 /// <param name="Decisions">The decisions that were made, in order.</param>
 /// <param name="Disk">The disk afterwards.</param>
-public sealed record Survivor(string Pattern, bool LosesPower, IReadOnlyList<SurvivalDecision> Decisions, DiskSnapshot Disk)
+internal sealed record Survivor(string Pattern, bool LosesPower, IReadOnlyList<SurvivalDecision> Decisions, DiskSnapshot Disk)
 {
     /// <inheritdoc/>
     public override string ToString() => Decisions.Count == 0 ? Pattern : $"{Pattern}: {string.Join(", ", Decisions)}";

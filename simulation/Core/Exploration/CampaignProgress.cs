@@ -1,7 +1,7 @@
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>The progress of a campaign, for live display.</summary>
-public sealed record CampaignProgress
+internal sealed record CampaignProgress
 {
     /// <summary>Real time since the campaign started.</summary>
     public required TimeSpan Elapsed { get; init; }

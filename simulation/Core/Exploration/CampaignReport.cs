@@ -88,6 +88,9 @@ public sealed record CampaignReport
     /// <summary>The data races of hosted programs. They do not change the <see cref="ExitCode"/>.</summary>
     internal IReadOnlyList<(RaceWarning Race, RunCase First, int Runs)> Races { get; init; } = [];
 
+    /// <summary>One report for each strategy, in the order of their turns; empty in a campaign of plain seeds.</summary>
+    internal IReadOnlyList<StrategyReport> Strategies { get; init; } = [];
+
     /// <summary>The schedules that <c>dfs</c> has covered; null in a campaign without it.</summary>
     internal ScheduleCoverage? Schedules { get; init; }
 

@@ -56,7 +56,7 @@ public sealed class Explorer
     }
 
     /// <summary>The current progress. May be read on any thread.</summary>
-    public CampaignProgress Progress
+    internal CampaignProgress Progress
     {
         get
         {

@@ -6,7 +6,7 @@ using SimGraph.Simulation.Exploration.Shrinking;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>Lists every option of a plan by name, for printing. Nested records use dotted names, and list items use their index.</summary>
-public static class PlanListing
+internal static class PlanListing
 {
     /// <summary>Lists numbers, times, flags and names in property order, followed by the lists.</summary>
     public static IReadOnlyList<KeyValuePair<string, string>> Of(object plan)

@@ -45,7 +45,7 @@ public sealed record RunArtifact
     /// <summary>The intermediate hashes of the run.</summary>
     public required IReadOnlyList<HashCheckpoint> Checkpoints { get; init; }
 
-    /// <summary>The plan that the run was given (<see cref="PlanText"/>); null when it drew its own.</summary>
+    /// <summary>The plan that the run was given, as JSON; null when it drew its own.</summary>
     public string? Plan { get; init; }
 
     /// <summary>
@@ -55,7 +55,7 @@ public sealed record RunArtifact
         StringComparer.Ordinal);
 
     /// <summary>Every choice of the run.</summary>
-    public required ChoiceRecording Choices { get; init; }
+    internal ChoiceRecording Choices { get; init; } = new();
 
     /// <summary>
     /// A file name suffix for a run derived from the seed's run, such as <c>shrunk</c>; null for the original run. Not stored in the file.

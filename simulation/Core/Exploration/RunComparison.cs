@@ -8,7 +8,7 @@ using SimGraph.Simulation.Trace;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>Finds where two runs that should be identical diverge.</summary>
-public static class RunComparison
+internal static class RunComparison
 {
     private const int RecordsMax = 1_000_000;
     private const int AttemptsMax = 3;

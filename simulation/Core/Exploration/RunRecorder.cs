@@ -5,7 +5,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>Runs a scenario and records its choices.</summary>
-public static class RunRecorder
+internal static class RunRecorder
 {
     /// <summary>
     /// The number of choices stored for a run that its seed can reproduce. An endless loop makes a hundred million choices, and the

@@ -22,7 +22,7 @@ public sealed record ScenarioRequest
     public Action<TraceRecord>? TraceListener { get; init; }
 
     /// <summary>Collects the run's coverage.</summary>
-    public Coverage? Coverage { get; init; }
+    internal Coverage? Coverage { get; init; }
 
     /// <summary>Receives the client history, line by line, after the run. A scenario without clients never calls it.</summary>
     public Action<string>? HistoryListener { get; init; }

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Strategies;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>The results of one strategy in a campaign.</summary>
-public sealed record StrategyReport
+internal sealed record StrategyReport
 {
     /// <summary>The strategy's name.</summary>
     public required string Name { get; init; }
@@ -24,7 +24,10 @@ public sealed record StrategyReport
     public ScheduleCoverage? Coverage { get; init; }
 
     /// <summary>Violations by class and name, in order of their first runs.</summary>
-    public required IReadOnlyList<StrategyFinding> Findings { get; init; }
+    public IReadOnlyList<ViolationGroup> Findings { get; init; } = [];
+
+    /// <summary>The number of runs that the strategy needed for its first finding; null if it has none.</summary>
+    public long? FirstFailure { get; init; }
 
     /// <summary>Combined hash of all runs, in order.</summary>
     public required ulong Hash { get; init; }

@@ -17,6 +17,14 @@ internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong 
     private long _failedSchedules;
     private string? _spoiledBy;
 
+    /// <summary>Runs a campaign whose runs do not overlap, until a limit, a violation, or the end of all strategies.</summary>
+    public static CampaignReport Explore(
+        IScenario scenario, IReadOnlyList<IStrategy> strategies, ExplorerOptions limits, CancellationToken cancellation)
+    {
+        var source = new StrategySource(strategies, limits.FromSeed);
+        return source.WithStrategies(source.WithCoverage(new Explorer(scenario, limits with { Jobs = 1 }, source).Run(cancellation)));
+    }
+
     public RunCase? Next()
     {
         if (!_turns.TryDequeue(out int index))
@@ -77,21 +85,18 @@ internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong 
         RequiredPreemptions = strategies.OfType<DepthFirstSearch>().FirstOrDefault()?.PreemptionsMax,
     };
 
-    public StrategyCampaignReport Report(CampaignReport campaign)
+    /// <summary>Adds the results of each strategy to the report of this source's campaign.</summary>
+    public CampaignReport WithStrategies(CampaignReport campaign)
     {
-        StrategyReport WithFindings(StrategyReport report) => report with
+        static long NumberOf(ViolationGroup group) => ((Scheduled)group.Case).Number;
+        StrategyReport WithFindings(StrategyReport report)
         {
-            Findings =
-            [
-                .. campaign.Violations.Where(group => group.Case.Strategy == report.Name).Select(FindingOf)
-                    .OrderBy(static finding => finding.FirstRun),
-            ],
-        };
-        return new([.. _reports.Select(WithFindings)], campaign.WallTime, campaign.Interrupted) { Shortcoming = campaign.Shortcoming };
-    }
+            ViolationGroup[] findings = [.. campaign.Violations.Where(group => group.Case.Strategy == report.Name).OrderBy(NumberOf)];
+            return report with { Findings = findings, FirstFailure = findings is [var first, ..] ? NumberOf(first) : null };
+        }
 
-    private static StrategyFinding FindingOf(ViolationGroup group) =>
-        new(group.First, group.FirstSeed, ((Scheduled)group.Case).Number, group.Runs, group.ArtifactPath, group.ArtifactProblem);
+        return campaign with { Strategies = [.. _reports.Select(WithFindings)] };
+    }
 
     private static StrategyReport EmptyReportOf(IStrategy strategy) => new()
     {
@@ -101,7 +106,6 @@ internal sealed class StrategySource(IReadOnlyList<IStrategy> strategies, ulong 
         Exhausted = false,
         CameToBound = false,
         Coverage = (strategy as DepthFirstSearch)?.Coverage,
-        Findings = [],
         Hash = 0,
     };
 

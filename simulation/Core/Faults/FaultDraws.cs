@@ -99,7 +99,7 @@ public sealed partial class FaultDraws(string profile, Func<string, int, int> dr
     }
 
     /// <summary>
-    /// Draws faults at <see cref="EventTriggers.RareSite">rare sites</see>. They interrupt procedures that last only milliseconds, without
+    /// Draws faults at rare sites. They interrupt procedures that last only milliseconds, without
     /// needing a list of them. Half of the runs have one kind of fault at disk calls, and half have one at other sites. Each fault lasts at
     /// most a second.
     /// </summary>

@@ -40,7 +40,7 @@ public sealed partial class Incarnation
     public bool IsAlive { get; private set; } = true;
 
     /// <summary>The live resources of this process.</summary>
-    public Ledger Ledger { get; }
+    internal Ledger Ledger { get; }
 
     /// <summary>Completes when the process has ended.</summary>
     public Task<ProcessExit> Exited => ExitedSource.Task;

@@ -10,7 +10,7 @@ using SimGraph.Simulation.Kernel.Tasks;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>The live resources of one process.</summary>
-public sealed class Ledger
+internal sealed class Ledger
 {
     private readonly World _world;
     private readonly LedgerEntry _head = new();

@@ -1,7 +1,7 @@
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>One live resource in a <see cref="Ledger"/>.</summary>
-public sealed class LedgerEntry
+internal sealed class LedgerEntry
 {
     internal LedgerEntry? Previous { get; set; }
 

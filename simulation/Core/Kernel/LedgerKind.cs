@@ -1,7 +1,7 @@
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>The kinds of resource that can outlive a stop.</summary>
-public enum LedgerKind
+internal enum LedgerKind
 {
     /// <summary>A task started in a scope, or a program's main task.</summary>
     Task,

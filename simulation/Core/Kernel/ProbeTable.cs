@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Counts of the probes of a run: how often each was evaluated, and how often it was hit.</summary>
-public sealed class ProbeTable
+internal sealed class ProbeTable
 {
     private readonly Dictionary<string, ProbeCount> _counts = new(StringComparer.Ordinal);
 

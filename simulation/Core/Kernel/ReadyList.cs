@@ -5,7 +5,7 @@
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>The ready continuations, oldest first. A strategy may read the list only during its pick.</summary>
-public sealed class ReadyList
+internal sealed class ReadyList
 {
     private ReadyItem[] _items = new ReadyItem[16];
 

@@ -4,7 +4,7 @@ namespace SimGraph.Simulation.Kernel;
 /// An event at a virtual time, such as a timer, a delivery, or the completion of a disk operation. It can be reused after it has fired or
 /// been cancelled.
 /// </summary>
-public abstract class ScheduledEvent
+internal abstract class ScheduledEvent
 {
     internal const int NotScheduled = -1;
 

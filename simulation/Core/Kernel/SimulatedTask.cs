@@ -11,7 +11,7 @@ using SimGraph.Simulation.Choices;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>A task on the simulator's scheduler.</summary>
-public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwner, IStopObserverOwner
+internal sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwner, IStopObserverOwner
 {
     internal SimulatedTask(Incarnation incarnation, string path, ulong instance, CancellationToken stopping)
     {

@@ -62,7 +62,7 @@ public sealed partial class World
     public WorldOptions Options { get; }
 
     /// <summary>The scheduler, which owns steps, events and virtual time.</summary>
-    public Scheduler Scheduler { get; }
+    internal Scheduler Scheduler { get; }
 
     /// <summary>The event trace.</summary>
     public TraceRecorder Trace { get; }
@@ -71,7 +71,7 @@ public sealed partial class World
     public SimulatedNetwork Network { get; }
 
     /// <summary>Counts of the probes.</summary>
-    public ProbeTable Probes { get; } = new();
+    internal ProbeTable Probes { get; } = new();
 
     /// <summary>The machine on which the scenario itself runs. Its clock is exact, and no faults are injected into it.</summary>
     public Machine Harness { get; }

@@ -31,7 +31,7 @@ public sealed record WorldOptions
     public Action<TraceRecord>? TraceListener { get; init; }
 
     /// <summary>Collects the run's coverage. It does not affect the outcome.</summary>
-    public Coverage? Coverage { get; init; }
+    internal Coverage? Coverage { get; init; }
 
     /// <summary>Stops the run before this step, without a violation, so that its state can be inspected. Default none.</summary>
     public long StopAtStep { get; init; } = long.MaxValue;

@@ -8,7 +8,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>A deterministic scheduler with a few delays.</summary>
-public sealed class DelayBounded : ScheduleStrategy
+internal sealed class DelayBounded : ScheduleStrategy
 {
     private readonly long[] _delays;
     private int _current;

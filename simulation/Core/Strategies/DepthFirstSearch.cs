@@ -19,7 +19,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>Runs the schedule without a preemption, then every schedule with one, then with two, and so on.</summary>
-public sealed class DepthFirstSearch : IStrategy
+internal sealed class DepthFirstSearch : IStrategy
 {
     private readonly int _decisionsMax;
     private readonly HashSet<string> _sites = new(StringComparer.Ordinal);

@@ -7,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>PCT for a prefix of the run, then a random walk.</summary>
-public sealed class FairPriorityChangePoints(IChoiceSource below, int depth, long stepsExpected) : ScheduleStrategy(below, "fair-pct")
+internal sealed class FairPriorityChangePoints(IChoiceSource below, int depth, long stepsExpected) : ScheduleStrategy(below, "fair-pct")
 {
     /// <summary>The prefix length before any run has been measured.</summary>
     private const long FirstPrefix = 1_000;
@@ -15,9 +15,6 @@ public sealed class FairPriorityChangePoints(IChoiceSource below, int depth, lon
     private readonly PriorityChangePoints _prefix = new(below, depth, stepsExpected);
     private readonly long _prefixSteps = stepsExpected > 0 ? stepsExpected : FirstPrefix;
     private readonly RandomWalk _rest = new(below);
-
-    /// <summary>The number of steps that are scheduled by PCT.</summary>
-    public long PrefixSteps => _prefixSteps;
 
     /// <inheritdoc/>
     protected override int PickAt(long step, ReadyList ready) => step < _prefixSteps ? _prefix.PickNext(ready) : _rest.PickNext(ready);

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>A way to explore schedules across the runs of one campaign. One run may influence later ones, so runs do not overlap.</summary>
-public interface IStrategy
+internal interface IStrategy
 {
     /// <summary>The name used on the command line.</summary>
     string Name { get; }

@@ -12,7 +12,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>Partial-order sampling: a random priority for each continuation, redrawn when a racing continuation has run.</summary>
-public sealed class PartialOrderSampling(IChoiceSource below) : ScheduleStrategy(below, "pos")
+internal sealed class PartialOrderSampling(IChoiceSource below) : ScheduleStrategy(below, "pos")
 {
     private const uint PriorityBound = 1u << 31;
     private readonly List<uint> _priorities = [];

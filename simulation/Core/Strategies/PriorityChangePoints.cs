@@ -12,7 +12,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>Probabilistic concurrency testing: random priorities for tasks, lowered at random steps.</summary>
-public sealed class PriorityChangePoints : ScheduleStrategy
+internal sealed class PriorityChangePoints : ScheduleStrategy
 {
     private const uint PriorityBound = 1u << 31;
     private const uint DepthMost = 64;

@@ -4,7 +4,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>Picks a ready continuation uniformly at random at every step.</summary>
-public sealed class RandomWalk(IChoiceSource below) : ScheduleStrategy(below, "random-walk")
+internal sealed class RandomWalk(IChoiceSource below) : ScheduleStrategy(below, "random-walk")
 {
     /// <inheritdoc/>
     protected override int PickAt(long step, ReadyList ready)

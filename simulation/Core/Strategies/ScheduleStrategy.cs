@@ -8,7 +8,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>A source of choices that picks the next continuation by a strategy. Serves one run.</summary>
-public abstract class ScheduleStrategy : IChoiceSource
+internal abstract class ScheduleStrategy : IChoiceSource
 {
     private readonly IChoiceSource _below;
     private readonly ChoiceSite _site;

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Choices;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>The strategies, by name.</summary>
-public static class StrategyCatalog
+internal static class StrategyCatalog
 {
     /// <summary>The name that selects all strategies in rotation.</summary>
     public const string Portfolio = "portfolio";
@@ -35,20 +35,14 @@ public static class StrategyCatalog
     /// <summary>The names of all strategies. <c>run</c> uses <c>basic-pos</c>.</summary>
     public static IReadOnlyList<string> Names { get; } = [BasicPos, RandomWalkName, Pct, FairPct, Pos, Delays, DepthFirst];
 
-    /// <summary>Creates a strategy for one campaign.</summary>
-    /// <exception cref="ArgumentException">No strategy has this name.</exception>
-    public static IStrategy Create(string name, StrategyOptions options) => Create(name, options, preemptionsMax: null);
-
     /// <summary>Creates the named strategy, or all strategies for the portfolio.</summary>
-    /// <exception cref="ArgumentException">No strategy has this name.</exception>
-    public static IReadOnlyList<IStrategy> CreateAll(string name, StrategyOptions options) =>
-        CreateAll(name, options, preemptionsMax: null);
-
-    /// <summary>The bound of <c>dfs</c> is no part of the options, because those are stored in the plans of hosted runs.</summary>
-    internal static IReadOnlyList<IStrategy> CreateAll(string name, StrategyOptions options, int? preemptionsMax) =>
+    /// <remarks>The bound of <c>dfs</c> is no part of the options, because those are stored in the plans of hosted runs.</remarks>
+    public static IReadOnlyList<IStrategy> CreateAll(string name, StrategyOptions options, int? preemptionsMax = null) =>
         name == Portfolio ? [.. Names.Select(each => Create(each, options, preemptionsMax))] : [Create(name, options, preemptionsMax)];
 
-    private static IStrategy Create(string name, StrategyOptions options, int? preemptionsMax)
+    /// <summary>Creates a strategy for one campaign.</summary>
+    /// <exception cref="ArgumentException">No strategy has this name.</exception>
+    public static IStrategy Create(string name, StrategyOptions options, int? preemptionsMax = null)
     {
         ArgumentNullException.ThrowIfNull(options);
         options.Validate();

@@ -6,7 +6,7 @@ namespace SimGraph.Simulation.Trace;
 /// The latest place of each machine: a kind of trace event, a probe that was hit, or a log message. Used on the run's thread; it does not
 /// affect the outcome.
 /// </summary>
-public sealed class Coverage
+internal sealed class Coverage
 {
     private const int InitialMachineCapacity = 16;
     private ulong[] _last = new ulong[InitialMachineCapacity];

@@ -15,7 +15,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Trace;
 
 /// <summary>Lets a scenario act directly after an event: before any other step, timer or delivery.</summary>
-public sealed class EventTriggers
+internal sealed class EventTriggers
 {
     private const string DiskSitePrefix = "rare-disk-call-";
     private const string OtherSitePrefix = "rare-action-";

@@ -35,7 +35,7 @@ public sealed class TraceRecorder
     public bool IsRecording => _listener is not null;
 
     /// <summary>Lets a scenario wait for events and probes.</summary>
-    public EventTriggers Triggers { get; } = new();
+    internal EventTriggers Triggers { get; } = new();
 
     /// <summary>Hashes at regular steps; the interval doubles when there are too many.</summary>
     public IReadOnlyList<HashCheckpoint> Checkpoints => _checkpoints;

@@ -28,7 +28,7 @@ internal sealed class StrategySearch(string name, StrategyOptions bounds, int? p
         report = isAlone ? source.WithCoverage(report) : report;
         if (isAlone || report.Violations is not [])
         {
-            StrategyView.Write(source.Report(report.WithAccepted()), terminal);
+            StrategyView.Write(source.WithStrategies(report.WithAccepted()), terminal);
         }
 
         return report;

@@ -6,20 +6,19 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Prints the statistics of each strategy, and the bound that dfs has finished.</summary>
 internal static class StrategyView
 {
-    public static void Write(StrategyCampaignReport report, Terminal terminal)
+    public static void Write(CampaignReport report, Terminal terminal)
     {
         terminal.Out.WriteLine();
         Grid grid = FigureGrid.Create(5);
         grid.AddRow("[grey]strategy[/]", "[grey]schedules[/]", "[grey]steps[/]", "[grey]failed[/]", "[grey]first at[/]");
         foreach (StrategyReport strategy in report.Strategies)
         {
-            StrategyFinding? first = strategy.Findings.Count > 0 ? strategy.Findings[0] : null;
             grid.AddRow(
                 strategy.Name,
                 Quantity.Count(strategy.Runs),
                 Quantity.Count(strategy.Steps),
                 Quantity.Count(strategy.Findings.Sum(finding => finding.Runs)),
-                first is null ? "-" : Quantity.Count(first.FirstRun));
+                strategy.FirstFailure is { } first ? Quantity.Count(first) : "-");
         }
 
         terminal.Console.Write(grid);

@@ -22,7 +22,7 @@ public sealed class ToolsCommandTests
     [InlineData("mutants C01")]
     [InlineData("mutants --list --fast")]
     [InlineData("mutants --list --tests")]
-    [InlineData("bench strategies --trials 0")]
+    [InlineData("bench strategies --campaigns 0")]
     public void A_usage_error_prints_one_line_and_exits_with_1(string line) =>
         ToolsRun.Of(line.Split(' ', StringSplitOptions.RemoveEmptyEntries)).AssertIsUsageError();
 

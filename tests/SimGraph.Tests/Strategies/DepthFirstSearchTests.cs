@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Strategies;
 
 public sealed class DepthFirstSearchTests
 {
-    private static readonly StrategyCampaignOptions Dfs = new() { Strategy = StrategyCatalog.DepthFirst, Seeds = 10_000 };
+    private static readonly ExplorerOptions Dfs = new() { Seeds = 10_000 };
 
     [Theory]
     [InlineData(1, 5, 1)]
@@ -41,7 +41,7 @@ public sealed class DepthFirstSearchTests
         for (int bound = 0; bound <= 3; bound++)
         {
             var program = new TinyProgram(tasks, yields);
-            ScheduleCoverage coverage = Campaign(program, Dfs with { Preemptions = bound }).Strategies[0].Coverage!;
+            ScheduleCoverage coverage = Campaign(program, Dfs, preemptions: bound).Strategies[0].Coverage!;
             IEnumerable<string>[] byPreemptions = [.. Enumerable.Range(0, bound + 1).Select(preemptions => expected[preemptions])];
             Assert.Equal(byPreemptions.Select(static orders => orders.LongCount()), coverage.SchedulesByPreemptions);
             Assert.Equal(expected[bound + 1].LongCount(), coverage.SchedulesOfNextBound);
@@ -56,8 +56,8 @@ public sealed class DepthFirstSearchTests
     [MemberData(nameof(StrategyCampaignTests.Broken), MemberType = typeof(StrategyCampaignTests))]
     public void One_preemption_finds_every_bug(string name)
     {
-        StrategyCampaignReport report =
-            Campaign(InterleavingScenarios.Broken.Single(bug => bug.Name == name), Dfs with { Preemptions = 1 });
+        CampaignReport report =
+            Campaign(InterleavingScenarios.Broken.Single(bug => bug.Name == name), Dfs, preemptions: 1);
         Assert.Equal($"interleavings.{name["interleavings-".Length..]}", Assert.Single(report.Strategies[0].Findings).First.Name);
     }
 
@@ -65,8 +65,8 @@ public sealed class DepthFirstSearchTests
     [MemberData(nameof(StrategyCampaignTests.Repaired), MemberType = typeof(StrategyCampaignTests))]
     public void Every_repaired_twin_finishes_the_bound_3(string name)
     {
-        StrategyCampaignReport report =
-            Campaign(InterleavingScenarios.Repaired.Single(twin => twin.Name == name), Dfs with { Preemptions = 3 });
+        CampaignReport report =
+            Campaign(InterleavingScenarios.Repaired.Single(twin => twin.Name == name), Dfs, preemptions: 3);
         Assert.Equal(0, report.ExitCode);
         Assert.Equal(3, report.Strategies[0].Coverage!.Bound);
         Assert.Equal(report.Runs, report.Strategies[0].Coverage!.Schedules);
@@ -75,9 +75,9 @@ public sealed class DepthFirstSearchTests
     [Fact]
     public void A_bound_whose_last_schedule_is_missing_is_not_finished()
     {
-        long schedules = Campaign(new TinyProgram(3, 1), Dfs with { Preemptions = 2 }).Runs;
-        Assert.Equal(0, Campaign(new TinyProgram(3, 1), Dfs with { Preemptions = 2, Seeds = schedules }).ExitCode);
-        StrategyCampaignReport cut = Campaign(new TinyProgram(3, 1), Dfs with { Preemptions = 2, Seeds = schedules - 1 });
+        long schedules = Campaign(new TinyProgram(3, 1), Dfs, preemptions: 2).Runs;
+        Assert.Equal(0, Campaign(new TinyProgram(3, 1), Dfs with { Seeds = schedules }, preemptions: 2).ExitCode);
+        CampaignReport cut = Campaign(new TinyProgram(3, 1), Dfs with { Seeds = schedules - 1 }, preemptions: 2);
         Assert.Equal((7, 1), (cut.ExitCode, cut.Strategies[0].Coverage!.Bound));
         Assert.Contains("The bound 2 is not finished", cut.Strategies[0].Coverage!.ToString(), StringComparison.Ordinal);
     }
@@ -100,7 +100,7 @@ public sealed class DepthFirstSearchTests
             request.Abort.WaitHandle.WaitOne();
             return outcome with { Result = outcome.Result with { Stopped = true } };
         });
-        StrategyCampaignReport report = new StrategyCampaign(scenario, Dfs with { Preemptions = 1 }).Run(interrupt.Token);
+        CampaignReport report = StrategySource.Explore(scenario, CreateDfs(new(), preemptions: 1), Dfs, interrupt.Token);
         ScheduleCoverage coverage = report.Strategies[0].Coverage!;
         Assert.Equal((130, 0, 2), (report.ExitCode, coverage.Bound, coverage.SchedulesOfNextBound));
     }
@@ -126,7 +126,7 @@ public sealed class DepthFirstSearchTests
     public void A_scenario_that_ignores_the_strategy_finishes_no_bound()
     {
         var scenario = new Wrapped(static request => new TinyProgram(2, 1).Run(request with { Choices = null }));
-        StrategyCampaignReport report = Campaign(scenario, Dfs with { Preemptions = 1 });
+        CampaignReport report = Campaign(scenario, Dfs, preemptions: 1);
         Assert.Equal((7, null), (report.ExitCode, report.Strategies[0].Coverage!.Bound));
     }
 
@@ -183,10 +183,13 @@ public sealed class DepthFirstSearchTests
     }
 
     private static StrategyReport Search(TinyProgram program, StrategyOptions bounds) =>
-        Campaign(program, Dfs with { Bounds = bounds }).Strategies[0];
+        StrategySource.Explore(program, CreateDfs(bounds, preemptions: null), Dfs, CancellationToken.None).Strategies[0];
 
-    private static StrategyCampaignReport Campaign(IScenario scenario, StrategyCampaignOptions options) =>
-        new StrategyCampaign(scenario, options).Run(CancellationToken.None);
+    private static CampaignReport Campaign(IScenario scenario, ExplorerOptions limits, int? preemptions = null) =>
+        StrategySource.Explore(scenario, CreateDfs(new(), preemptions), limits, CancellationToken.None);
+
+    private static IReadOnlyList<IStrategy> CreateDfs(StrategyOptions bounds, int? preemptions) =>
+        StrategyCatalog.CreateAll(StrategyCatalog.DepthFirst, bounds, preemptions);
 
     /// <summary>Lists the orders of a <see cref="TinyProgram"/> without the simulator. A task that yields queues up again.</summary>
     private static IEnumerable<(string Order, int Preemptions)> OrdersOf(string done, string queue, int steps)

@@ -158,9 +158,8 @@ public sealed class PriorityStrategyTests
         return $"{done}{left.TrimStart(delayed)}{new string(delayed, left.Count(letter => letter == delayed))}";
     }
 
-    private static StrategyReport Explore(IScenario scenario, string strategy) => new StrategyCampaign(
-        scenario, new StrategyCampaignOptions { Strategy = strategy, Seeds = 50, KeepGoing = true }).Run(CancellationToken.None)
-            .Strategies[0];
+    private static StrategyReport Explore(IScenario scenario, string strategy) => StrategySource.Explore(
+        scenario, StrategyCatalog.CreateAll(strategy, new()), new() { Seeds = 50, KeepGoing = true }, CancellationToken.None).Strategies[0];
 
     private sealed class Spinning() : Interleaving("spinning", depth: 1, "waits by looking again and again")
     {

@@ -21,13 +21,12 @@ public sealed class StrategyCampaignTests
     [MemberData(nameof(Strategies))]
     public void Each_strategy_finds_the_bug_deterministically(string strategy)
     {
-        IScenario bug = InterleavingScenarios.Broken.First(scenario => scenario.Name == "interleavings-lost-wake-up");
-        var options = new StrategyCampaignOptions { Strategy = strategy, Seeds = 5_000 };
-        StrategyReport first = new StrategyCampaign(bug, options).Run(CancellationToken.None).Strategies[0];
-        StrategyReport second = new StrategyCampaign(bug, options).Run(CancellationToken.None).Strategies[0];
-        StrategyFinding finding = Assert.Single(first.Findings);
+        const string Bug = "interleavings-lost-wake-up";
+        StrategyReport first = Explore(Bug, InterleavingScenarios.Broken, strategy, seeds: 5_000, keepGoing: false).Strategies[0];
+        StrategyReport second = Explore(Bug, InterleavingScenarios.Broken, strategy, seeds: 5_000, keepGoing: false).Strategies[0];
+        ViolationGroup finding = Assert.Single(first.Findings);
         Assert.Equal("interleavings.lost-wake-up", finding.First.Name);
-        Assert.Equal(first.Runs, finding.FirstRun);
+        Assert.Equal(first.Runs, first.FirstFailure);
         Assert.Equal(first.Hash, second.Hash);
         Assert.Equal(first.Runs, second.Runs);
     }
@@ -36,9 +35,9 @@ public sealed class StrategyCampaignTests
     [MemberData(nameof(Broken))]
     public void The_portfolio_finds_every_bug(string name)
     {
-        StrategyCampaignReport report = Explore(
+        CampaignReport report = Explore(
             name, InterleavingScenarios.Broken, StrategyCatalog.Portfolio, seeds: 10_000, keepGoing: false);
-        StrategyFinding finding = Assert.Single(report.Strategies.SelectMany(strategy => strategy.Findings));
+        ViolationGroup finding = Assert.Single(report.Strategies.SelectMany(strategy => strategy.Findings));
         Assert.Equal($"interleavings.{name["interleavings-".Length..]}", finding.First.Name);
         Assert.Equal(2, report.ExitCode);
     }
@@ -47,7 +46,7 @@ public sealed class StrategyCampaignTests
     [MemberData(nameof(Repaired))]
     public void No_strategy_flags_a_repaired_twin(string name)
     {
-        StrategyCampaignReport report = Explore(
+        CampaignReport report = Explore(
             name, InterleavingScenarios.Repaired, StrategyCatalog.Portfolio, seeds: 1_050, keepGoing: true);
         Assert.All(report.Strategies, strategy => Assert.Empty(strategy.Findings));
         Assert.Equal(1_050, report.Runs);
@@ -57,7 +56,7 @@ public sealed class StrategyCampaignTests
     [Fact]
     public void The_portfolio_rotates_strategies_and_reports_findings_per_strategy()
     {
-        StrategyCampaignReport report = Explore(
+        CampaignReport report = Explore(
             "interleavings-lost-wake-up", InterleavingScenarios.Broken, StrategyCatalog.Portfolio, seeds: 700, keepGoing: true);
         Assert.Equal(StrategyCatalog.Names, report.Strategies.Select(strategy => strategy.Name));
         Assert.All(report.Strategies, strategy => Assert.Equal(100, strategy.Runs));
@@ -126,8 +125,8 @@ public sealed class StrategyCampaignTests
         Assert.Equal(1, run.Error.Count(character => character == '\n'));
     }
 
-    private static StrategyCampaignReport Explore(
-        string name, IReadOnlyList<IScenario> scenarios, string strategy, long seeds, bool keepGoing) => new StrategyCampaign(
-        scenarios.First(scenario => scenario.Name == name),
-        new StrategyCampaignOptions { Strategy = strategy, Seeds = seeds, KeepGoing = keepGoing }).Run(CancellationToken.None);
+    private static CampaignReport Explore(string name, IReadOnlyList<IScenario> scenarios, string strategy, long seeds, bool keepGoing) =>
+        StrategySource.Explore(
+            scenarios.First(scenario => scenario.Name == name), StrategyCatalog.CreateAll(strategy, new()),
+            new ExplorerOptions { Seeds = seeds, KeepGoing = keepGoing }, CancellationToken.None);
 }

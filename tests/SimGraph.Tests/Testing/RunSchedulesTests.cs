@@ -59,8 +59,8 @@ public sealed class RunSchedulesTests
     [InlineData(StrategyCatalog.Portfolio, 200, true)]
     public void Only_dfs_alone_need_not_hit_the_required_probes(string strategy, long runs, bool isInconclusive)
     {
-        var options = new StrategyCampaignOptions { Strategy = strategy, Seeds = runs, Profile = Profiles.Swarm };
-        StrategyCampaignReport report = new StrategyCampaign(new NeedsACrash(), options).Run(TestContext.Current.CancellationToken);
+        CampaignReport report = StrategySource.Explore(
+            new NeedsACrash(), StrategyCatalog.CreateAll(strategy, new()), new() { Seeds = runs }, TestContext.Current.CancellationToken);
         Assert.Equal(isInconclusive, report.Shortcoming is not null);
     }
 

@@ -29,14 +29,9 @@ internal sealed class StrategyBench(int campaigns, long schedulesMax, Cancellati
         for (int campaign = 0; campaign < count; campaign++)
         {
             abort.ThrowIfCancellationRequested();
-            var options = new StrategyCampaignOptions
-            {
-                Strategy = strategy,
-                FromSeed = 1 + ((ulong)campaign * SeedsOfCampaign),
-                Seeds = schedulesMax,
-            };
-            StrategyReport report = new StrategyCampaign(bug, options).Run(abort).Strategies[0];
-            needed[campaign] = report.Findings.Count > 0 ? report.Findings[0].FirstRun : null;
+            var limits = new ExplorerOptions { FromSeed = 1 + ((ulong)campaign * SeedsOfCampaign), Seeds = schedulesMax };
+            IStrategy created = StrategyCatalog.Create(strategy, new StrategyOptions());
+            needed[campaign] = StrategySource.Explore(bug, [created], limits, abort).Strategies[0].FirstFailure;
         }
 
         abort.ThrowIfCancellationRequested();

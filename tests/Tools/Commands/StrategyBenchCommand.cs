@@ -9,7 +9,7 @@ internal static class StrategyBenchCommand
 {
     public static Command Create(Terminal terminal)
     {
-        var campaigns = new Option<int>("--campaigns", "--trials")
+        var campaigns = new Option<int>("--campaigns")
         {
             Description = "Campaigns for each strategy and bug, each with seeds of its own; the median is reported.",
             HelpName = "N",

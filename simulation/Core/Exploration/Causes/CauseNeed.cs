@@ -5,7 +5,7 @@ namespace SimGraph.Simulation.Exploration.Causes;
 /// <param name="FailsAtOnce">Whether the same seed still fails in the same way without the element.</param>
 /// <param name="Failing">The number of other seeds that still fail.</param>
 /// <param name="Tried">The number of other seeds tried: none if the same seed fails, or if no other seed fails with the element.</param>
-public sealed record CauseNeed(string Without, bool FailsAtOnce, int Failing, int Tried)
+internal sealed record CauseNeed(string Without, bool FailsAtOnce, int Failing, int Tried)
 {
     /// <summary>True if no tried run fails without the element.</summary>
     public bool IsNeeded => !FailsAtOnce && Failing == 0;

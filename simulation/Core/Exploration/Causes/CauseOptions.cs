@@ -1,7 +1,7 @@
 namespace SimGraph.Simulation.Exploration.Causes;
 
 /// <summary>Limits for the search for a failure's cause.</summary>
-public sealed record CauseOptions
+internal sealed record CauseOptions
 {
     /// <summary>The maximum value of <see cref="Courses"/>.</summary>
     public const int CoursesLimit = 1000;

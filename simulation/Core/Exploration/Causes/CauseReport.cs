@@ -11,7 +11,7 @@ namespace SimGraph.Simulation.Exploration.Causes;
 /// <param name="Runs">The number of runs in the search.</param>
 /// <param name="Elapsed">Real time that the search took.</param>
 /// <param name="IsFinished">Whether the search completed; false if it timed out or was cancelled.</param>
-public sealed record CauseReport(
+internal sealed record CauseReport(
     ScenarioOutcome Outcome,
     long Choices,
     IReadOnlyList<CauseNeed> Needs,

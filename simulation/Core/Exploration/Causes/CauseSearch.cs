@@ -21,7 +21,7 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Simulation.Exploration.Causes;
 
 /// <summary>Searches for the cause of one failure. An instance runs only once.</summary>
-public sealed class CauseSearch
+internal sealed class CauseSearch
 {
     private const double ShrinkingShare = 0.75;
 

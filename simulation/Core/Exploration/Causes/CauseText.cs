@@ -10,7 +10,7 @@ using static System.FormattableString;
 namespace SimGraph.Simulation.Exploration.Causes;
 
 /// <summary>Formats the cause of a failure as lines of text.</summary>
-public static class CauseText
+internal static class CauseText
 {
     private const int NeedsMax = 8;
     private const int PhrasesMax = 3;

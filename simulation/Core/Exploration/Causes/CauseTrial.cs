@@ -4,4 +4,4 @@ namespace SimGraph.Simulation.Exploration.Causes;
 /// <param name="Choices">The number of choices kept from the original run.</param>
 /// <param name="Escaped">The number of variants that did not fail in the same way.</param>
 /// <param name="Tried">The number of variants tried.</param>
-public sealed record CauseTrial(long Choices, int Escaped, int Tried);
+internal sealed record CauseTrial(long Choices, int Escaped, int Tried);

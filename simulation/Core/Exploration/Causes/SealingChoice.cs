@@ -7,4 +7,4 @@ namespace SimGraph.Simulation.Exploration.Causes;
 /// <param name="Number">The one-based number of the choice in the run.</param>
 /// <param name="Choice">What was chosen.</param>
 /// <param name="Event">The last event before the choice; null if there was none.</param>
-public sealed record SealingChoice(long Number, MadeChoice Choice, TraceRecord? Event);
+internal sealed record SealingChoice(long Number, MadeChoice Choice, TraceRecord? Event);

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>Serializes plans as JSON, for artifacts.</summary>
-public static class PlanText
+internal static class PlanText
 {
     private static readonly JsonSerializerOptions Options = new()
     {

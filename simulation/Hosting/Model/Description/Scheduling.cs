@@ -39,7 +39,7 @@ public sealed record Scheduling
     /// <summary>The longest time for which a runnable thread gets no processor. Zero for no stalls.</summary>
     public TimeSpan StallMax { get; init; }
 
-    /// <summary>The strategy that orders ready work: one of <see cref="StrategyCatalog.Names"/> except <c>dfs</c>, or null.</summary>
+    /// <summary>The strategy that orders ready work: one of <c>simgraph explore</c> except <c>dfs</c>, or null.</summary>
     public string? Strategy { get; init; }
 
     /// <summary>The bounds of the <see cref="Strategy"/>; null for the defaults.</summary>
