@@ -33,7 +33,6 @@ internal sealed class RecordingChoices(IChoiceSource inner) : IChoiceSource
     /// <inheritdoc/>
     public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready)
     {
-        ArgumentNullException.ThrowIfNull(ready);
         uint bound = (uint)ready.Count;
         uint position = inner.Pick(site, ordinal, ready);
         if (bound > 1)

@@ -46,9 +46,6 @@ internal sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
 
     /// <inheritdoc/>
     /// <exception cref="ReplayDivergedException">The pick does not match the recording.</exception>
-    public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready)
-    {
-        ArgumentNullException.ThrowIfNull(ready);
-        return ready.Count == 1 ? 0 : Next(site, machine: 0, ordinal, (uint)ready.Count);
-    }
+    public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready) =>
+        ready.Count == 1 ? 0 : Next(site, machine: 0, ordinal, (uint)ready.Count);
 }

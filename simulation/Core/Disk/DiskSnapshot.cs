@@ -34,7 +34,6 @@ internal sealed class DiskSnapshot
     /// </param>
     public DiskSnapshot After(bool losesPower, DiskChooser choose)
     {
-        ArgumentNullException.ThrowIfNull(choose);
         DiskChooser unlessCertain = (what, bound) => bound == 1 ? 0 : choose(what, bound);
         DiskImage image = Image.Fork(out DiskCopies copies);
         foreach (InFlightChange change in _inFlight)

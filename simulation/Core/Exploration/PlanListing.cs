@@ -9,11 +9,7 @@ namespace SimGraph.Simulation.Exploration;
 internal static class PlanListing
 {
     /// <summary>Lists numbers, times, flags and names in property order, followed by the lists.</summary>
-    public static IReadOnlyList<KeyValuePair<string, string>> Of(object plan)
-    {
-        ArgumentNullException.ThrowIfNull(plan);
-        return new ListingOnDemand(plan);
-    }
+    public static IReadOnlyList<KeyValuePair<string, string>> Of(object plan) => new ListingOnDemand(plan);
 
     private static List<KeyValuePair<string, string>> List(object plan)
     {

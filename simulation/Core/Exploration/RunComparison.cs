@@ -16,14 +16,8 @@ internal static class RunComparison
     internal delegate ScenarioOutcome Runner(ScenarioRequest request);
 
     /// <summary>Builds the violation for two differing runs of one request, including the first observable difference.</summary>
-    public static Violation Explain(IScenario scenario, ScenarioRequest request, RunResult first, RunResult second)
-    {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(request);
-        ArgumentNullException.ThrowIfNull(first);
-        ArgumentNullException.ThrowIfNull(second);
-        return Explain(scenario.Run, request, first, second);
-    }
+    public static Violation Explain(IScenario scenario, ScenarioRequest request, RunResult first, RunResult second) =>
+        Explain(scenario.Run, request, first, second);
 
     internal static Violation Explain(Runner run, ScenarioRequest request, RunResult first, RunResult second)
     {

@@ -19,8 +19,6 @@ internal static class RunRecorder
     /// <param name="stopped">True if the run was stopped early.</param>
     public static RunArtifact Record(IScenario scenario, ScenarioRequest request, out bool stopped)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(request);
         RecordingChoices choices = request.Choices is { } source
             ? new RecordingChoices(source)
             : new RecordingChoices(new SeededChoices(request.Seed)) { KeptMax = KeptMax };
@@ -39,9 +37,6 @@ internal static class RunRecorder
 
     internal static RunArtifact Record(IPlannedScenario scenario, FailingCase failing, ScenarioRequest view, out ScenarioOutcome outcome)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(failing);
-        ArgumentNullException.ThrowIfNull(view);
         var choices = new RecordingChoices(failing.CreateChoices()) { KeptMax = KeptMax };
         ScenarioRequest request = view with { Seed = failing.Seed, Choices = choices };
         outcome = scenario.Run(request, failing.Plan);

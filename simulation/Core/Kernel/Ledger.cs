@@ -80,7 +80,6 @@ internal sealed class Ledger
     /// <summary>Removes a resource that has ended. Call it exactly once for each entry.</summary>
     public void Remove(LedgerEntry entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         Invariant.Check(entry.Previous is not null, "a ledger entry is removed once");
         entry.Previous!.Next = entry.Next;
         entry.Next!.Previous = entry.Previous;

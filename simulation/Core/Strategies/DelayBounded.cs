@@ -25,7 +25,6 @@ internal sealed class DelayBounded : ScheduleStrategy
     /// <inheritdoc/>
     protected override int PickAt(long step, ReadyList ready)
     {
-        ArgumentNullException.ThrowIfNull(ready);
         int next = FirstFrom(_current, ready);
         foreach (long delay in _delays)
         {

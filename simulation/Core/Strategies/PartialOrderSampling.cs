@@ -20,7 +20,6 @@ internal sealed class PartialOrderSampling(IChoiceSource below) : ScheduleStrate
     /// <inheritdoc/>
     protected override int PickAt(long step, ReadyList ready)
     {
-        ArgumentNullException.ThrowIfNull(ready);
         while (_priorities.Count < ready.Count)
         {
             _priorities.Add(Draw(PriorityBound));

@@ -41,7 +41,6 @@ internal sealed class PriorityChangePoints : ScheduleStrategy
     /// <inheritdoc/>
     protected override int PickAt(long step, ReadyList ready)
     {
-        ArgumentNullException.ThrowIfNull(ready);
         int best = Highest(ready);
         for (int i = 0; i < _changePoints.Length; i++)
         {

@@ -7,9 +7,5 @@ namespace SimGraph.Simulation.Strategies;
 internal sealed class RandomWalk(IChoiceSource below) : ScheduleStrategy(below, "random-walk")
 {
     /// <inheritdoc/>
-    protected override int PickAt(long step, ReadyList ready)
-    {
-        ArgumentNullException.ThrowIfNull(ready);
-        return ready.Count == 1 ? 0 : (int)Draw((uint)ready.Count);
-    }
+    protected override int PickAt(long step, ReadyList ready) => ready.Count == 1 ? 0 : (int)Draw((uint)ready.Count);
 }

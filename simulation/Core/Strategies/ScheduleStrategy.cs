@@ -18,7 +18,6 @@ internal abstract class ScheduleStrategy : IChoiceSource
     /// <param name="name">The strategy's name.</param>
     protected ScheduleStrategy(IChoiceSource below, string name)
     {
-        ArgumentNullException.ThrowIfNull(below);
         ArgumentException.ThrowIfNullOrEmpty(name);
         _below = below;
         _site = new ChoiceSite($"strategy.{name}", index: 0);
@@ -41,7 +40,6 @@ internal abstract class ScheduleStrategy : IChoiceSource
 
     internal int PickNext(ReadyList ready)
     {
-        ArgumentNullException.ThrowIfNull(ready);
         int position = PickAt(Steps, ready);
         Steps++;
         Decisions += ready.Count > 1 ? 1 : 0;

@@ -44,7 +44,6 @@ internal static class StrategyCatalog
     /// <exception cref="ArgumentException">No strategy has this name.</exception>
     public static IStrategy Create(string name, StrategyOptions options, int? preemptionsMax = null)
     {
-        ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         return name switch
         {

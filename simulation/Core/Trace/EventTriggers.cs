@@ -68,8 +68,6 @@ internal sealed class EventTriggers
         string name, Func<bool> condition, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        ArgumentNullException.ThrowIfNull(condition);
-        ArgumentNullException.ThrowIfNull(machines);
         return await TryWhenAsync(name, condition, machines, cancellationToken)
             ?? throw new TaskCanceledException(null, null, cancellationToken);
     }

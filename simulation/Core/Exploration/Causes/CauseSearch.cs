@@ -47,9 +47,6 @@ internal sealed class CauseSearch
     /// <param name="options">The search limits, which are validated here.</param>
     public CauseSearch(IPlannedScenario scenario, FailingCase failing, CauseOptions options)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(failing);
-        ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         _scenario = scenario;
         _case = failing;

@@ -19,7 +19,6 @@ internal static class CauseText
     /// <summary>Lists what the failure needs and when it was decided. The last line is one sentence that says what to check.</summary>
     public static IReadOnlyList<string> Of(CauseReport report)
     {
-        ArgumentNullException.ThrowIfNull(report);
         RecordedRun run = report.Run ?? new RecordedRun(string.Empty, [], report.Outcome.Result.Violation);
         if (report.IsOfScript)
         {

@@ -14,11 +14,7 @@ internal static class PlanText
     };
 
     /// <summary>Writes a plan.</summary>
-    public static string Write(object plan)
-    {
-        ArgumentNullException.ThrowIfNull(plan);
-        return JsonSerializer.Serialize(plan, plan.GetType(), Options);
-    }
+    public static string Write(object plan) => JsonSerializer.Serialize(plan, plan.GetType(), Options);
 
     /// <summary>Reads a plan.</summary>
     /// <exception cref="FormatException">The text is not a plan of this type.</exception>
