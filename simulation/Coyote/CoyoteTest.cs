@@ -39,6 +39,7 @@ public static class CoyoteTest
         ArgumentException.ThrowIfNullOrEmpty(test);
         options ??= new CoyoteTestOptions();
         var identity = TestIdentity.Of(scenario, test);
+        identity = identity with { Name = options.Name ?? identity.Name };
         var subject = new SuiteTest(identity.Method, identity.Name, name => Explore(scenario, identity with { Name = name }, options));
         if (!ScenarioCollector.TryCollectSubject(subject))
         {

@@ -3,6 +3,15 @@ namespace SimGraph.Coyote;
 /// <summary>The options of a <see cref="CoyoteTest"/>.</summary>
 public sealed record CoyoteTestOptions
 {
+    /// <summary>Names the test in its messages, its trace file and a soak. The default is its class and method.</summary>
+    /// <exception cref="ArgumentException">The value is blank, or has several lines.</exception>
+    public string? Name
+    {
+        get;
+        init => field = value is null || (!string.IsNullOrWhiteSpace(value) && !value.Any(char.IsControl)) ? value
+            : throw new ArgumentException("a name is one line of text", nameof(Name));
+    }
+
     /// <summary>The number of schedules. Default 500.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The value is not positive.</exception>
     public int Schedules

@@ -1,5 +1,5 @@
-// Coyote cannot switch threads inside a property, an async method, the copy of a struct or most collections, so a missing lock there has
-// no visible effect. This pass runs after Coyote's, and reports those accesses to simulation/Coyote/Hooks/AccessWatch.cs.
+// A missing lock often changes no result that a test looks at, as in the copy of a struct. So this pass reports the accesses themselves to
+// simulation/Coyote/Hooks/AccessWatch.cs. It runs before the others, because it follows values on the stack.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -21,7 +21,8 @@ internal sealed class AccessHooks
 
     private AccessHooks(ModuleDefinition module)
     {
-        _methods = [.. module.GetTypes().Where(IsRewritten).SelectMany(static type => type.Methods).Where(RunsAfterConstruction)];
+        _methods =
+            [.. CodeEdits.MethodsOf(module).Where(static one => !CodeEdits.IsSkipped(one.DeclaringType)).Where(RunsAfterConstruction)];
         _mutable =
             [.. _methods.SelectMany(static method => method.Body.Instructions).Where(IsStore).Select(FieldOf).OfType<FieldDefinition>()];
 
@@ -29,30 +30,19 @@ internal sealed class AccessHooks
         _hook = CoyoteModule.HookOf(module, "AccessWatch", "Before", types.Void, types.Object, types.String, types.Boolean, types.String);
     }
 
-    /// <summary>Changes the assembly in place, unless it has the calls already.</summary>
-    internal static void AddTo(string path)
+    internal static void AddTo(ModuleDefinition module)
     {
-        using var file = new ModuleFile(path);
-        if (!CoyoteModule.HasHooks(file.Module))
-        {
-            var hooks = new AccessHooks(file.Module);
-            Array.ForEach(hooks._methods, hooks.Rewrite);
-            file.Save(path);
-        }
+        var hooks = new AccessHooks(module);
+        Array.ForEach(hooks._methods, hooks.Rewrite);
     }
 
     /// <summary>Whether a method of a collection changes it.</summary>
     internal static bool Mutates(MethodReference call) =>
         Array.Exists(Mutators, prefix => call.Name.StartsWith(prefix, StringComparison.Ordinal));
 
-    private static bool IsRewritten(TypeDefinition type) =>
-        !Outermost(type).CustomAttributes.Any(static attribute => attribute.AttributeType.Name == "SkipRewritingAttribute");
-
     // A required modifier on the return type marks an init accessor.
     private static bool RunsAfterConstruction(MethodDefinition method) =>
-        method.HasBody && !method.IsConstructor && !(method.IsSetter && method.ReturnType.IsRequiredModifier);
-
-    private static TypeDefinition Outermost(TypeDefinition type) => type.IsNested ? Outermost(type.DeclaringType) : type;
+        !method.IsConstructor && !(method.IsSetter && method.ReturnType.IsRequiredModifier);
 
     private static bool IsStore(Instruction access) =>
         access.OpCode == OpCodes.Stfld || (access.OpCode == OpCodes.Ldflda && access.Next.OpCode == OpCodes.Initobj);
@@ -99,9 +89,8 @@ internal sealed class AccessHooks
     private static int CountOf(StackBehaviour behaviour) =>
         behaviour is StackBehaviour.Pop0 or StackBehaviour.Push0 ? 0 : behaviour.ToString().Split('_').Length;
 
-    // Coyote has redirected some of the calls to a namespace of its own, which has the same ending.
     private static bool HandlesCollections(TypeReference type) =>
-        type.Namespace.EndsWith(".Collections.Generic", StringComparison.Ordinal) || type.Namespace is "System.Linq" or "System.Buffers";
+        type.Namespace is "System.Collections.Generic" or "System.Linq" or "System.Buffers";
 
     private void Rewrite(MethodDefinition method)
     {

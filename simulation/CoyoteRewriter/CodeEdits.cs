@@ -14,6 +14,10 @@ internal static class CodeEdits
             .SelectMany(static type => type.Methods).Where(static method => method.HasBody),
     ];
 
+    /// <summary>Whether SimGraph.Runtime marks the class as one that only serves the simulator. It defines the attribute itself.</summary>
+    internal static bool IsSkipped(TypeDefinition type) => type.IsNested ? IsSkipped(type.DeclaringType)
+        : type.CustomAttributes.Any(static attribute => attribute.AttributeType is TypeDefinition { Name: "SkipRewritingAttribute" });
+
     internal static Instruction CallHook(ModuleDefinition module, string name, params TypeReference[] parameters) =>
         Instruction.Create(OpCodes.Call, CoyoteModule.HookOf(module, "CodeHooks", name, module.TypeSystem.Void, parameters));
 

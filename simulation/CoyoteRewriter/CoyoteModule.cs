@@ -4,7 +4,7 @@ using Mono.Cecil.Rocks;
 
 namespace SimGraph.CoyoteRewriter;
 
-/// <summary>A copy of an assembly of Coyote, which is changed to call the classes in simulation/Coyote/Hooks.</summary>
+/// <summary>The copy of Coyote's runtime, which is changed to call the classes in simulation/Coyote/Hooks.</summary>
 internal sealed class CoyoteModule(ModuleDefinition module)
 {
     /// <summary>The assembly with the hooks.</summary>
@@ -17,7 +17,7 @@ internal sealed class CoyoteModule(ModuleDefinition module)
 
     internal TypeSystem Types => module.TypeSystem;
 
-    /// <summary>Changes the copies in a folder, unless they have the calls already.</summary>
+    /// <summary>Changes the copies in a folder.</summary>
     /// <param name="folder">Has the rewritten assemblies.</param>
     /// <param name="output">Receives the error if Coyote has another version.</param>
     /// <returns>The exit code.</returns>
@@ -33,8 +33,11 @@ internal sealed class CoyoteModule(ModuleDefinition module)
             return 1;
         }
 
-        Change(runtime, ThreadHooks.AddTo, CoyoteShortcuts.AddToRuntime);
-        Change(Path.Join(folder, "Microsoft.Coyote.Test.dll"), CoyoteShortcuts.AddToReplacements);
+        using var file = new ModuleFile(runtime);
+        var copy = new CoyoteModule(file.Module);
+        ThreadHooks.AddTo(copy);
+        CoyoteShortcuts.AddTo(copy);
+        file.Save(runtime);
         PublishHooks(Path.Join(folder, Package + ".dll"));
         return 0;
     }
@@ -42,12 +45,10 @@ internal sealed class CoyoteModule(ModuleDefinition module)
     internal static bool IsCallOf(Instruction instruction, string type, string method) =>
         instruction.Operand is MethodReference called && called.DeclaringType.Name == type && called.Name == method;
 
-    internal static bool HasHooks(ModuleDefinition module) => module.AssemblyReferences.Any(static reference => reference.Name == Package);
-
     internal static MethodReference HookOf(
         ModuleDefinition module, string type, string name, TypeReference result, params TypeReference[] parameters)
     {
-        if (!HasHooks(module))
+        if (!module.AssemblyReferences.Any(static reference => reference.Name == Package))
         {
             module.AssemblyReferences.Add(new AssemblyNameReference(Package, new Version(0, 0, 0, 0)));
         }
@@ -70,16 +71,6 @@ internal sealed class CoyoteModule(ModuleDefinition module)
 
     internal MethodReference Hook(string type, string name, TypeReference result, params TypeReference[] parameters) =>
         HookOf(module, type, name, result, parameters);
-
-    private static void Change(string path, params Action<CoyoteModule>[] passes)
-    {
-        using var file = new ModuleFile(path);
-        if (!HasHooks(file.Module))
-        {
-            Array.ForEach(passes, pass => pass(new CoyoteModule(file.Module)));
-            file.Save(path);
-        }
-    }
 
     // Other assemblies call the hooks, but only the rewritten copy shows them: they are no API of the package.
     private static void PublishHooks(string path)

@@ -1,5 +1,5 @@
-// At each step or lock, Coyote does work that no check uses. This pass removes it from the copies of its assemblies in the output of a test
-// project. Like ThreadHooks, it changes no choice of Coyote.
+// At each step, Coyote does work that no check uses. This pass removes it from the copy of its runtime in the output of a test project.
+// Like ThreadHooks, it changes no choice of Coyote.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -9,15 +9,12 @@ namespace SimGraph.CoyoteRewriter;
 /// <summary>Redirects calls of Coyote to simulation/Coyote/Hooks/StepShortcuts.cs.</summary>
 internal static class CoyoteShortcuts
 {
-    internal static void AddToRuntime(CoyoteModule module)
+    internal static void AddTo(CoyoteModule module)
     {
         Redirect(module, "Runtime.OperationGroup", ".ctor", "Guid", "NewGuid", "NextId");
         Redirect(module, "Runtime.OperationScheduler", "GetNextOperation", "Enumerable", "Where", "Filter");
         Redirect(module, "Runtime.OperationGroup", "IsCompleted", "Enumerable", "All", "RemoveUntilOpen");
     }
-
-    internal static void AddToReplacements(CoyoteModule module) =>
-        Redirect(module, "Rewriting.Types.Threading.Monitor/SynchronizedBlock", ".ctor", "Guid", "NewGuid", "NextId");
 
     // The shortcut has the signature of the static method that it replaces.
     private static void Redirect(CoyoteModule module, string type, string method, string calledType, string called, string shortcut) =>

@@ -32,7 +32,7 @@ internal sealed class ModuleFile : IDisposable
         _resolver.Dispose();
     }
 
-    /// <summary>Embedded symbols get a file of their own, because Coyote's rewriter would lose them.</summary>
+    /// <summary>Embedded symbols get a file of their own.</summary>
     internal void Save(string path)
     {
         // The old file may be a link to that of a package, which must not change.

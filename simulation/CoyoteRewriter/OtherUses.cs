@@ -18,7 +18,7 @@ internal sealed class OtherUses(string[] rewritten)
         { OpCode.Code: not (Code.Call or Code.Callvirt) } => null,
 
         // The elements of an array with several dimensions are reached through methods.
-        { Operand: MethodReference { DeclaringType.IsArray: true } } => $"uses an element in {AssemblyReview.NameOf(method)}",
+        { Operand: MethodReference { DeclaringType.IsArray: true } } => $"uses an element in {SourceNames.NameOf(method)}",
         { Operand: MethodReference called } when LeavesRewrittenCode(called) && !IsCoveredOrLocal(called.DeclaringType) =>
             $"calls {NameOf(called.DeclaringType)}.{called.Name.Split('_', 2)[^1]}",
         _ => null,

@@ -2,10 +2,4 @@
 
 using SimGraph.CoyoteRewriter;
 
-return args switch
-{
-    ["--copies", string output, .. string[] files] => new Rewriting(output, files).MakeCopies(),
-    ["--in-place", string output, .. string[] files] => new Rewriting(output, files).Replace(withFields: false),
-    ["--with-fields", string output, .. string[] files] => new Rewriting(output, files).Replace(withFields: true),
-    _ => RewriteCheckProgram.Run(args, Console.Out),
-};
+return new Rewriting(args[0], args[1..]).MakeCopies();

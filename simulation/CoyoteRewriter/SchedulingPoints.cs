@@ -1,7 +1,5 @@
 // A schedule can switch threads before each access to a field or an element, and before each call of an object that is made for threads.
 // Each of these scheduling points has its source line, so that the report of a failure can show the last steps.
-//
-// Traces without a seed have only the points of Read, Write and the collections, so those must stay where they are.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
@@ -17,10 +15,10 @@ internal static class SchedulingPoints
 
     private static readonly Instruction[] Nothing = [];
 
-    internal static void AddTo(ModuleDefinition module, OtherUses others)
+    internal static void AddTo(ModuleDefinition module, OtherUses others, bool atMemory)
     {
-        var delegates = new CollectionDelegates(module);
-        foreach (MethodDefinition method in CodeEdits.MethodsOf(module))
+        CollectionDelegates? delegates = atMemory ? new(module) : null;
+        foreach (MethodDefinition method in CodeEdits.MethodsOf(module).Where(static method => !CodeEdits.IsSkipped(method.DeclaringType)))
         {
             if (method is { IsConstructor: true, IsStatic: true })
             {
@@ -29,12 +27,12 @@ internal static class SchedulingPoints
             else
             {
                 (Instruction Place, Instruction[] Added)[] hooks =
-                    [.. method.Body.Instructions.Select(one => (one, HookFor(method, one, others)))];
+                    [.. method.Body.Instructions.Select(one => (one, atMemory ? HookFor(method, one, others) : CallHookFor(method, one)))];
                 CodeEdits.InsertBefore(method.Body, Array.FindAll(hooks, static one => one.Added.Length > 0));
                 MarkStarts(method);
             }
 
-            delegates.AddTo(method.Body);
+            delegates?.AddTo(method.Body);
         }
     }
 
@@ -77,47 +75,66 @@ internal static class SchedulingPoints
 
     private static Instruction[] HookFor(MethodDefinition method, Instruction instruction, OtherUses others)
     {
-        TypeReference text = method.Module.TypeSystem.String;
-        Instruction[] Step(string hook, string subject) =>
-        [
-            Instruction.Create(OpCodes.Ldstr, subject), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, instruction)),
-            CodeEdits.CallHook(method.Module, hook, text, text),
-        ];
-
         if (StepOf(method, instruction) is var (hook, subject))
         {
-            return Step(hook, subject);
+            return Step(method, instruction, hook, subject);
         }
 
-        Instruction[] use = others.ActionOf(method, instruction) is { } other ? Step("Use", other) : [];
-        if (instruction is not { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called })
+        if (StartsProcess(CalledBy(instruction)))
+        {
+            return CallHookFor(method, instruction);
+        }
+
+        Instruction[] use = others.ActionOf(method, instruction) is { } other ? Step(method, instruction, "Use", other) : [];
+        if (CalledBy(instruction) is not { } called)
         {
             return use;
-        }
-
-        // The process would outlive the schedule, and no patched method sees its start.
-        if (called is { Name: "Start", DeclaringType.FullName: "System.Diagnostics.Process" })
-        {
-            return [Instruction.Create(OpCodes.Ldstr, "another process"), CodeEdits.CallHook(method.Module, "Refuse", text)];
         }
 
         TypeReference? constraint = instruction.Previous is { OpCode.Code: Code.Constrained, Operand: TypeReference type } ? type : null;
         return
         [
             .. use,
-            .. constraint is null ? CollectionHooks.For(method, called, () => PlaceOf(method, instruction)) : [],
-            .. SynchronizingCalls.ActionOf(called) is { } action ? Step("Synchronize", action) : [],
+            .. constraint is null ? CollectionHooks.For(method, called, () => SourceNames.PlaceOf(method, instruction)) : [],
+            .. CallHookFor(method, instruction),
             .. SynchronizingCalls.MayDisposeSharedObject(called, constraint) ? [CodeEdits.CallHook(method.Module, "Switch")] : Nothing,
             .. SynchronizingCalls.LeavesLock(called, constraint) ? [CodeEdits.CallHook(method.Module, "LeaveLock")] : Nothing,
         ];
     }
+
+    // The hooks that every assembly gets, wherever its threads switch.
+    private static Instruction[] CallHookFor(MethodDefinition method, Instruction instruction) => CalledBy(instruction) switch
+    {
+        null => [],
+        var called when StartsProcess(called) =>
+        [
+            Instruction.Create(OpCodes.Ldstr, "another process"),
+            CodeEdits.CallHook(method.Module, "Refuse", method.Module.TypeSystem.String),
+        ],
+        var called when SynchronizingCalls.ActionOf(called) is { } action => Step(method, instruction, "Synchronize", action),
+        _ when StepOf(method, instruction) is var (hook, subject) && hook != "Read" => Step(method, instruction, hook, subject),
+        _ => [],
+    };
+
+    private static Instruction[] Step(MethodDefinition method, Instruction instruction, string hook, string subject) =>
+    [
+        Instruction.Create(OpCodes.Ldstr, subject), Instruction.Create(OpCodes.Ldstr, SourceNames.PlaceOf(method, instruction)),
+        CodeEdits.CallHook(method.Module, hook, method.Module.TypeSystem.String, method.Module.TypeSystem.String),
+    ];
+
+    // The process would outlive the schedule, and no patched method sees its start.
+    private static bool StartsProcess(MethodReference? called) =>
+        called is { Name: "Start", DeclaringType.FullName: "System.Diagnostics.Process" };
+
+    private static MethodReference? CalledBy(Instruction instruction) =>
+        instruction.OpCode.Code is Code.Call or Code.Callvirt or Code.Newobj ? instruction.Operand as MethodReference : null;
 
     private static void MarkStarts(MethodDefinition method)
     {
         TypeSystem types = method.Module.TypeSystem;
         Instruction[] HookOf(Instruction start) =>
         [
-            Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldstr, PlaceOf(method, start)),
+            Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldstr, SourceNames.PlaceOf(method, start)),
             CodeEdits.CallHook(method.Module, "Started", types.Object, types.String),
         ];
         CodeEdits.InsertAfter(method.Body, [.. method.Body.Instructions.Where(IsStart).Select(start => (start, HookOf(start)))]);
@@ -125,11 +142,6 @@ internal static class SchedulingPoints
 
     private static bool IsStart(Instruction instruction) =>
         instruction is { OpCode.Code: Code.Call, Operand: MethodReference { Name: "Run", DeclaringType.FullName: Tasks + ".Task" } };
-
-    private static string PlaceOf(MethodDefinition method, Instruction instruction) =>
-        AssemblyReview.PointOf(method, instruction.Offset) is { } point
-            ? $"{point.Document.Url.Split('/', '\\')[^1]}:{point.StartLine}"
-            : AssemblyReview.NameOf(method);
 
     private static (string Hook, string Subject)? StepOf(MethodDefinition method, Instruction instruction) => instruction switch
     {
@@ -191,7 +203,7 @@ internal static class SchedulingPoints
     private static bool Initializes(MethodDefinition method, FieldReference field) =>
         method.IsConstructor && field.DeclaringType.GetElementType() == method.DeclaringType && field.Resolve() is { IsStatic: false };
 
-    private static string IndirectIn(MethodDefinition method) => $"an element or reference in {AssemblyReview.NameOf(method)}";
+    private static string IndirectIn(MethodDefinition method) => $"an element or reference in {SourceNames.NameOf(method)}";
 
     private static string NameOf(TypeReference type) => type.Name.Split('`')[0];
 

@@ -1,6 +1,6 @@
 // Coyote starts a thread for each continuation, and waits until that thread runs. This pass changes the copy of Microsoft.Coyote.dll in the
 // output of a test project, so that it asks simulation/Coyote/Hooks/OperationHooks.cs for threads. It changes no choice of Coyote,
-// except that simulation/Coyote/Hooks/SchedulerHooks.cs takes part in each step of a user's test.
+// except that simulation/Coyote/Hooks/SchedulerHooks.cs takes part in each step.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;

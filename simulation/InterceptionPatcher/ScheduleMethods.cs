@@ -35,7 +35,6 @@ internal static class ScheduleMethods
         new(Signal, $"{Threading}.EventWaitHandle", "Set", [0]),
         new(Signal, $"{Threading}.Semaphore", "ReleaseCore", [0, 1]),
         new(Signal, $"{Threading}.Mutex", "ReleaseMutex", [0]),
-        new(WaitForTask, $"{Threading}.Tasks.Task", "InternalWaitCore", [0]),
         new(Join, Thread, "Join", [0, 1], "Int32"),
         new(Yield, Thread, "Yield", []),
         new(Spin, $"{Threading}.SpinWait", "SpinOnceCore", [1]),

@@ -64,7 +64,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, Terminal t
             (ScenariosCommand.Create(scenarios, terminal), []),
             (RepeatRunsCommand.Create(), []),
             (SoakCommand.Create(scenarios, terminal), SoakCommand.Examples),
-            (CoyoteCommand.Create(scenarios, terminal), CoyoteCommand.Examples),
+            (CoyoteCommand.Create(terminal), CoyoteCommand.Examples),
             (CheckCommand.Create(terminal), CheckCommand.Examples),
             (StatesCommand.Create(terminal), StatesCommand.Examples),
             (WorkerCommand.Create(scenarios, terminal), []),

@@ -1,4 +1,3 @@
-using SimGraph.Coyote.Engine;
 using SimGraph.Http;
 using SimGraph.Tests.Http;
 using Xunit;
@@ -13,7 +12,7 @@ public sealed class HttpFrontTests
     [InlineData(503, "application/problem+json")]
     public async Task A_response_that_is_cut_after_its_status_has_an_unknown_outcome(int status, string contentType)
     {
-        var history = new ClusterHistory(new VisitedStates());
+        var history = new ClusterHistory();
         var exchange = new MemoryExchange("POST", "/nodes");
         await exchange.BeginAsync(new HttpHead(status, contentType, Length: 20), TestContext.Current.CancellationToken);
         exchange.Cut();

@@ -5,8 +5,8 @@ using Xunit.v3;
 namespace SimGraph.Coyote.Tests.Harness;
 
 /// <summary>
-/// Writes the CPU seconds of each test to the folder <c>TEST_CPU_TIMES</c>, as <c>TestCpuTimes</c> does in the other projects. That class
-/// needs tasks and a semaphore, which Coyote would rewrite. The tests here already run one at a time.
+/// Writes the CPU seconds of each test to the folder <c>TEST_CPU_TIMES</c>, as <c>TestCpuTimes</c> does in the other projects. The tests
+/// here already run one at a time.
 /// </summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 internal sealed class RecordCpuTimeAttribute : BeforeAfterTestAttribute

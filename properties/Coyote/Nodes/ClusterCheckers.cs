@@ -1,7 +1,5 @@
-extern alias scenarios;
-
 using Microsoft.Coyote.Specifications;
-using scenarios::SimGraph.Properties.Cluster.Checkers;
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Tests.Nodes;

@@ -7,9 +7,9 @@ namespace SimGraph.Coyote.Tests.Nodes;
 
 /// <summary>
 /// What the nodes and clients of one schedule have reported. Each write creates a graph node with a label of its own. No lock is needed:
-/// Coyote does not switch threads at plain fields or sorted collections.
+/// in this project, threads switch only at locks and the like.
 /// </summary>
-internal sealed class ClusterHistory(VisitedStates visited) : IProbes
+internal sealed class ClusterHistory : IProbes
 {
     private readonly MemberState[] _members = new MemberState[3];
     private readonly SortedSet<string> _events = new(StringComparer.Ordinal);
@@ -71,7 +71,7 @@ internal sealed class ClusterHistory(VisitedStates visited) : IProbes
             ("session.duplicate-request", "a write that its client repeats"),
         ];
         _events.UnionWith(notable.Where(one => HasReached(one.Probe)).Select(static one => one.What));
-        visited.EndSchedule(_events);
+        VisitedStates.OfTest.EndSchedule(_events);
     }
 
     /// <summary>Counts the state of the cluster, which consists of those of its members.</summary>
@@ -85,7 +85,7 @@ internal sealed class ClusterHistory(VisitedStates visited) : IProbes
             hash = member.AddTo(hash);
         }
 
-        visited.Add(hash);
+        VisitedStates.OfTest.Add(hash);
     }
 
     /// <summary>Returns the label for a new write.</summary>

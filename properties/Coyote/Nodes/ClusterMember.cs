@@ -136,6 +136,9 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
         await Node.Completion;
     }
 
+    /// <summary>Whether it has applied a membership that records the data folder of a member.</summary>
+    internal bool KnowsFolderOf(ClusterMember other) => _state?.Membership?.Find(other.Id) is { Incarnation: not 0 };
+
     internal void AssertReleased() => Assert.False(IsFrozen, $"a snapshot of the state outlives the stop of {machine.MachineName}");
 
     internal async Task CheckWritesAsync()

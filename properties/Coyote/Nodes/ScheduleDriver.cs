@@ -1,5 +1,6 @@
 using Microsoft.Coyote.Random;
 using Microsoft.Coyote.Runtime;
+using SimGraph.Coyote.Hooks;
 using SimGraph.Coyote.Tests.Harness;
 using Xunit;
 
@@ -14,7 +15,7 @@ internal sealed class ScheduleDriver(CoyoteSite site)
     private const int TimersPerWaitMax = 1000;
     private const int StepsPerTimerMax = 1000;
     private const int StepsPerCleanup = 64;
-    private readonly OperationTable _operations = new();
+    private readonly object _runtime = CoyoteInternals.RuntimeOfThread!;
     private readonly Generator _random = Generator.Create();
     private int _steps;
     private int _openPhases;
@@ -37,7 +38,7 @@ internal sealed class ScheduleDriver(CoyoteSite site)
 
     /// <summary>Runs the other tasks until a condition holds, and fails the schedule if it never does.</summary>
     /// <param name="expected">Describes the condition in that failure.</param>
-    /// <param name="condition">Coyote's scheduler calls it, so it must not lock, or use Volatile, Interlocked or a List.</param>
+    /// <param name="condition">Coyote's scheduler calls it, so it must not lock.</param>
     internal void RunUntil(string expected, Func<bool> condition)
     {
         for (int timers = 0; !condition(); timers++)
@@ -76,7 +77,7 @@ internal sealed class ScheduleDriver(CoyoteSite site)
     // Returns whether all other tasks are blocked.
     private bool Pause(Func<bool> until)
     {
-        object self = _operations.Running;
+        object self = CoyoteInternals.OperationOfThread!;
 
         // Coyote marks the tasks that the caller has unblocked only at the next step, so the first evaluation must pause.
         int firstStep = _steps + 1;
@@ -84,11 +85,11 @@ internal sealed class ScheduleDriver(CoyoteSite site)
         {
             if (++_steps % StepsPerCleanup == 0)
             {
-                _operations.RemoveCompleted();
+                CoyoteInternals.RemoveCompleted(_runtime);
             }
 
-            return _steps > firstStep && (until() || _operations.AreBlockedExcept(self));
+            return _steps > firstStep && (until() || !CoyoteInternals.CanAnotherRun(_runtime, self));
         });
-        return _operations.AreBlockedExcept(self);
+        return !CoyoteInternals.CanAnotherRun(_runtime, self);
     }
 }

@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Engine;
 using SimGraph.Coyote.Platform;
 using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Client;
@@ -20,12 +19,10 @@ internal sealed class ThreeNodes
     private readonly List<Task> _work = [];
 
     /// <param name="flushEntries">The entries between two flushes of a node's state.</param>
-    /// <param name="visited">Counts the states.</param>
     /// <param name="hasFaults">Whether nodes can crash and links can be cut, which costs steps at each connection.</param>
-    internal ThreeNodes(int flushEntries, VisitedStates visited, bool hasFaults)
+    internal ThreeNodes(int flushEntries, bool hasFaults)
     {
         Links = hasFaults ? new ClusterLinks() : null;
-        History = new ClusterHistory(visited);
         Driver = new ScheduleDriver(_site);
         ImmutableSortedDictionary<NodeId, NetworkAddress> addresses = Enumerable.Range(1, 3)
             .ToImmutableSortedDictionary(id => new NodeId(id), id => new NetworkAddress($"node{id}", 1));
@@ -35,7 +32,7 @@ internal sealed class ThreeNodes
 
     internal ScheduleDriver Driver { get; }
 
-    internal ClusterHistory History { get; }
+    internal ClusterHistory History { get; } = new();
 
     internal ImmutableArray<ClusterMember> Members { get; private set; }
 
@@ -130,12 +127,17 @@ internal sealed class ThreeNodes
         }
     }
 
-    /// <summary>Starts the stopped nodes again, and checks their graphs. Any majority must have every acknowledged write.</summary>
+    /// <summary>
+    /// Starts the stopped nodes again, and checks their graphs. Any majority must have every acknowledged write. But before the first
+    /// write, or until it knows the folders of its members, the rules for founders may keep it from electing a leader alone.
+    /// </summary>
     internal Task CheckRecoveryAsync() => Driver.WithoutPreemptionAsync(async () =>
     {
         ClusterMember last = ChooseMember();
-        await StartAsync(Members.Remove(last));
-        await JoinAsync([last], History.Term);
+        ImmutableArray<ClusterMember> first = Members.Remove(last);
+        first = History.AcknowledgedIndex > 0 && first.All(member => first.All(member.KnowsFolderOf)) ? first : Members;
+        await StartAsync(first);
+        await JoinAsync(Members.RemoveRange(first), History.Term);
         foreach (ClusterMember member in Members)
         {
             await Driver.FinishAsync("the graph is read", member.CheckWritesAsync());

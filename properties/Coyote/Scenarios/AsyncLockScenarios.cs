@@ -12,7 +12,7 @@ public sealed class AsyncLockScenarios
     private const int Schedules = 400;
 
     [Fact]
-    public void A_cancellation_races_the_release() => CoyoteRunner.Explore("lock cancel against release", Schedules, async () =>
+    public void A_cancellation_races_the_release() => CoyoteTest.Run(async _ =>
     {
         var gate = new AsyncLock();
         var source = new CancellationTokenSource();
@@ -42,5 +42,5 @@ public sealed class AsyncLockScenarios
         await impatient;
         await cancel;
         Assert.True(await EnterAsync(CancellationToken.None));
-    });
+    }, Sample.Of("lock cancel against release", Schedules));
 }

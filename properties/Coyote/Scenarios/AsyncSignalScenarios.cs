@@ -10,7 +10,7 @@ public sealed class AsyncSignalScenarios
     private const int Schedules = 400;
 
     [Fact, Slow]
-    public void No_set_is_lost_between_setters_and_the_waiter() => CoyoteRunner.Explore("signal sets against wait", Schedules, async () =>
+    public void No_set_is_lost_between_setters_and_the_waiter() => CoyoteTest.Run(async _ =>
     {
         var signal = new AsyncSignal();
         int announced = 0;
@@ -29,10 +29,10 @@ public sealed class AsyncSignalScenarios
         }
 
         await Task.WhenAll(setters);
-    });
+    }, Sample.Of("signal sets against wait", Schedules));
 
     [Fact]
-    public void A_set_that_races_a_cancelled_wait_is_kept() => CoyoteRunner.Explore("signal set against cancel", Schedules, async () =>
+    public void A_set_that_races_a_cancelled_wait_is_kept() => CoyoteTest.Run(async _ =>
     {
         var signal = new AsyncSignal();
         var source = new CancellationTokenSource();
@@ -56,5 +56,5 @@ public sealed class AsyncSignalScenarios
 
         await setter;
         await cancel;
-    });
+    }, Sample.Of("signal set against cancel", Schedules));
 }

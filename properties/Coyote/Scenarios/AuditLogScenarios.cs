@@ -17,7 +17,7 @@ public sealed class AuditLogScenarios
     private static readonly AuditOptions Options = new() { QueueLengthMax = 1, RetentionAge = null };
 
     [Fact]
-    public void Appends_and_rotations_race_a_stop() => CoyoteRunner.Explore("audit append and rotate against stop", Schedules, async () =>
+    public void Appends_and_rotations_race_a_stop() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -32,11 +32,10 @@ public sealed class AuditLogScenarios
         await stop;
         await again;
         await AssertHoldsAsync(machine, durable);
-    });
+    }, Sample.Of("audit append and rotate against stop", Schedules));
 
     [Fact, Slow]
-    public void A_compression_races_a_query_and_a_stop() => CoyoteRunner.Explore(
-        "audit compression against query and stop", Schedules, async () =>
+    public void A_compression_races_a_query_and_a_stop() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -51,10 +50,10 @@ public sealed class AuditLogScenarios
         await stop;
         await scope.StopAsync();
         await AssertHoldsAsync(machine, 2);
-    });
+    }, Sample.Of("audit compression against query and stop", Schedules));
 
     [Fact, Slow]
-    public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteRunner.Explore("audit failed flush", Schedules, async () =>
+    public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -67,7 +66,7 @@ public sealed class AuditLogScenarios
         await scope.StopAsync();
         Assert.Equal(durable.OrderBy(one => !one), durable);
         Assert.Equal(0, machine.Files.OpenFiles);
-    });
+    }, Sample.Of("audit failed flush", Schedules));
 
     private static async Task<bool> AppendAsync(AuditLog log)
     {

@@ -1,7 +1,6 @@
 using Microsoft.Coyote.Random;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Cluster.Discovery;
-using SimGraph.Coyote.Engine;
 using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Discovery;
 using SimGraph.Runtime.Network;
@@ -21,7 +20,7 @@ public sealed class DiscoveryScenarios
     [Fact]
     public void A_service_is_stopped_twice_while_it_starts()
     {
-        CoyoteRunner.Explore("discovery stopped while starting", 100, async () =>
+        CoyoteTest.Run(async _ =>
         {
             var world = new DiscoveryWorld(1);
             Task start = Task.Run(() => world.StartAsync(0));
@@ -37,15 +36,17 @@ public sealed class DiscoveryScenarios
             world.Observer.HasStopped = true;
             await start;
             world.AssertNothingLeft();
-        });
+        }, Sample.Of("discovery stopped while starting", 100));
     }
 
     [Fact, Slow]
     public void Two_services_are_stopped_while_they_discover_each_other()
     {
         int met = 0;
-        int schedules = CoyoteRunner.Explore("two discoveries stopped", 30, async () =>
+        int schedules = 0;
+        CoyoteTest.Run(async _ =>
         {
+            schedules++;
             var world = new DiscoveryWorld(2);
             await world.StartAsync(0);
             await world.StartAsync(1);
@@ -62,7 +63,7 @@ public sealed class DiscoveryScenarios
             await time;
             world.AssertNothingLeft();
             met += world.Observer.Alive > 0 ? 1 : 0;
-        }).Schedules;
+        }, Sample.Of("two discoveries stopped", 30));
         TestContext.Current.TestOutputHelper?.WriteLine($"in {met} schedules one node saw the other alive");
         Assert.True(met > 0, $"the nodes met in only {met} of {schedules} schedules");
     }
@@ -92,7 +93,7 @@ public sealed class DiscoveryScenarios
             }
         }
 
-        internal Task StopAsync(int node) => Promise.EndsAsync<StopReturns>(_services[node].StopAsync());
+        internal Task StopAsync(int node) => _services[node].StopAsync();
 
         internal Task DriveTimeAsync(int timersMax) => _site.DriveTimeAsync(timersMax, static () => false);
 

@@ -1,5 +1,4 @@
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Engine;
 using SimGraph.Coyote.Platform;
 using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Runtime.Concurrency;
@@ -18,22 +17,25 @@ public sealed class ElectionScenarios
     private const int Schedules = 60;
     private const int Members = 3;
     private const int TicksMax = 60;
-    private static readonly CoyoteLimits Patient = new() { UnfairSteps = 500 };
-    private static readonly CoyoteLimits Hasty = new() { UnfairSteps = 500, PromiseSteps = 1000 };
+
+    // An unfair strategy can starve the nodes for a fifth of these steps, while the clock ticks in vain.
+    private const int StepsUntilCommit = 6000;
 
     [Fact]
     public void Three_nodes_elect_one_leader_per_term()
     {
         int elected = 0;
         int committed = 0;
-        int schedules = CoyoteRunner.Explore("election of three", Schedules, async () =>
+        int schedules = 0;
+        CoyoteTest.Run(async _ =>
         {
+            schedules++;
             var cluster = new Cluster();
             await cluster.RunAsync();
             cluster.AssertSafe();
             elected += cluster.Leaders > 0 ? 1 : 0;
             committed += cluster.Commits > 0 ? 1 : 0;
-        }).Schedules;
+        }, Sample.Of("election of three", Schedules));
 
         // Schedules without an election prove nothing.
         Assert.True(elected >= schedules / 2, $"only {elected} of {schedules} schedules elected a leader");
@@ -44,45 +46,34 @@ public sealed class ElectionScenarios
     public void A_node_that_votes_twice_is_found()
     {
         // The negative control: a voter that forgets its vote.
-        CoyoteOutcome found = CoyoteRunner.Search("planted forgotten vote", 400, async () =>
+        string report = Planted.Find(async _ =>
         {
             var cluster = new Cluster { ForgetsVotes = true };
             await cluster.RunAsync();
             cluster.AssertSafe();
-        });
-        Assert.Matches("two leaders|at most one leader|holds every committed entry", found.Bug);
+        }, Sample.Of("forgotten vote", 400));
+        Assert.Matches("two leaders|at most one leader|holds every committed entry", report);
     }
 
     [Fact]
-    public void A_leader_is_eventually_elected_and_commits_on_all_nodes() => CoyoteRunner.Explore(
-        "election for ever", Schedules / 3, async () =>
+    public void A_leader_is_eventually_elected_and_commits_on_all_nodes() => CoyoteTest.Run(async _ =>
     {
         var cluster = new Cluster();
-        await cluster.RunUntilCommittedAsync();
+        await cluster.RunUntilCommittedAsync(onElected: static () => { });
         cluster.AssertSafe();
-    },
-    Patient);
+    }, Sample.Of("election for ever", Schedules / 3) with { StepLimit = StepsUntilCommit });
 
-    [Fact]
-    public void A_cluster_whose_votes_are_lost_is_found_never_to_elect_a_leader()
+    [Theory]
+    [InlineData("lost votes", MessageKind.VoteResponse, false)]
+    [InlineData("lost acknowledgements", MessageKind.AppendResponse, true)]
+    public void A_cluster_that_loses_answers_is_found_never_to_commit(string name, MessageKind lost, bool elects)
     {
-        CoyoteOutcome found = CoyoteRunner.Search(
-            "planted lost votes",
-            20,
-            async () => await new Cluster { Loses = MessageKind.VoteResponse }.RunUntilCommittedAsync(),
-            Hasty);
-        Assert.Contains(nameof(LeaderIsElected), found.Bug, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void A_leader_that_receives_no_acknowledgement_is_found_never_to_commit()
-    {
-        CoyoteOutcome found = CoyoteRunner.Search(
-            "planted lost acknowledgements",
-            20,
-            async () => await new Cluster { Loses = MessageKind.AppendResponse }.RunUntilCommittedAsync(),
-            Hasty);
-        Assert.Contains(nameof(EntryIsCommitted), found.Bug, StringComparison.Ordinal);
+        bool isElected = false;
+        string report = Planted.Find(
+            _ => new Cluster { Loses = lost }.RunUntilCommittedAsync(() => isElected = true),
+            Sample.Of(name, 1) with { StepLimit = StepsUntilCommit / 4 });
+        Assert.Contains("The test did not end", report, StringComparison.Ordinal);
+        Assert.Equal(elects, isElected);
     }
 
     private sealed class Cluster
@@ -114,24 +105,15 @@ public sealed class ElectionScenarios
         internal Task RunAsync() => RunAsync(TicksMax, () => Commits >= Members);
 
         /// <summary>Advances time until every member has committed the leader's proposal.</summary>
-        internal async Task RunUntilCommittedAsync()
+        internal Task RunUntilCommittedAsync(Action onElected) => RunAsync(int.MaxValue, () =>
         {
-            Promise.Make<LeaderIsElected>();
-            bool elected = false;
-            await RunAsync(int.MaxValue, () =>
+            if (Leaders > 0)
             {
-                if (!elected && Leaders > 0)
-                {
-                    elected = true;
-                    Promise.Make<EntryIsCommitted>();
-                    Promise.Keep<LeaderIsElected>();
-                }
+                onElected();
+            }
 
-                // The whole election can happen between the two readings, and its promise must still be kept.
-                return elected && Commits >= Members;
-            });
-            Promise.Keep<EntryIsCommitted>();
-        }
+            return Commits >= Members;
+        });
 
         private async Task RunAsync(int ticksMax, Func<bool> until)
         {

@@ -22,7 +22,7 @@ public sealed class LsmTreeScenarios
     };
 
     [Fact]
-    public void Writes_race_a_flush_and_a_stop() => CoyoteRunner.Explore("lsm apply against flush against stop", Schedules, async () =>
+    public void Writes_race_a_flush_and_a_stop() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -43,10 +43,10 @@ public sealed class LsmTreeScenarios
         await AssertHoldsAsync(reopened, reopened.DurableSequence);
         await reopened.StopAsync();
         Assert.Equal(0, machine.Files.OpenFiles);
-    });
+    }, Sample.Of("lsm apply against flush against stop", Schedules));
 
     [Fact]
-    public void A_reader_never_sees_half_a_batch() => CoyoteRunner.Explore("lsm reader against writer", Schedules, async () =>
+    public void A_reader_never_sees_half_a_batch() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         await using var scope = new TaskScope(machine.Tasks, "test");
@@ -78,10 +78,10 @@ public sealed class LsmTreeScenarios
         await AssertHoldsAsync(tree, 3);
         await tree.StopAsync();
         Assert.Equal(0, machine.Files.OpenFiles);
-    });
+    }, Sample.Of("lsm reader against writer", Schedules));
 
     [Fact]
-    public void Statistics_do_not_block_flushes() => CoyoteRunner.Explore("lsm statistics against flush", Schedules, async () =>
+    public void Statistics_do_not_block_flushes() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         await using var scope = new TaskScope(machine.Tasks, "test");
@@ -99,10 +99,10 @@ public sealed class LsmTreeScenarios
         await flush;
         await watcher;
         await tree.StopAsync();
-    });
+    }, Sample.Of("lsm statistics against flush", Schedules));
 
     [Fact]
-    public void Writers_of_a_store_race_its_stop() => CoyoteRunner.Explore("kv writers against stop", Schedules / 2, async () =>
+    public void Writers_of_a_store_race_its_stop() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -123,7 +123,7 @@ public sealed class LsmTreeScenarios
         }
 
         await reopened.StopAsync();
-    });
+    }, Sample.Of("kv writers against stop", Schedules / 2));
 
     // Each batch writes both keys, so a reader that sees one without the other has seen a partial batch.
     private static async Task<ulong> WriteAsync(LsmTree tree, int count)

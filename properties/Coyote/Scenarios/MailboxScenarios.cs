@@ -11,7 +11,7 @@ public sealed class MailboxScenarios
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void Posts_race_a_close() => CoyoteRunner.Explore("mailbox post against close", Schedules, async () =>
+    public void Posts_race_a_close() => CoyoteTest.Run(async _ =>
     {
         var mailbox = new Mailbox<int>(1);
         Task<int>[] writers = [Task.Run(() => PostAsync(mailbox, 10, 2, None)), Task.Run(() => PostAsync(mailbox, 20, 2, None))];
@@ -20,10 +20,10 @@ public sealed class MailboxScenarios
         mailbox.Close();
         int[] accepted = await Task.WhenAll(writers);
         AssertPrefixes(await reader, (10, accepted[0]), (20, accepted[1]));
-    });
+    }, Sample.Of("mailbox post against close", Schedules));
 
     [Fact, Slow]
-    public void Posts_race_a_cancellation() => CoyoteRunner.Explore("mailbox post against cancel", Schedules, async () =>
+    public void Posts_race_a_cancellation() => CoyoteTest.Run(async _ =>
     {
         var mailbox = new Mailbox<int>(1);
         var source = new CancellationTokenSource();
@@ -39,11 +39,10 @@ public sealed class MailboxScenarios
         await cancel;
         mailbox.Close();
         AssertPrefixes(await reader, (10, accepted[0]), (20, accepted[1]));
-    });
+    }, Sample.Of("mailbox post against cancel", Schedules));
 
     [Fact, Slow]
-    public void A_turn_given_to_a_cancelled_writer_is_not_lost() => CoyoteRunner.Explore(
-        "mailbox turn of a cancelled writer", Schedules, async () =>
+    public void A_turn_given_to_a_cancelled_writer_is_not_lost() => CoyoteTest.Run(async platform =>
     {
         var mailbox = new Mailbox<int>(1);
         var source = new CancellationTokenSource();
@@ -60,10 +59,10 @@ public sealed class MailboxScenarios
         await cancel;
         mailbox.Close();
         AssertPrefixes(await reader, (10, accepted), (20, 1));
-    });
+    }, Sample.Of("mailbox turn of a cancelled writer", Schedules));
 
     [Fact, Slow]
-    public void A_reader_is_cancelled_and_resumes() => CoyoteRunner.Explore("mailbox reader cancelled", Schedules, async () =>
+    public void A_reader_is_cancelled_and_resumes() => CoyoteTest.Run(async _ =>
     {
         var mailbox = new Mailbox<int>(2);
         var source = new CancellationTokenSource();
@@ -83,7 +82,7 @@ public sealed class MailboxScenarios
         mailbox.Close();
         await cancel;
         AssertPrefixes(await reader, (10, 3));
-    });
+    }, Sample.Of("mailbox reader cancelled", Schedules));
 
     private static async Task<int> PostAsync(Mailbox<int> mailbox, int first, int count, CancellationToken cancellationToken)
     {

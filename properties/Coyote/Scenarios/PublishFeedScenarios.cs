@@ -15,8 +15,7 @@ public sealed class PublishFeedScenarios
     private const int Schedules = 150;
 
     [Fact]
-    public void No_beat_overtakes_the_entries_it_announces() => CoyoteRunner.Explore(
-        "publish feed beat against entries", Schedules, async () =>
+    public void No_beat_overtakes_the_entries_it_announces() => CoyoteTest.Run(async _ =>
     {
         var feed = new PublishFeed(8, new NoProbes());
         Task<List<FeedItem>> reader = Task.Run(() => ReadAsync(feed));
@@ -39,7 +38,7 @@ public sealed class PublishFeedScenarios
         }
 
         Assert.Equal(3ul, last);
-    });
+    }, Sample.Of("publish feed beat against entries", Schedules));
 
     private static void Add(PublishFeed feed, ulong entries)
     {

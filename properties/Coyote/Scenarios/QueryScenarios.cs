@@ -16,7 +16,7 @@ public sealed class QueryScenarios
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void A_tree_of_work_races_a_stop() => CoyoteRunner.Explore("pool work against stop", Schedules, async () =>
+    public void A_tree_of_work_races_a_stop() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -53,11 +53,10 @@ public sealed class QueryScenarios
         Assert.True(await stop);
         await Task.WhenAll(clients);
         await scope.StopAsync();
-    });
+    }, Sample.Of("pool work against stop", Schedules));
 
     [Fact]
-    public void Submissions_race_their_cancellation_and_each_other() => CoyoteRunner.Explore(
-        "pool submissions against cancel", Schedules, async () =>
+    public void Submissions_race_their_cancellation_and_each_other() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -80,10 +79,10 @@ public sealed class QueryScenarios
         await pool.StopAsync();
         Assert.InRange(ran, done + patient.Length, impatient.Length + patient.Length);
         await scope.StopAsync();
-    });
+    }, Sample.Of("pool submissions against cancel", Schedules));
 
     [Fact]
-    public void A_pipeline_is_disposed_while_it_is_read() => CoyoteRunner.Explore("pipeline read against disposal", Schedules, async () =>
+    public void A_pipeline_is_disposed_while_it_is_read() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -116,10 +115,10 @@ public sealed class QueryScenarios
         Assert.True(!isComplete || read == 3, $"a partial stream of {read} results appeared complete");
         await other;
         await scope.StopAsync();
-    });
+    }, Sample.Of("pipeline read against disposal", Schedules));
 
     [Fact]
-    public void A_parallel_stage_is_ended_by_its_owner() => CoyoteRunner.Explore("parallel stage against owner", Schedules / 2, async () =>
+    public void A_parallel_stage_is_ended_by_its_owner() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -148,11 +147,10 @@ public sealed class QueryScenarios
         Assert.True(!isComplete || read == 2, $"a partial stream of {read} results appeared complete");
         await stream.DisposeAsync();
         await scope.StopAsync();
-    });
+    }, Sample.Of("parallel stage against owner", Schedules / 2));
 
     [Fact]
-    public void Publications_race_an_unsubscription() =>
-        CoyoteRunner.Explore("feed publication against unsubscription", Schedules, async () =>
+    public void Publications_race_an_unsubscription() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -185,10 +183,10 @@ public sealed class QueryScenarios
         Assert.Null(subscription.Failure);
         await feed.StopAsync();
         await scope.StopAsync();
-    });
+    }, Sample.Of("feed publication against unsubscription", Schedules));
 
     [Fact]
-    public void Subscriptions_race_the_stop_of_the_feed() => CoyoteRunner.Explore("feed subscription against stop", Schedules, async () =>
+    public void Subscriptions_race_the_stop_of_the_feed() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -205,7 +203,7 @@ public sealed class QueryScenarios
         await subscriber;
         await stop;
         await scope.StopAsync();
-    });
+    }, Sample.Of("feed subscription against stop", Schedules));
 
     private static async Task<(int Read, bool IsComplete)> ReadAsync(ResultStream<int> stream)
     {

@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Coyote.Random;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Engine;
 using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
@@ -23,8 +22,10 @@ public sealed class ReplicaScenarios
     public void A_single_node_is_stopped_while_it_starts_and_elects_itself()
     {
         int committed = 0;
-        int schedules = CoyoteRunner.Explore("single node stopped", 60, async () =>
+        int schedules = 0;
+        CoyoteTest.Run(async _ =>
         {
+            schedules++;
             var world = new ReplicaWorld(members: 1);
             Task start = Task.Run(() => world.StartAsync(0));
             if (Generator.Create().NextBoolean())
@@ -46,7 +47,7 @@ public sealed class ReplicaScenarios
             await time;
             world.AssertNothingLeft();
             committed += world.Commits > 0 ? 1 : 0;
-        }).Schedules;
+        }, Sample.Of("single node stopped", 60));
         TestContext.Current.TestOutputHelper?.WriteLine($"{committed} schedules committed an entry");
         Assert.InRange(committed, schedules / 10, schedules - (schedules / 10));
     }
@@ -56,8 +57,10 @@ public sealed class ReplicaScenarios
     {
         int led = 0;
         int committed = 0;
-        int schedules = CoyoteRunner.Explore("two nodes stopped", 15, async () =>
+        int schedules = 0;
+        CoyoteTest.Run(async _ =>
         {
+            schedules++;
             var world = new ReplicaWorld(members: 2);
             await world.StartAsync(0);
             await world.StartAsync(1);
@@ -72,7 +75,7 @@ public sealed class ReplicaScenarios
             world.AssertNothingLeft();
             led += world.Leaders > 0 ? 1 : 0;
             committed += world.Commits > 0 ? 1 : 0;
-        }).Schedules;
+        }, Sample.Of("two nodes stopped", 15));
         TestContext.Current.TestOutputHelper?.WriteLine($"{led} schedules had a leader, {committed} committed its entry before the stop");
         Assert.True(led >= schedules / 2, $"only {led} of {schedules} schedules had a leader");
     }
@@ -80,51 +83,48 @@ public sealed class ReplicaScenarios
     [Fact, Slow]
     public void Two_nodes_survive_the_reset_of_every_connection_in_a_replication_round()
     {
-        CoyoteRunner.Explore("two nodes reset", 8, async () =>
+        CoyoteTest.Run(async _ =>
         {
             var world = new ReplicaWorld(members: 2);
             await world.StartAsync(0);
             await world.StartAsync(1);
-            await Promise.EndsAsync<LeaderIsElected>(world.DriveTimeAsync(int.MaxValue, until: () => world.Leaders > 0));
+            await world.DriveTimeAsync(int.MaxValue, until: () => world.Leaders > 0);
             Task reset = Task.Run(world.ResetConnections);
-            await Promise.EndsAsync<EntryIsCommitted>(world.DriveTimeAsync(int.MaxValue, until: () => world.Commits > 1));
+            await world.DriveTimeAsync(int.MaxValue, until: () => world.Commits > 1);
             await reset;
             await world.StopAsync(1);
             await world.StopAsync(0);
             world.AssertNothingLeft();
-        },
-        new CoyoteLimits { UnfairSteps = 1000 });
+        }, Sample.Of("two nodes reset", 8));
     }
 
     [Fact]
     public void Nodes_whose_connections_are_always_reset_are_found_never_to_commit()
     {
-        CoyoteOutcome found = CoyoteRunner.Search(
-            "planted resets without end",
-            20,
-            async () =>
+        string report = Planted.Find(async _ =>
+        {
+            var world = new ReplicaWorld(members: 2);
+            await world.StartAsync(0);
+            await world.StartAsync(1);
+            await world.DriveTimeAsync(int.MaxValue, until: () =>
             {
-                var world = new ReplicaWorld(members: 2);
-                await world.StartAsync(0);
-                await world.StartAsync(1);
-                await Promise.EndsAsync<EntryIsCommitted>(world.DriveTimeAsync(int.MaxValue, until: () =>
-                {
-                    world.ResetConnections();
-                    return world.Commits > 1;
-                }));
-                await world.StopAsync(1);
-                await world.StopAsync(0);
-            },
-            new CoyoteLimits { UnfairSteps = 600, PromiseSteps = 1200 });
-        Assert.Contains(nameof(EntryIsCommitted), found.Bug, StringComparison.Ordinal);
+                world.ResetConnections();
+                return world.Commits > 1;
+            });
+            await world.StopAsync(1);
+            await world.StopAsync(0);
+        }, Sample.Of("resets without end", 1) with { StepLimit = 3000 });
+        Assert.Contains("The test did not end", report, StringComparison.Ordinal);
     }
 
     [Fact, Slow]
     public void A_node_is_stopped_in_the_middle_of_a_membership_change()
     {
         int changed = 0;
-        int schedules = CoyoteRunner.Explore("stopped in a membership change", 15, async () =>
+        int schedules = 0;
+        CoyoteTest.Run(async _ =>
         {
+            schedules++;
             var world = new ReplicaWorld(members: 1, joiners: 1);
             await world.StartAsync(0);
             await world.StartAsync(1);
@@ -143,7 +143,7 @@ public sealed class ReplicaScenarios
             await change;
             world.AssertNothingLeft();
             changed += world.Memberships > 3 ? 1 : 0;
-        }).Schedules;
+        }, Sample.Of("stopped in a membership change", 15));
         TestContext.Current.TestOutputHelper?.WriteLine($"{changed} schedules changed the membership before the stop");
         Assert.True(changed > 0, "no schedule changed the membership");
     }
@@ -152,8 +152,10 @@ public sealed class ReplicaScenarios
     public void A_leader_is_stopped_during_a_leadership_transfer()
     {
         int led = 0;
-        int schedules = CoyoteRunner.Explore("stopped in a transfer", 15, async () =>
+        int schedules = 0;
+        CoyoteTest.Run(async _ =>
         {
+            schedules++;
             var world = new ReplicaWorld(members: 2);
             await world.StartAsync(0);
             await world.StartAsync(1);
@@ -172,7 +174,7 @@ public sealed class ReplicaScenarios
             await transfer;
             world.AssertNothingLeft();
             led += world.Leaders > 0 ? 1 : 0;
-        }).Schedules;
+        }, Sample.Of("stopped in a transfer", 15));
         TestContext.Current.TestOutputHelper?.WriteLine($"{led} schedules had a leader");
         Assert.True(led >= schedules / 2, $"only {led} of {schedules} schedules had a leader");
     }
@@ -242,7 +244,7 @@ public sealed class ReplicaScenarios
 
         internal void ResetConnections() => _site.ResetConnections();
 
-        internal Task StopAsync(int node) => Promise.EndsAsync<StopReturns>(_nodes[node].StopAsync());
+        internal Task StopAsync(int node) => _nodes[node].StopAsync();
 
         internal Task DriveTimeAsync(int timersMax, Func<bool> until) => _site.DriveTimeAsync(timersMax, until);
 

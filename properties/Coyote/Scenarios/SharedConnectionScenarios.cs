@@ -17,7 +17,7 @@ public sealed class SharedConnectionScenarios
     [InlineData(true)]
     public void Each_request_gets_its_own_response_or_fails_with_the_connection(bool isStopped)
     {
-        CoyoteRunner.Explore($"shared connection, stopped {isStopped}", 100, async () =>
+        CoyoteTest.Run(async _ =>
         {
             var site = new CoyoteSite();
             IListener listener = await site.AddMachine("server").Network.ListenAsync(Address, None);
@@ -40,7 +40,7 @@ public sealed class SharedConnectionScenarios
             await server;
             await listener.DisposeAsync();
             site.AssertNothingLeft();
-        });
+        }, Sample.Of($"shared connection, stopped {isStopped}", 100));
     }
 
     private static async Task<bool> TryAskAsync(IClientConnection connection, byte number)

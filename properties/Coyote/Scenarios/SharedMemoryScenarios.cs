@@ -14,8 +14,7 @@ public sealed class SharedMemoryScenarios
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public void Blocks_are_added_evicted_and_read_while_their_table_closes() => CoyoteRunner.Explore(
-        "block cache", Schedules, async () =>
+    public void Blocks_are_added_evicted_and_read_while_their_table_closes() => CoyoteTest.Run(async _ =>
     {
         const int Blocks = 6;
         var cache = new BlockCache(capacityBytes: 800);
@@ -50,10 +49,10 @@ public sealed class SharedMemoryScenarios
                 Assert.True(found is null || ReferenceEquals(found, blocks[index]), "a slot holds the wrong block");
             }
         }
-    });
+    }, Sample.Of("block cache", Schedules));
 
     [Fact]
-    public void A_gate_closes_after_the_last_exit() => CoyoteRunner.Explore("operation gate", Schedules, async () =>
+    public void A_gate_closes_after_the_last_exit() => CoyoteTest.Run(async _ =>
     {
         var gate = new OperationGate();
         int inside = 0;
@@ -74,10 +73,10 @@ public sealed class SharedMemoryScenarios
                 gate.Exit();
             }
         }
-    });
+    }, Sample.Of("operation gate", Schedules));
 
     [Fact]
-    public void No_change_is_lost_between_a_check_and_the_wait() => CoyoteRunner.Explore("change signal", Schedules, async () =>
+    public void No_change_is_lost_between_a_check_and_the_wait() => CoyoteTest.Run(async _ =>
     {
         const int Changes = 3;
         var changes = new ChangeSignal();
@@ -107,10 +106,10 @@ public sealed class SharedMemoryScenarios
                 await changes.WaitBeyondAsync(seen, None);
             }
         }
-    });
+    }, Sample.Of("change signal", Schedules));
 
     [Fact, Slow]
-    public void A_tick_is_delivered_to_a_full_inbox() => CoyoteRunner.Explore("replica inbox ticks", Schedules, async () =>
+    public void A_tick_is_delivered_to_a_full_inbox() => CoyoteTest.Run(async platform =>
     {
         const int Ticks = 3;
         var inbox = new ReplicaInbox(capacity: 1);
@@ -149,7 +148,7 @@ public sealed class SharedMemoryScenarios
         await ticker;
         await crowd;
         Assert.Equal(Ticks, ticks);
-    });
+    }, Sample.Of("replica inbox ticks", Schedules));
 
     private static TableBlock NewBlock(int index) => new("t", index, [0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0], 0, 12);
 }

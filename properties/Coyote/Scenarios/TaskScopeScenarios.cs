@@ -15,7 +15,7 @@ public sealed class TaskScopeScenarios
     private const int Schedules = 300;
 
     [Fact]
-    public void A_scope_stopped_while_it_spawns() => CoyoteRunner.Explore("scope stopped while it spawns", Schedules, async () =>
+    public void A_scope_stopped_while_it_spawns() => CoyoteTest.Run(async _ =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
@@ -27,10 +27,10 @@ public sealed class TaskScopeScenarios
         Assert.True(
             endedAtStop == Volatile.Read(ref started), $"{started} tasks were started, {endedAtStop} had ended when the stop returned");
         Assert.Empty(scope.SnapshotAlive());
-    });
+    }, Sample.Of("scope stopped while it spawns", Schedules));
 
     [Fact, Slow]
-    public void A_scope_stopped_by_two_tasks_while_it_spawns() => CoyoteRunner.Explore("scope stopped twice", Schedules, async () =>
+    public void A_scope_stopped_by_two_tasks_while_it_spawns() => CoyoteTest.Run(async _ =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
@@ -46,10 +46,10 @@ public sealed class TaskScopeScenarios
         int[] endedAtStop = await Task.WhenAll(stops);
         await spawner;
         Assert.All(endedAtStop, count => Assert.Equal(started, count));
-    });
+    }, Sample.Of("scope stopped twice", Schedules));
 
     [Fact, Slow]
-    public void A_task_that_starts_tasks_is_stopped() => CoyoteRunner.Explore("task that starts tasks", Schedules, async () =>
+    public void A_task_that_starts_tasks_is_stopped() => CoyoteTest.Run(async _ =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
@@ -63,10 +63,10 @@ public sealed class TaskScopeScenarios
         await scope.StopAsync();
         Assert.Equal(started, ended);
         Assert.True(spawner.Completion.IsCompleted);
-    });
+    }, Sample.Of("task that starts tasks", Schedules));
 
     [Fact, Slow]
-    public void A_child_and_its_owner_stop_concurrently() => CoyoteRunner.Explore("child and owner stop", Schedules, async () =>
+    public void A_child_and_its_owner_stop_concurrently() => CoyoteTest.Run(async platform =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         TaskScope child = scope.CreateChild("child");
@@ -88,11 +88,10 @@ public sealed class TaskScopeScenarios
         await scope.StopAsync();
         Assert.Equal(2, Volatile.Read(ref ended));
         await childStop;
-    });
+    }, Sample.Of("child and owner stop", Schedules));
 
     [Fact]
-    public void A_child_is_created_and_used_while_its_owner_stops() => CoyoteRunner.Explore(
-        "child created while owner stops", Schedules, async () =>
+    public void A_child_is_created_and_used_while_its_owner_stops() => CoyoteTest.Run(async _ =>
     {
         var scope = new TaskScope(new CoyoteTaskHost(new CoyoteClock()), "root");
         int started = 0;
@@ -112,10 +111,10 @@ public sealed class TaskScopeScenarios
         int endedAtStop = Volatile.Read(ref ended);
         await user;
         Assert.Equal(started, endedAtStop);
-    });
+    }, Sample.Of("child created while owner stops", Schedules));
 
     [Fact, Slow]
-    public void Sleeping_tasks_end_when_they_are_stopped() => CoyoteRunner.Explore("delays stopped", Schedules, async () =>
+    public void Sleeping_tasks_end_when_they_are_stopped() => CoyoteTest.Run(async platform =>
     {
         var clock = new CoyoteClock();
         var scope = new TaskScope(new CoyoteTaskHost(clock), "root");
@@ -129,10 +128,10 @@ public sealed class TaskScopeScenarios
         await scope.StopAsync();
         await time;
         Assert.Equal(0, clock.PendingTimers);
-    });
+    }, Sample.Of("delays stopped", Schedules));
 
     [Fact, Slow]
-    public void A_stop_timeout_names_only_running_tasks() => CoyoteRunner.Explore("stop limit reached", Schedules, async () =>
+    public void A_stop_timeout_names_only_running_tasks() => CoyoteTest.Run(async _ =>
     {
         var clock = new CoyoteClock();
         var scope = new TaskScope(new CoyoteTaskHost(clock), "root");
@@ -154,11 +153,10 @@ public sealed class TaskScopeScenarios
         await time;
         await scope.StopAsync();
         Assert.Equal(0, clock.PendingTimers);
-    });
+    }, Sample.Of("stop limit reached", Schedules));
 
     [Fact]
-    public void A_failure_during_a_stop_is_reported_before_the_stop_returns() => CoyoteRunner.Explore(
-        "failure during stop", Schedules, async () =>
+    public void A_failure_during_a_stop_is_reported_before_the_stop_returns() => CoyoteTest.Run(async platform =>
     {
         var host = new CoyoteTaskHost(new CoyoteClock(), failuresExpected: true);
         var scope = new TaskScope(host, "root");
@@ -171,7 +169,7 @@ public sealed class TaskScopeScenarios
         await scope.StopAsync();
         Assert.Equal(1, host.Failures);
         Assert.IsType<InvalidDataException>(scope.FirstFailure);
-    });
+    }, Sample.Of("failure during stop", Schedules));
 
     private static void Spawn(TaskScope scope, int tasks, Action ended, ref int started)
     {

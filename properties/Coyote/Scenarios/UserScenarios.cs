@@ -1,7 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Coyote.Random;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Engine;
 using SimGraph.Coyote.Platform;
 using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Backup;
@@ -63,7 +62,7 @@ public sealed class UserScenarios
     [Fact, Slow]
     public void A_publisher_is_stopped_twice_while_it_starts()
     {
-        CoyoteRunner.Explore("publisher stopped while starting", Schedules * 4, async () =>
+        CoyoteTest.Run(async _ =>
         {
             var member = new PublishingMember();
             await member.StartNodeAsync();
@@ -80,14 +79,14 @@ public sealed class UserScenarios
             await start;
             await member.StopNodeAsync();
             member.Site.AssertNothingLeft();
-        });
+        }, Sample.Of("publisher stopped while starting", Schedules * 4));
     }
 
     [Fact, Slow]
     public void A_read_replica_is_stopped_twice_while_it_starts_and_follows()
     {
         int followed = 0;
-        CoyoteRunner.Explore("read replica stopped", Schedules, async () =>
+        CoyoteTest.Run(async _ =>
         {
             var member = new PublishingMember();
             await member.StartNodeAsync();
@@ -102,8 +101,8 @@ public sealed class UserScenarios
             }
 
             followed += replica.Status.Applied.Index > 0 ? 1 : 0;
-            Task first = Task.Run(() => Promise.EndsAsync<StopReturns>(replica.StopAsync()));
-            Task second = Task.Run(() => Promise.EndsAsync<StopReturns>(replica.StopAsync()));
+            Task first = Task.Run(replica.StopAsync);
+            Task second = Task.Run(replica.StopAsync);
             await first;
             await second;
             await start;
@@ -111,7 +110,7 @@ public sealed class UserScenarios
             await member.StopPublisherAsync();
             await member.StopNodeAsync();
             member.Site.AssertNothingLeft();
-        });
+        }, Sample.Of("read replica stopped", Schedules));
         TestContext.Current.TestOutputHelper?.WriteLine($"{followed} schedules applied something before the stop");
         Assert.True(followed > 0, "no replica ever followed");
     }
@@ -120,8 +119,10 @@ public sealed class UserScenarios
     private static void ExploreCalls(string name, Func<PublishingMember, (Func<Task> Call, Func<Task> StopAsync)> create)
     {
         int answered = 0;
-        int schedules = CoyoteRunner.Explore(name, Schedules, async () =>
+        int schedules = 0;
+        CoyoteTest.Run(async _ =>
         {
+            schedules++;
             var member = new PublishingMember();
             await member.StartNodeAsync();
             await member.StartPublisherAsync();
@@ -133,15 +134,15 @@ public sealed class UserScenarios
                 await member.Site.DriveTimeAsync(30, () => asked.IsCompleted);
             }
 
-            Task first = Task.Run(() => Promise.EndsAsync<StopReturns>(stop()));
-            Task second = Task.Run(() => Promise.EndsAsync<StopReturns>(stop()));
+            Task first = Task.Run(stop);
+            Task second = Task.Run(stop);
             await first;
             await second;
             answered += await asked ? 1 : 0;
             await member.StopPublisherAsync();
             await member.StopNodeAsync();
             member.Site.AssertNothingLeft();
-        }).Schedules;
+        }, Sample.Of(name, Schedules));
         TestContext.Current.TestOutputHelper?.WriteLine($"{answered} of {schedules} calls were answered before the stop");
         Assert.InRange(answered, 1, schedules - 1);
     }
@@ -241,8 +242,8 @@ public sealed class UserScenarios
 
         internal async Task StartPublisherAsync() => await EndsAsync(() => _publisher.StartAsync(_node, CancellationToken.None));
 
-        internal Task StopNodeAsync() => Promise.EndsAsync<StopReturns>(_node.StopAsync());
+        internal Task StopNodeAsync() => _node.StopAsync();
 
-        internal Task StopPublisherAsync() => Promise.EndsAsync<StopReturns>(_publisher.StopAsync());
+        internal Task StopPublisherAsync() => _publisher.StopAsync();
     }
 }

@@ -16,7 +16,7 @@ public sealed class WriteAheadLogScenarios
     private static readonly WriteAheadLogOptions Options = new() { QueueLengthMax = 1 };
 
     [Fact]
-    public void Appends_race_a_stop() => CoyoteRunner.Explore("wal append against stop", Schedules, async () =>
+    public void Appends_race_a_stop() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -28,10 +28,10 @@ public sealed class WriteAheadLogScenarios
         await stop;
         await scope.StopAsync();
         await AssertHoldsAsync(machine, outcomes);
-    });
+    }, Sample.Of("wal append against stop", Schedules));
 
     [Fact, Slow]
-    public void Appends_from_several_tasks_race_a_stop() => CoyoteRunner.Explore("wal writers against stop", Schedules, async () =>
+    public void Appends_from_several_tasks_race_a_stop() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -49,10 +49,10 @@ public sealed class WriteAheadLogScenarios
         await using var again = new TaskScope(machine.Tasks, "again");
         WriteAheadLog reopened = await WriteAheadLog.OpenAsync(machine, again, new WriteAheadLogOptions(), None);
         Assert.Equal(outcomes.Contains(Outcome.Durable), reopened.Recovered.State is not null);
-    });
+    }, Sample.Of("wal writers against stop", Schedules));
 
     [Fact, Slow]
-    public void A_waiting_append_is_cancelled() => CoyoteRunner.Explore("wal append against cancel", Schedules, async () =>
+    public void A_waiting_append_is_cancelled() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -67,10 +67,10 @@ public sealed class WriteAheadLogScenarios
         await scope.StopAsync();
         Assert.Equal(Outcome.Durable, outcomes[0]);
         await AssertHoldsAsync(machine, outcomes);
-    });
+    }, Sample.Of("wal append against cancel", Schedules));
 
     [Fact, Slow]
-    public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteRunner.Explore("wal failed flush", Schedules, async () =>
+    public void A_failed_flush_fails_later_appends_and_hangs_none() => CoyoteTest.Run(async _ =>
     {
         var machine = new CoyotePlatform("m", new CoyoteClock(), new CoyoteNetwork());
         var scope = new TaskScope(machine.Tasks, "test");
@@ -85,7 +85,7 @@ public sealed class WriteAheadLogScenarios
         // Durable appends come first: nothing after a failure is acknowledged.
         Assert.Equal(outcomes.OrderBy(outcome => outcome != Outcome.Durable), outcomes);
         Assert.Equal(0, machine.Files.OpenFiles);
-    });
+    }, Sample.Of("wal failed flush", Schedules));
 
     private static async Task<Outcome> AppendAsync(WriteAheadLog log, ulong index, CancellationToken cancellationToken) =>
         await OutcomeOfAsync(log.AppendAsync(

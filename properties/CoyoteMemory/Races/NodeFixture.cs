@@ -133,7 +133,7 @@ internal sealed class NodeFixture
                         break;
                     case FrameKind.ClientRequest:
                         ClientRequest request = ClientRequest.Decode(payload.Span);
-                        writer.Write(new ClientResponse(request.Id, ResponseStatus.Done, request.Body));
+                        writer.Write(new ClientResponse(request.Id, ResponseStatus.Done, request.Body) { Index = 1 });
                         break;
                     case FrameKind.SnapshotHeader when breaksSnapshots:
                         return;

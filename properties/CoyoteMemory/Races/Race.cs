@@ -1,31 +1,23 @@
 using Microsoft.Coyote.Random;
 using Microsoft.Coyote.Runtime;
-using SimGraph.Coyote.Engine;
+using SimGraph.Coyote;
 using SimGraph.Coyote.Hooks;
 using SimGraph.Coyote.Tests.Harness;
+using SimGraph.Runtime;
 
 namespace SimGraph.CoyoteMemory.Tests.Races;
 
 /// <summary>Runs small scenarios in which threads call one class, as they do in a node, under an <see cref="AccessWatch"/>.</summary>
 internal static class Race
 {
-    private const int Schedules = 40;
-
     // A thread that polls would use up a long unfair part.
-    private static readonly CoyoteLimits Limits = new() { SwitchesAtFields = false, UnfairSteps = 100 };
+    private static readonly CoyoteTestOptions Options = new() { Schedules = 80, StepLimit = 4000 };
 
     /// <summary>Fails if a schedule fails, or has a data race in one of the watched classes. The first one names the scenario.</summary>
-    internal static void Explore(Type[] watched, Func<Task> scenario) =>
-        Watch(watched, scenario, body => CoyoteRunner.Explore(NameOf(watched), Schedules * CoyoteMode.SchedulesDivisor, body, Limits));
+    internal static void Explore(Type[] watched, Func<Task> scenario) => CoyoteTest.Run(Watch(watched, scenario), OptionsOf(watched));
 
-    /// <summary>Returns the outcome of a scenario that is expected to fail.</summary>
-    internal static CoyoteOutcome Search(Type[] watched, Func<Task> scenario) => Watch(
-        watched,
-        scenario,
-        body => CoyoteRunner.Search($"planted {NameOf(watched)}", Schedules * CoyoteMode.SchedulesDivisor, body, Limits));
-
-    internal static CoyoteOutcome Replay(Type[] watched, Func<Task> scenario, string trace) =>
-        Watch(watched, scenario, body => CoyoteRunner.Replay(body, trace, Limits));
+    /// <summary>Returns the report of a scenario that is expected to fail.</summary>
+    internal static string Find(Type[] watched, Func<Task> scenario) => Planted.Find(Watch(watched, scenario), OptionsOf(watched));
 
     /// <summary>Runs each action on a thread of its own.</summary>
     internal static Task RunAsync(params Action[] threads) => Task.WhenAll(Array.ConvertAll(threads, static thread => Task.Run(thread)));
@@ -60,21 +52,11 @@ internal static class Race
         }
     }
 
-    private static string NameOf(Type[] watched) => $"races in {watched[0].Name.Split('`')[0]}";
+    private static CoyoteTestOptions OptionsOf(Type[] watched) => Options with { Name = $"races in {watched[0].Name.Split('`')[0]}" };
 
-    private static CoyoteOutcome Watch(Type[] watched, Func<Task> scenario, Func<Func<Task>, CoyoteOutcome> run)
+    private static Func<IPlatform, Task> Watch(Type[] watched, Func<Task> scenario) => _ =>
     {
-        try
-        {
-            return run(() =>
-            {
-                AccessWatch.Start(watched);
-                return scenario();
-            });
-        }
-        finally
-        {
-            AccessWatch.Stop();
-        }
-    }
+        AccessWatch.Start(watched);
+        return scenario();
+    };
 }

@@ -126,7 +126,6 @@ internal sealed class WorldSeries(
             ChancePoints = chancePoints,
             TracksTasks = TaskTracking.IsOn(seed),
             VirtualTimeMax = VirtualTimeMax,
-            Coverage = request.Coverage,
             CaptureStacks = request.CaptureStacks,
             TraceListener = isShown(number) ? _trace?.Begin(_steps, _virtualTime) : null,
             StopAtStep = request.StopAtStep == long.MaxValue ? long.MaxValue : request.StopAtStep - _steps,

@@ -1,5 +1,5 @@
 // Everything that could differ between two runs is a choice, and one object answers every choice. Its implementation determines the mode of
-// the run: seeded exploration, exact replay of a recording, or Coyote's engine.
+// the run: seeded exploration, a strategy, or exact replay of a recording.
 
 using SimGraph.Simulation.Kernel;
 

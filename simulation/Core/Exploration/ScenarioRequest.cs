@@ -21,9 +21,6 @@ public sealed record ScenarioRequest
     /// <summary>Receives every trace event.</summary>
     public Action<TraceRecord>? TraceListener { get; init; }
 
-    /// <summary>Collects the run's coverage.</summary>
-    internal Coverage? Coverage { get; init; }
-
     /// <summary>Receives the client history, line by line, after the run. A scenario without clients never calls it.</summary>
     public Action<string>? HistoryListener { get; init; }
 
@@ -60,7 +57,6 @@ public sealed record ScenarioRequest
         Seed = Seed,
         Choices = Choices,
         TraceListener = TraceListener,
-        Coverage = Coverage,
         CaptureStacks = CaptureStacks,
         StacksFromStep = StacksFromStep,
         StopAtStep = StopAtStep,

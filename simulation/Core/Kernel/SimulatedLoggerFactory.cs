@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Logging;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -21,19 +20,12 @@ internal sealed class SimulatedLoggerFactory(Incarnation process) : ILoggerFacto
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
 
-        public bool IsEnabled(LogLevel logLevel) =>
-            process.IsAlive && (process.World.Trace.IsRecording || process.World.Options.Coverage is not null);
+        public bool IsEnabled(LogLevel logLevel) => process.IsAlive && process.World.Trace.IsRecording;
 
         public void Log<TState>(
             LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
         {
-            if (!IsEnabled(logLevel))
-            {
-                return;
-            }
-
-            process.World.Options.Coverage?.Visit(process.Machine.Index, CoveragePlace.LogMessage, eventId.Id);
-            if (process.World.Trace.IsRecording)
+            if (IsEnabled(logLevel))
             {
                 string text = formatter(state, exception);
                 process.World.Trace.Log(process.Machine, logLevel, category, exception is null ? text : $"{text}: {exception.Message}");

@@ -66,9 +66,5 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
         return true;
     }
 
-    private void Visit(string name)
-    {
-        machine.World.Options.Coverage?.Visit(machine.Index, name);
-        machine.World.Trace.Triggers.Observe(machine, name);
-    }
+    private void Visit(string name) => machine.World.Trace.Triggers.Observe(machine, name);
 }

@@ -30,9 +30,6 @@ public sealed record WorldOptions
     /// <summary>Receives every trace event. Event text is formatted only if a listener is set.</summary>
     public Action<TraceRecord>? TraceListener { get; init; }
 
-    /// <summary>Collects the run's coverage. It does not affect the outcome.</summary>
-    internal Coverage? Coverage { get; init; }
-
     /// <summary>Stops the run before this step, without a violation, so that its state can be inspected. Default none.</summary>
     public long StopAtStep { get; init; } = long.MaxValue;
 

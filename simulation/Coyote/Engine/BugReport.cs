@@ -1,13 +1,17 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using SimGraph.Coyote.Hooks;
 using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Engine;
 
 /// <summary>Rewords Coyote's report for a user, who has neither its command nor its options, and adds the last steps.</summary>
-internal static class BugReport
+internal static partial class BugReport
 {
     private const string Workaround = " As a workaround, ";
+
+    [GeneratedRegex(@"^   at SimGraph\.(Coyote\.(?!Tests\.)|Simulation\.Kernel\.)")]
+    private static partial Regex OwnFrame { get; }
 
     internal static string Of(string bug, int stepLimit)
     {
@@ -57,6 +61,5 @@ internal static class BugReport
     // Frames without a source line are those of .NET, of Coyote and of other packages.
     private static bool IsOfUser(string line) => line.Length > 0 && !line.StartsWith("--- End of stack", StringComparison.Ordinal)
         && (!line.StartsWith("   at ", StringComparison.Ordinal)
-            || (line.Contains(":line ", StringComparison.Ordinal) && !line.StartsWith("   at SimGraph.Coyote.", StringComparison.Ordinal)
-                && !line.StartsWith("   at SimGraph.Simulation.Kernel.", StringComparison.Ordinal)));
+            || (line.Contains(":line ", StringComparison.Ordinal) && !OwnFrame.IsMatch(line)));
 }

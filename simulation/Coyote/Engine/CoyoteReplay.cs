@@ -1,7 +1,6 @@
 // Writes failing schedules, and replays one when `simgraph repro` requests it (see CoyoteTrace).
 
 using System.Reflection;
-using Microsoft.Coyote.Rewriting;
 using SimGraph.Simulation.Suites;
 
 namespace SimGraph.Coyote.Engine;
@@ -12,11 +11,12 @@ internal sealed record CoyoteReplay(CoyoteTrace Asked, string TraceFile)
     private const int NameLengthMax = 150;
 
     /// <summary>The requested replay, or null in an ordinary run.</summary>
-    /// <exception cref="ArgumentException">The variable does not name a trace.</exception>
-    internal static CoyoteReplay? Current => CoyoteTrace.Setting(CoyoteTrace.ReplayVariable) switch
+    /// <exception cref="ArgumentException">The variable does not name a trace that can be replayed.</exception>
+    internal static CoyoteReplay? Current => Environment.GetEnvironmentVariable(CoyoteTrace.ReplayVariable) switch
     {
         null or "" => null,
-        var file when Path.Exists(file) && CoyoteTrace.TryParse(File.ReadAllText(file), out CoyoteTrace? trace) => new(trace, file),
+        var file when Path.Exists(file) && CoyoteTrace.TryParse(File.ReadAllText(file), out CoyoteTrace? trace) =>
+            trace.HasSeed ? new(trace, file) : throw new ArgumentException($"{file}: {CoyoteTrace.WithoutSeed}"),
         var file =>
             throw new ArgumentException($"{CoyoteTrace.ReplayVariable}={file}: expected the full path of the trace of a failed test"),
     };
@@ -24,7 +24,7 @@ internal sealed record CoyoteReplay(CoyoteTrace Asked, string TraceFile)
     /// <summary>Writes a failing schedule to a file that <c>simgraph repro</c> accepts.</summary>
     internal static string Write(ScheduleSearch search, string trace, string ending = CoyoteTrace.FileEnding)
     {
-        string folder = CoyoteTrace.Setting(CoyoteTrace.FolderVariable) is { Length: > 0 } chosen ? chosen
+        string folder = Environment.GetEnvironmentVariable(CoyoteTrace.FolderVariable) is { Length: > 0 } chosen ? chosen
             : Path.Combine(AppContext.BaseDirectory, "coyote-traces");
         Directory.CreateDirectory(folder);
         string name = string.Concat(
@@ -37,7 +37,6 @@ internal sealed record CoyoteReplay(CoyoteTrace Asked, string TraceFile)
             Configuration = search.Program.GetCustomAttribute<AssemblyConfigurationAttribute>()?.Configuration ?? "Debug",
             Test = search.Method,
             Name = search.Name,
-            Input = search.Input,
             Trace = trace,
         }.ToText());
         return file;
@@ -47,14 +46,13 @@ internal sealed record CoyoteReplay(CoyoteTrace Asked, string TraceFile)
     internal CoyoteOutcome Run(string name, Func<string, CoyoteOutcome> replay)
     {
         // Only the tool tells apart the rows of a theory that share a name.
-        if ((name != Asked.Name && name != Asked.Name.Split('+')[0])
-            || !RewritingEngine.IsAssemblyRewritten(typeof(CoyoteReplay).Assembly))
+        if (name != Asked.Name && name != Asked.Name.Split('+')[0])
         {
             return CoyoteOutcome.Nothing(seed: 0);
         }
 
         CoyoteOutcome outcome = replay(Asked.Trace);
-        if (CoyoteTrace.Setting(CoyoteTrace.VerdictVariable) is { Length: > 0 } verdict)
+        if (Environment.GetEnvironmentVariable(CoyoteTrace.VerdictVariable) is { Length: > 0 } verdict)
         {
             File.WriteAllLines(verdict, [CoyoteTrace.VerdictHead, outcome.Bug ?? string.Empty]);
         }

@@ -1,4 +1,4 @@
-// One schedule of a user's test. When all tasks wait, the earliest timers fire, each as a task of its own. So work that is due at the same
+// One schedule of a test. When all tasks wait, the earliest timers fire, each as a task of its own. So work that is due at the same
 // moment races. ScheduleTime says when timers may fire sooner.
 
 using System.Reflection;
@@ -26,15 +26,8 @@ internal sealed class PlatformScenario
     {
         LocalSecrets.AddProgram(Path.GetDirectoryName(program.Location)!);
         var options = new CoyoteTestOptions { StepLimit = steps, LongestStall = longestStall };
-        var seeds = new ScheduleSeeds(method, CoyoteReplay.Current?.Asked.Trace);
-        var limits = new CoyoteLimits { UnfairSteps = (uint)steps / 5, PromiseSteps = (uint)steps, Steps = 2 * (uint)steps };
         var search = new ScheduleSearch(
-            program, method, name, () => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario, seeds.Next(), options), limits)
-        {
-            Explain = bug => BugReport.Of(LocalSecrets.Hide(bug), steps),
-            Seeds = seeds,
-            WarmsUpReplays = true,
-        };
+            program, method, name, seed => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario, seed, options), steps);
         CoyoteOutcome outcome = Run(search, (uint)schedules);
         string replay = outcome.TraceFile is { } trace ? commandsOf(trace) : string.Empty;
         return outcome.Failure(name, replay) is { } failure
@@ -46,6 +39,7 @@ internal sealed class PlatformScenario
     {
         using var hangs = new HangWatch();
         StepLog.HasOverlapped = false;
+        VisitedStates.OfTest = new VisitedStates();
 
         // Its first call measures the speed of the clock, which would take virtual time in one schedule only.
         _ = Thread.GetCurrentProcessorId();
@@ -62,11 +56,11 @@ internal sealed class PlatformScenario
                 : "No two threads ever ran concurrently, so no race on memory was tested: start the work with Task.Run."),
     };
 
-    private async Task RunAsync(Func<IPlatform, Task> scenario, ulong? seed, CoyoteTestOptions options)
+    private async Task RunAsync(Func<IPlatform, Task> scenario, ulong seed, CoyoteTestOptions options)
     {
         var schedule = Schedule.Begin(_clock, seed, options);
         var platform = new CoyotePlatform("localhost", _clock, new CoyoteNetwork(), new CoyoteSockets());
-        Promise.Make<TestEnds>();
+        TestEnds.Expect();
         var time = Task.Run(() => AdvanceTime(schedule));
         await scenario(platform);
         (string? unfinished, int steps) = (StepLog.FirstUnfinishedStart(), StepLog.Count);
@@ -85,7 +79,7 @@ internal sealed class PlatformScenario
         string? timer = _clock.PeriodicTimerPlace;
         Specification.Assert(timer is null, "The periodic timer from {0} is still set at the end of the test. Dispose it.", timer);
         FinishStaticConstructors(schedule);
-        Promise.Keep<TestEnds>();
+        TestEnds.Confirm();
     }
 
     private static void WaitUntilQuiet()

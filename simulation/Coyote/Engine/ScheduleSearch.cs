@@ -5,15 +5,15 @@
 // SIMGRAPH_COYOTE_SEED sets the first seed and SIMGRAPH_COYOTE_FACTOR multiplies the number of schedules. `simgraph soak` supplies its own
 // seeds.
 //
-// With WarmsUpReplays, if a trace passes at first, its replay runs the test's schedules to fill static caches, and then tries it again.
+// If a trace passes at first, its replay runs the test's schedules to fill static caches, and then tries it again.
 
 using System.Globalization;
 using System.Reflection;
 using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
 using Microsoft.Coyote.SystematicTesting;
-using SimGraph.Coyote.Hooks;
 using SimGraph.Simulation.Suites;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Coyote.Engine;
 
@@ -21,27 +21,17 @@ namespace SimGraph.Coyote.Engine;
 /// <param name="Program">The test assembly.</param>
 /// <param name="Method">The test method with its class.</param>
 /// <param name="Name">Names the scenario and the file of a failing trace.</param>
-/// <param name="Scenario">Runs once per schedule.</param>
-/// <param name="Limits">The limits on each schedule.</param>
-internal sealed record ScheduleSearch(Assembly Program, string Method, string Name, Func<Task> Scenario, CoyoteLimits Limits)
+/// <param name="Scenario">Runs once per schedule, with the seed of that schedule.</param>
+/// <param name="StepLimit">The steps within which a schedule must end. After a fifth of them, every strategy is fair.</param>
+internal sealed record ScheduleSearch(Assembly Program, string Method, string Name, Func<ulong, Task> Scenario, int StepLimit)
 {
     private const uint DefaultSeed = 20_260_101;
     private const uint HangTimeoutMilliseconds = 60_000;
 
-    /// <summary>The input that the scenario was built from, if it is external. It is saved with a failing trace.</summary>
-    internal string? Input { get; init; }
+    // An engine keeps the text of every trace until it is disposed. A multiple of four preserves the rotation of its strategies.
+    private const uint SchedulesPerEngine = 2000;
 
-    /// <summary>A session reports the states that the scenario adds to these.</summary>
-    internal VisitedStates? States { get; init; }
-
-    /// <summary>Turns Coyote's report of a bug into that of the outcome. It is called before any further schedule runs.</summary>
-    internal Func<string, string> Explain { get; init; } = static bug => bug;
-
-    /// <summary>Whether the scenario may fill static caches, so that its first schedules in a process differ from later ones.</summary>
-    internal bool WarmsUpReplays { get; init; }
-
-    /// <summary>The seeds that the scenario draws, one for each schedule. Null if all its choices are Coyote's.</summary>
-    internal ScheduleSeeds? Seeds { get; init; }
+    private readonly ScheduleSeeds _seeds = new(Method);
 
     /// <summary>Runs the scenario until a schedule fails or all have run, or else serves a replay or a soak session.</summary>
     /// <param name="schedules">The number of schedules, before the factor is applied.</param>
@@ -49,7 +39,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
     {
         if (CoyoteReplay.Current is { } asked)
         {
-            return asked.Run(Name, trace => WarmsUpReplays ? ReplayColdOrWarm(trace, schedules) : Replay(trace));
+            return asked.Run(Name, trace => ReplayColdOrWarm(trace, schedules));
         }
 
         if (SuiteExploration.Current is { } session)
@@ -64,14 +54,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         return outcome with { TraceFile = outcome.Trace is null ? null : CoyoteReplay.Write(this, outcome.Trace) };
     }
 
-    /// <summary>Replays the schedule of a trace.</summary>
-    internal CoyoteOutcome Replay(string trace)
-    {
-        Seeds?.BeginReplay(trace);
-        return RunEngine(Strict().WithReproducibleTrace(trace), session: null);
-    }
-
-    private static uint ReadSetting(string name, uint otherwise, uint least) => CoyoteTrace.Setting(name) switch
+    private static uint ReadSetting(string name, uint otherwise, uint least) => Environment.GetEnvironmentVariable(name) switch
     {
         null or "" => otherwise,
         var text when uint.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out uint value) && value >= least => value,
@@ -87,8 +70,13 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         }
 
         CoyoteOutcome search = SearchFrom(DefaultSeed, schedules);
-        CoyoteOutcome warm = search.Trace == trace ? search : Replay(trace);
-        return warm.Bug is null && Schedule.Latest is { HasRealThread: true } ? warm with { Bug = CoyoteTrace.Undecided } : warm;
+        return search.Trace == trace ? search : Replay(trace);
+    }
+
+    private CoyoteOutcome Replay(string trace)
+    {
+        _seeds.BeginReplay(trace);
+        return RunEngine(Strict().WithReproducibleTrace(trace), session: null);
     }
 
     private SuiteBatch RunBatch(SuiteExploration session, uint seed, uint schedules)
@@ -100,7 +88,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
         return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace))
         {
-            Schedules = States?.TakeSchedules() ?? [],
+            Schedules = VisitedStates.OfTest.TakeSchedules(),
         };
     }
 
@@ -111,9 +99,9 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         {
             uint made = (uint)outcome.Schedules;
             Configuration configuration = Strict()
-                .WithTestingIterations(Math.Min((uint)Limits.SchedulesPerEngine, wanted - made))
+                .WithTestingIterations(Math.Min(SchedulesPerEngine, wanted - made))
                 .WithRandomGeneratorSeed(unchecked(seed + made));
-            Seeds?.BeginSearch(unchecked(seed + made));
+            _seeds.BeginSearch(unchecked(seed + made));
             outcome = outcome.Then(RunEngine(configuration, session));
             if (session?.CheckTimeIsUp() == true)
             {
@@ -127,16 +115,16 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
     private Configuration Strict() => Configuration.Create()
         .WithPartiallyControlledConcurrencyAllowed(false)
         .WithPartiallyControlledDataNondeterminismAllowed(false)
-        .WithMaxSchedulingSteps(Limits.UnfairSteps, Limits.Steps)
-        .WithLivenessTemperatureThreshold(Limits.PromiseSteps)
-        .WithMemoryAccessRaceCheckingEnabled(Limits.SwitchesAtFields)
+        .WithMaxSchedulingSteps((uint)StepLimit / 5, 2 * (uint)StepLimit)
+        .WithLivenessTemperatureThreshold((uint)StepLimit)
+        .WithMemoryAccessRaceCheckingEnabled(true)
         .WithTraceAnalysisEnabled(false)
         .WithDeadlockTimeout(HangTimeoutMilliseconds)
         .WithTelemetryEnabled(false);
 
     private CoyoteOutcome RunEngine(Configuration configuration, SuiteExploration? session)
     {
-        using var engine = TestingEngine.Create(configuration, Scenario);
+        using var engine = TestingEngine.Create(configuration, () => Scenario(_seeds.Next()));
         using var silent = new TextWriterLogger(TextWriter.Null, VerbosityLevel.None);
         engine.SetLogger(silent);
         engine.RegisterEndIterationCallBack(schedule =>
@@ -157,8 +145,8 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             Paths = report.CoverageInfo.ExploredPaths.Count,
             LongestSteps = Math.Max(report.MaxExploredFairSteps, report.MaxExploredUnfairSteps),
             Unfinished = report.MaxFairStepsHitInFairTests + report.MaxUnfairStepsHitInUnfairTests,
-            Bug = failed ? Explain(report.BugReports.First()) : null,
-            Trace = failed ? Seeds?.AddTo(engine.ReproducibleTrace) ?? engine.ReproducibleTrace : null,
+            Bug = failed ? BugReport.Of(LocalSecrets.Hide(report.BugReports.First()), StepLimit) : null,
+            Trace = failed ? _seeds.AddTo(engine.ReproducibleTrace) : null,
         };
     }
 }

@@ -3,34 +3,28 @@
 
 using System.Text.Json.Nodes;
 using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Suites;
 
 namespace SimGraph.Coyote.Engine;
 
-/// <summary>Gives each schedule of a user's test its seed, and keeps that of a failure in its trace.</summary>
+/// <summary>Gives each schedule of a test its seed, and keeps that of a failure in its trace.</summary>
 /// <param name="test">The name of the test. Two tests draw different identifiers.</param>
-/// <param name="replayed">The trace that this process replays, or null.</param>
-internal sealed class ScheduleSeeds(string test, string? replayed)
+internal sealed class ScheduleSeeds(string test)
 {
-    private const string Property = "ScheduleSeed";
-
-    private readonly bool _isFormer = replayed is not null && SeedIn(replayed) is null;
     private ulong _next;
     private ulong _current;
 
     internal void BeginSearch(uint seed) => _next = StableHash.Combine(StableHash.Of(test), seed);
 
-    internal void BeginReplay(string trace) => _next = SeedIn(trace) ?? 0;
+    internal void BeginReplay(string trace) => _next = (ulong)JsonNode.Parse(trace)![CoyoteTrace.SeedProperty]!;
 
-    /// <summary>Returns null in a process that replays a trace without a seed.</summary>
-    internal ulong? Next()
+    internal ulong Next()
     {
         (_current, _next) = (_next, StableHash.Mix(_next));
-        return _isFormer ? null : _current;
+        return _current;
     }
 
     /// <summary>Adds the seed of the latest schedule to Coyote's trace of it, which is a JSON object. A replay has none.</summary>
     internal string AddTo(string trace) =>
-        _isFormer || trace.Length == 0 ? trace : FormattableString.Invariant($"{{\n  \"{Property}\": {_current},{trace[1..]}");
-
-    private static ulong? SeedIn(string trace) => (ulong?)JsonNode.Parse(trace)?[Property];
+        trace.Length == 0 ? trace : FormattableString.Invariant($"{{\n  \"{CoyoteTrace.SeedProperty}\": {_current},{trace[1..]}");
 }

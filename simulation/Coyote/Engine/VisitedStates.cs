@@ -3,14 +3,15 @@ using SimGraph.Simulation.Suites;
 
 namespace SimGraph.Coyote.Engine;
 
-/// <summary>The hashes of the states that the schedules of one test have reached. Its members contain no scheduling point.</summary>
+/// <summary>The hashes of the states that the schedules of one test have reached. A soak session reports them.</summary>
 internal sealed class VisitedStates
 {
     private readonly SortedSet<ulong> _all = [];
     private readonly SortedSet<ulong> _new = [];
     private ImmutableList<ScheduleContent> _schedules = [];
 
-    internal int Count => _all.Count;
+    /// <summary>Those of the running test. Tests run one at a time.</summary>
+    internal static VisitedStates OfTest { get; set; } = new();
 
     internal void Add(ulong state)
     {

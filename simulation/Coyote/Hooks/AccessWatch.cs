@@ -16,8 +16,7 @@ internal sealed class AccessWatch
     // Static, because rewritten code has no other way to it. Tests run one at a time, and so do the threads of a schedule.
     private static AccessWatch? _current;
 
-    // Coyote switches threads inside a HashSet, but not inside a SortedSet.
-    private readonly SortedSet<string> _used = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _used = new(StringComparer.Ordinal);
     private readonly Generator _random = Generator.Create();
     private readonly string[] _prefixes;
     private readonly int _rarity;
@@ -28,6 +27,8 @@ internal sealed class AccessWatch
         _prefixes = [.. watched.Select(static type => type.Name + ".")];
         _rarity = 1 + _random.NextInteger(RarityMax);
     }
+
+    internal static bool IsOn => _current is not null;
 
     /// <summary>Reports an access. The build inserts the calls (simulation/CoyoteRewriter/AccessHooks.cs).</summary>
     public static void Before(object target, string member, bool isWrite, string method) =>

@@ -1,12 +1,10 @@
-using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 using SimGraph.Coyote.Hooks.Patched;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Hooks;
 
-/// <summary>What the rewritten copies of a user's assemblies call. The build inserts the calls (simulation/CoyoteRewriter).</summary>
-[SkipRewriting("It is a part of the scheduler.")]
+/// <summary>What the rewritten copies of a test's assemblies call. The build inserts the calls (simulation/CoyoteRewriter).</summary>
 internal static class CodeHooks
 {
     public static void Read(string memory, string place) => Access(StepKind.Read, memory, place);
@@ -18,18 +16,12 @@ internal static class CodeHooks
     public static void ChangeCollection(object? collection, string method, string place) => Call(collection, isWrite: true, method, place);
 
     /// <summary>Precedes the call of a collection through a delegate.</summary>
-    public static void UseCollection(object? collection, bool isWrite, string method)
-    {
-        if (!IsFormer())
-        {
-            Call(collection, isWrite, method, "a delegate");
-        }
-    }
+    public static void UseCollection(object? collection, bool isWrite, string method) => Call(collection, isWrite, method, "a delegate");
 
     /// <summary>Precedes any other use of state that threads may share, such as the call of a package.</summary>
     public static void Use(string action, string place)
     {
-        if (!IsFormer() && CanSwitch() && StepLog.TryCountUse(action, place))
+        if (CanSwitch() && StepLog.TryCountUse(action, place))
         {
             Access(StepKind.Use, action, place);
         }
@@ -47,12 +39,7 @@ internal static class CodeHooks
     /// <summary>Precedes the call of a lock, an atomic operation or another object that is made for threads.</summary>
     public static void Synchronize(string action, string place)
     {
-        if (IsFormer())
-        {
-            // Coyote's model has the scheduling point.
-            StepLog.Add(StepKind.Wait, action, place);
-        }
-        else if (ScheduleThread.Current is { } thread)
+        if (ScheduleThread.Current is { } thread)
         {
             Access(StepKind.Wait, action, place);
             thread.Schedule.Threads.JoinEnded();
@@ -60,12 +47,12 @@ internal static class CodeHooks
         }
     }
 
-    /// <summary>A scheduling point that the report does not show, and that traces without a seed do not have.</summary>
+    /// <summary>A scheduling point that the report does not show.</summary>
     public static void Switch()
     {
-        if (!IsFormer())
+        if (CanSwitch())
         {
-            Interleave();
+            SchedulingPoint.Interleave();
         }
     }
 
@@ -101,41 +88,9 @@ internal static class CodeHooks
     /// <summary>Begins a handler, which must not swallow the exception that ends the threads of a schedule.</summary>
     public static void Catch() => ScheduleThread.Current?.Schedule.ThrowIfEnded();
 
-    /// <inheritdoc cref="Schedule.IsFormer" />
-    public static bool IsFormer() => ScheduleThread.Current is { Schedule.IsFormer: true };
+    public static void EnterInitializer() => CountInitializer(1);
 
-    /// <summary>Filters the argument of <c>ConfigureAwait</c>. Coyote's models see only continuations that return to its context.</summary>
-    public static bool KeepsContext(bool asked) => asked || IsFormer();
-
-    public static void EnterInitializer()
-    {
-        CountInitializer(1);
-
-        // Suppress affects all threads, also those that run while this one waits. So only the replay of a trace without a seed uses it.
-        if (IsFormer())
-        {
-            SchedulingPoint.Suppress();
-        }
-    }
-
-    public static void LeaveInitializer()
-    {
-        if (IsFormer())
-        {
-            SchedulingPoint.Resume();
-        }
-
-        CountInitializer(-1);
-    }
-
-    /// <summary>A scheduling point that the report does not show.</summary>
-    internal static void Interleave()
-    {
-        if (CanSwitch())
-        {
-            SchedulingPoint.Interleave();
-        }
-    }
+    public static void LeaveInitializer() => CountInitializer(-1);
 
     private static void CountInitializer(int change)
     {
@@ -156,15 +111,7 @@ internal static class CodeHooks
         // Coyote's runtime flows to the callbacks that a test has registered, but not to finalizers.
         if (Schedule.Latest is { IsRunning: true } schedule && schedule.Runtime == CoyoteInternals.RuntimeOfContext)
         {
-            // Coyote's models leave the work of PLINQ to the real pool, so their traces have no steps of it.
-            if (schedule.IsFormer)
-            {
-                schedule.HasRealThread = true;
-            }
-            else
-            {
-                Refusal.Of("a thread outside the test that calls its code");
-            }
+            Refusal.Of("a thread outside the test that calls its code");
         }
 
         return false;
@@ -186,7 +133,8 @@ internal static class CodeHooks
 
     private static void Access(StepKind kind, string memory, string place)
     {
-        if (CanSwitch())
+        // The watch pauses a thread for a few steps, in which the others must get far.
+        if ((kind == StepKind.Wait || !AccessWatch.IsOn) && CanSwitch())
         {
             StepLog.Approach();
             SchedulingPoint.Interleave();

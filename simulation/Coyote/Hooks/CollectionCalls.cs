@@ -1,5 +1,4 @@
 using System.Reflection;
-using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 using Microsoft.Coyote.Specifications;
 
@@ -9,7 +8,6 @@ namespace SimGraph.Coyote.Hooks;
 /// Finds data races on collections, inside which Coyote cannot switch threads. If one thread is about to call a collection while another
 /// one reaches it too, nothing orders the two calls, and real threads could be inside it at once.
 /// </summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class CollectionCalls
 {
     private static List<Call> _pending = [];
@@ -27,9 +25,9 @@ internal static class CollectionCalls
             FieldOf(type, "_dictionary")?.GetValue(target) ?? target,
         { Namespace: "System.Collections.Generic" } => target,
 
-        // The synchronized wrappers are not public. Traces without a seed have no steps at these collections.
-        { Namespace: "System.Collections" or "System.Collections.ObjectModel" or "System.Collections.Specialized", IsPublic: true }
-            when !CodeHooks.IsFormer() => target,
+        // The synchronized wrappers are not public.
+        { Namespace: "System.Collections" or "System.Collections.ObjectModel" or "System.Collections.Specialized", IsPublic: true } =>
+            target,
         _ => null,
     };
 

@@ -3,12 +3,10 @@ using System.Collections.Concurrent;
 using System.Linq.Expressions;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Microsoft.Coyote.Rewriting;
 
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>The members of Coyote's runtime and of its operations that the hooks need. None of them is public.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class CoyoteInternals
 {
     private const string Runtime = "Microsoft.Coyote.Runtime.CoyoteRuntime, Microsoft.Coyote";
@@ -28,6 +26,7 @@ internal static class CoyoteInternals
     private static readonly FieldInfo Group = Type.GetType(Operation, throwOnError: true)!.GetField("Group", Members)!;
     private static readonly PropertyInfo ContextRuntime = Type.GetType(Runtime, throwOnError: true)!.GetProperty("Current", Members)!;
     private static readonly Func<object, bool> IsEnabled = CompileTest(Operation, "Status", "Enabled");
+    private static readonly Func<object, bool> IsCompleted = CompileTest(Operation, "Status", "Completed");
     private static readonly Func<object, bool> HasRunningStatus = CompileTest(Runtime, "<ExecutionStatus>k__BackingField", "Running");
 
     /// <summary>Null on a thread that Coyote does not control.</summary>
@@ -94,6 +93,19 @@ internal static class CoyoteInternals
         }
 
         return false;
+    }
+
+    /// <summary>Coyote scans its operations at every step and never removes one, so a long schedule would take quadratic time.</summary>
+    internal static void RemoveCompleted(object runtime)
+    {
+        var operations = (IDictionary)Operations.GetValue(runtime)!;
+        foreach (DictionaryEntry entry in operations)
+        {
+            if (IsCompleted(entry.Value!))
+            {
+                operations.Remove(entry.Key);
+            }
+        }
     }
 
     /// <summary>Makes Coyote regard the thread as controlled, and interrupt it if the schedule ends before the operation.</summary>

@@ -1,9 +1,6 @@
-using Microsoft.Coyote.Rewriting;
-
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>An operation of Coyote that gets a thread when it is first scheduled.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class DeferredOperation(ParameterizedThreadStart body, object runtime, object operation)
 {
     // A new thread would get the context of its creator.

@@ -3,7 +3,6 @@
 
 using System.Diagnostics;
 using System.Runtime.ExceptionServices;
-using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 using Microsoft.Coyote.Specifications;
 using SimGraph.Coyote.Hooks.Patched;
@@ -12,7 +11,6 @@ using ThreadState = System.Threading.ThreadState;
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>Fails a schedule whose running thread stays blocked. One that computes, or waits for a processor, is not blocked.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class HangWatch : IDisposable
 {
     private const int Samples = 30;

@@ -1,12 +1,10 @@
 using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Microsoft.Coyote.Rewriting;
 
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>Asks the operating system about a thread, because .NET regards one that waits inside the runtime as running.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class NativeThreads
 {
     private static readonly PropertyInfo? CurrentId =

@@ -7,24 +7,19 @@
 // Thread-static fields keep their values between operations, as on a thread pool. The hooks depend on the code of Coyote 1.7.11, so the
 // build refuses another version. Coyote's options for ignoring locks or atomic operations would also save time, but races are found there.
 
-using Microsoft.Coyote.Rewriting;
 using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>Replaces how Coyote creates, wakes and pauses threads. Coyote holds its lock in each call but Pause.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class OperationHooks
 {
-    /// <summary>If false, each operation has its own thread, as in an unchanged Coyote.</summary>
-    internal static bool ReusesThreads { get; set; } = true;
-
     /// <summary>Returns null if the operation gets its thread later.</summary>
     public static Thread? Create(ParameterizedThreadStart body, int stackSize, object runtime, object operation, object logic)
     {
         // Two kinds of operation need a thread at once: the first, which starts without being scheduled, and one for `new Thread(...)`,
         // whose logic is no Action.
-        bool isDeferred = ReusesThreads && logic is Action && CoyoteInternals.IdOf(operation) != 0;
+        bool isDeferred = logic is Action && CoyoteInternals.IdOf(operation) != 0;
         CoyoteInternals.DeferredOf(operation) = isDeferred ? new DeferredOperation(body, runtime, operation) : null;
         return isDeferred ? null : logic is Delegate { Target: StartedThread started } ? started.Adopt(body) : new Thread(body, stackSize);
     }

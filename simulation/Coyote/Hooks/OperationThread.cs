@@ -1,12 +1,9 @@
-using Microsoft.Coyote.Rewriting;
-
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>
 /// A background thread that runs one operation after the other, also of different schedules. It ends if enough others are idle. It also
 /// ends if a schedule ends during its operation: Coyote then interrupts it, and the interrupt must not reach a later schedule.
 /// </summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class OperationThread : IDisposable
 {
     private const int IdleThreads = 64;

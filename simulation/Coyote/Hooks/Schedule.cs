@@ -1,12 +1,10 @@
-using Microsoft.Coyote.Rewriting;
 using SimGraph.Coyote.Hooks.Patched;
 using SimGraph.Coyote.Platform;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Coyote.Hooks;
 
-/// <summary>What the hooks know about one schedule of a user's test. Its threads run one at a time, so its parts need no locks.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
+/// <summary>What the hooks know about one schedule of a test. Its threads run one at a time, so its parts need no locks.</summary>
 internal sealed class Schedule
 {
     private const int UnwindingMillisecondsMax = 3000;
@@ -14,13 +12,12 @@ internal sealed class Schedule
     private readonly object _gate = new();
     private int _operations;
 
-    private Schedule(CoyoteClock clock, ulong? seed, CoyoteTestOptions options)
+    private Schedule(CoyoteClock clock, ulong seed, CoyoteTestOptions options)
     {
         Runtime = CoyoteInternals.RuntimeOfThread!;
         RuntimeLock = CoyoteInternals.LockOf(Runtime);
-        IsFormer = seed is null;
-        Random = new InterceptedRandom(seed ?? 0, () => Steps);
-        Time = new ScheduleTime(this, clock, seed ?? 0, options);
+        Random = new InterceptedRandom(seed, () => Steps);
+        Time = new ScheduleTime(this, clock, seed, options);
         (Timers, Waits, Locks, Handles, Threads, Classes) = (new(this), new(this), new(this), new(this), new(this), new(this));
     }
 
@@ -31,12 +28,6 @@ internal sealed class Schedule
     internal object Runtime { get; }
 
     internal object RuntimeLock { get; }
-
-    /// <summary>Whether it replays a trace without a seed, whose steps are those of Coyote's own models of tasks and locks.</summary>
-    internal bool IsFormer { get; }
-
-    /// <summary>Whether a real thread of the pool has run code of the test. Only a trace without a seed allows that.</summary>
-    internal bool HasRealThread { get; set; }
 
     /// <summary>False while the threads of an ended schedule run their finally blocks.</summary>
     internal bool IsRunning => CoyoteInternals.IsRunning(Runtime);
@@ -61,14 +52,15 @@ internal sealed class Schedule
 
     /// <summary>Call it in the first operation of each schedule.</summary>
     /// <param name="clock">The clock of its platform.</param>
-    /// <param name="seed">Decides its random numbers and stalls. Null for a trace that has none.</param>
+    /// <param name="seed">Decides its random numbers and stalls.</param>
     /// <param name="options">Those of the test.</param>
-    internal static Schedule Begin(CoyoteClock clock, ulong? seed, CoyoteTestOptions options)
+    internal static Schedule Begin(CoyoteClock clock, ulong seed, CoyoteTestOptions options)
     {
         Latest?.WaitForThreads();
         Latest = new Schedule(clock, seed, options);
         StepLog.Begin(Latest.Runtime);
         CollectionCalls.Begin();
+        AccessWatch.Stop();
         SchedulerHooks.BeginOperation(SynchronizationContext.Current);
         return Latest;
     }

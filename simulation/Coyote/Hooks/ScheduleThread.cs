@@ -1,9 +1,6 @@
-using Microsoft.Coyote.Rewriting;
-
 namespace SimGraph.Coyote.Hooks;
 
-/// <summary>A thread while it runs one operation of a user's test.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
+/// <summary>A thread while it runs one operation of a test.</summary>
 internal sealed class ScheduleThread(Schedule schedule)
 {
     [field: ThreadStatic]
@@ -20,7 +17,7 @@ internal sealed class ScheduleThread(Schedule schedule)
     internal int Initializers { get; set; }
 
     /// <summary>Whether other threads may run only if this one waits.</summary>
-    internal bool IsAtomic => Initializers > 0 || (!schedule.IsFormer && CoyoteInternals.IsSuppressed(schedule.Runtime));
+    internal bool IsAtomic => Initializers > 0 || CoyoteInternals.IsSuppressed(schedule.Runtime);
 
     /// <summary>Whether rewritten code is about to call .NET, and no patched method has been reached since.</summary>
     internal bool IsCalledByUser { get; set; }
@@ -53,7 +50,6 @@ internal sealed class ScheduleThread(Schedule schedule)
         return new Scope(this);
     }
 
-    [SkipRewriting("It is a part of the scheduler.")]
     internal readonly struct Scope(ScheduleThread thread) : IDisposable
     {
         public void Dispose() => thread.SchedulerDepth--;

@@ -1,29 +1,18 @@
-using Microsoft.Coyote.Rewriting;
-using SimGraph.Coyote.Hooks.Former;
 using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Hooks;
 
-/// <summary>
-/// What Coyote's runtime tells the schedule of a user's test. The build adds the calls (simulation/CoyoteRewriter/ThreadHooks.cs). Other
-/// scenarios have no <see cref="Schedule"/>, and keep the schedules of an unchanged Coyote.
-/// </summary>
-[SkipRewriting("It is a part of the scheduler.")]
+/// <summary>What Coyote's runtime tells the schedule. The build adds the calls (simulation/CoyoteRewriter/ThreadHooks.cs).</summary>
 internal static class SchedulerHooks
 {
     /// <summary>Replaces the call that gives the thread of an operation Coyote's context. A server has none, and so has a test.</summary>
     public static void BeginOperation(SynchronizationContext? context)
     {
         Schedule? schedule = Schedule.Latest is { } latest && latest.Runtime == CoyoteInternals.RuntimeOfThread ? latest : null;
-        SynchronizationContext.SetSynchronizationContext(schedule is { IsFormer: false } ? null : context);
+        SynchronizationContext.SetSynchronizationContext(schedule is null ? context : null);
         if (schedule is null)
         {
             return;
-        }
-
-        if (schedule.IsFormer)
-        {
-            PoolWork.BeginOperation();
         }
 
         NativeThreads.AddCurrent();
@@ -72,11 +61,6 @@ internal static class SchedulerHooks
         }
 
         thread.Schedule.BeginStep(thread);
-        if (thread.Schedule.IsFormer)
-        {
-            PoolWork.StartCaught(thread.Schedule.Runtime);
-        }
-
         return true;
     }
 }

@@ -1,11 +1,9 @@
 using System.Diagnostics;
-using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>The steps of the user's code in the latest schedule. Tests run one at a time, and so do the threads of a schedule.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class StepLog
 {
     private const int StepsShown = 24;

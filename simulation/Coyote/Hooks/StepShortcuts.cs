@@ -1,17 +1,14 @@
 // The build makes Coyote call these methods (simulation/CoyoteRewriter/CoyoteShortcuts.cs). Each leads to the same choices as the method
 // that it replaces.
 
-using Microsoft.Coyote.Rewriting;
-
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>Cheaper forms of the work that Coyote does at each step.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class StepShortcuts
 {
     private static long _lastId;
 
-    /// <summary>Replaces <see cref="Guid.NewGuid"/>, which costs a system call each time that a lock is taken.</summary>
+    /// <summary>Replaces <see cref="Guid.NewGuid"/>, which costs a system call for each task.</summary>
     public static Guid NextId()
     {
         long id = Interlocked.Increment(ref _lastId);

@@ -122,15 +122,6 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         return _question?.Answer(first) ?? (isUnexplained ? ExitCodes.Nondeterminism : ExitCode(outcome));
     }
 
-    public int OfCoyote(string path, string profile, Func<IScenario, ScenarioRequest, ScenarioOutcome> replay)
-    {
-        Begin(
-            $"{scenario.Name}, profile {profile}, by Coyote's trace {path}",
-            $"{ReproduceCommand.For(path, scenario)} --scenario {scenario.Name} --profile {profile}");
-        ScenarioOutcome replayed = Show(view => replay(scenario, view with { Profile = profile }), View());
-        return WriteEnd(replayed, repeat: null) ?? ExitCode(replayed);
-    }
-
     private void Begin(string heading, string command)
     {
         (_capture, _commands) = (new RunCapture(scenario, heading), RunCommands.OfTool(command));
@@ -207,7 +198,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     }
 
     /// <summary>Prints how the run ended. Returns an exit code if the run was interrupted, otherwise null.</summary>
-    private int? WriteEnd(ScenarioOutcome outcome, Func<ScenarioRequest, ScenarioOutcome>? repeat)
+    private int? WriteEnd(ScenarioOutcome outcome, Func<ScenarioRequest, ScenarioOutcome> repeat)
     {
         RunResult result = outcome.Result;
         ShownFailure? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
@@ -222,7 +213,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         TraceFile.Write(options.Trace, run);
 
         // Variants need the events as the simulator has numbered them.
-        if (repeat is not null && !options.Break && TestResults.Of(result) is null)
+        if (!options.Break && TestResults.Of(result) is null)
         {
             failure = failure?.WithVariants(repeat, findsSimilar: options.Picture is not null, terminal.Interrupted);
         }

@@ -4,7 +4,11 @@ using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Testing.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.States;
+using SimGraph.Simulation.Suites;
+using SimGraph.Soak.Nightly.State;
+using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Scenarios;
+using SimGraph.Soak.Tools.Coyote;
 
 namespace SimGraph.Soak.Commands;
 
@@ -39,11 +43,7 @@ internal static class ReproCommand
 
     public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
     {
-        var target = new Argument<string>("SEED|FILE")
-        {
-            Description = "A seed, a recorded run, Coyote's trace of a run (then with --scenario and --profile), or a trace of the tests "
-                + "under Coyote.",
-        };
+        var target = new Argument<string>("SEED|FILE") { Description = "A seed, a recorded run, or the trace of a Coyote test." };
         var what = new ScenarioArguments(scenarios);
         Option<string> profile = Parsing.ProfileOption();
         var view = new ViewArguments();
@@ -57,13 +57,11 @@ internal static class ReproCommand
         {
             ReproOptions options = view.Of(parsed, printsEvents: true) with { IsVerbose = parsed.GetValue(verbose) };
             string wanted = RefuseScript(parsed.GetRequiredValue(target));
-            string profileName = parsed.GetRequiredValue(profile);
             string? assembly = parsed.GetValue(what.Assembly);
-            Repro CreateRepro() => new(what.Of(parsed).Wanted, options, terminal);
             if (ulong.TryParse(wanted, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed))
             {
-                return await SuiteReplay.RepeatTestAsync(parsed.GetRequiredValue(what.Scenario), assembly, seed, terminal)
-                    ?? CreateRepro().OfSeed(seed, profileName);
+                return await RepeatTestAsync(parsed.GetRequiredValue(what.Scenario), assembly, seed, terminal)
+                    ?? new Repro(what.Of(parsed).Wanted, options, terminal).OfSeed(seed, parsed.GetRequiredValue(profile));
             }
 
             if (Array.Exists([options.Output, options.History, options.Picture, options.Trace], path => IsSameFile(path, wanted)))
@@ -73,7 +71,7 @@ internal static class ReproCommand
 
             if (wanted.EndsWith(CoyoteTraceEnding, StringComparison.Ordinal))
             {
-                return await SuiteReplay.ReplayTraceAsync(wanted, profileName, assembly, parsed.GetValue(noBuild), CreateRepro, terminal);
+                return await new CoyoteRepro(terminal).RunAsync(wanted, ReadTrace(wanted), assembly, parsed.GetValue(noBuild));
             }
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };
@@ -99,6 +97,26 @@ internal static class ReproCommand
             return new Repro(scenario, options, terminal).OfArtifact(artifact, wanted);
         });
         return command;
+    }
+
+    /// <summary>Repeats a seed of a test such as <c>stops/AuditLog</c>. Returns the exit code, or null for any other name.</summary>
+    /// <remarks>A user's scenario may have the name of a suite.</remarks>
+    private static async Task<int?> RepeatTestAsync(string name, string? assembly, ulong seed, Terminal terminal) =>
+        SuiteChoice.Parse(name) is { } test && (assembly is null || (test.Suite == TestSuite.Coyote && test.Test is not null))
+            ? await SuiteRepro.RunAsync(test, assembly, seed, terminal) : null;
+
+    private static CoyoteTrace ReadTrace(string path)
+    {
+        try
+        {
+            return CoyoteTrace.TryParse(Parsing.Read(path), out CoyoteTrace? trace) ? trace : throw new UsageException(
+                $"{path} is not the trace of a Coyote test. If an earlier version has written it for a scenario, replay the recording "
+                + $"beside it: {Path.ChangeExtension(path, ".simgraph")}");
+        }
+        catch (FormatException exception)
+        {
+            throw new UsageException($"{path}: a damaged trace: {exception.Message}");
+        }
     }
 
     private static bool IsSameFile(string? output, string input) =>

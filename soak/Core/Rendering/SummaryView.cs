@@ -157,9 +157,6 @@ internal static class SummaryView
         Array.ForEach(PromiseText.Unchecked(report), promise => output.WriteLine($"Not checked: {promise}"));
     }
 
-    public static void WriteVerdict(CampaignReport report, bool isVerbose, IAnsiConsole console) =>
-        WriteVerdict(report, [report], report.Shortcoming, isVerbose, console);
-
     private static void WriteVerdict(
         CampaignReport report, IEnumerable<CampaignReport> parts, string? shortcoming, bool isVerbose, IAnsiConsole console)
     {

@@ -1,51 +1,31 @@
 using System.CommandLine;
-using SimGraph.Properties.Coyote;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 
 namespace SimGraph.Soak.Commands;
 
-/// <summary><c>simgraph coyote</c>: runs scenarios, or the threads of three nodes, with every choice made by Coyote's engine.</summary>
+/// <summary><c>simgraph coyote</c>: explores new schedules of the database's Coyote tests.</summary>
 internal static class CoyoteCommand
 {
-    public const string Name = "coyote";
-
-    private const int RunsDefault = 200;
-
     private const string Description =
         """
-        Lets Coyote make every choice of simulated runs, with seeds of its own. A failed run is kept as a recording and as
-        Coyote's trace; `repro` replays both.
-        With --three-nodes, in a checkout of SimGraph, Coyote instead controls the tasks and locks of three real nodes. It samples
-        schedules of election, replication and shutdown, and counts the distinct states of the nodes. Exit codes are those of `run`.
+        Explores new schedules of the database's Coyote tests, in a checkout of SimGraph. Coyote controls the threads of real nodes
+        and of their components during election, replication and shutdown. For your own tests, use `soak --assembly`.
+        Exit codes are those of `run`.
         """;
 
     public static Example[] Examples { get; } =
     [
+        new("simgraph coyote", "all tests, for a minute"),
         new("simgraph coyote --three-nodes --time 10m", "schedules of the threads of three nodes, and the states that they reach"),
-        new("simgraph coyote --runs 1000", "elections, replication and shutdowns under Coyote's random choices"),
-        new(
-            "simgraph coyote --strategy q-learning --scenario mailboxes",
-            "Coyote learns to vary its choices in states that it has already seen"),
-        new("simgraph repro artifacts/cluster-swarm-7-coyote.trace --scenario cluster", "replay Coyote's own trace"),
     ];
 
-    public static Command Create(IReadOnlyList<IScenario> scenarios, Terminal terminal)
+    public static Command Create(Terminal terminal)
     {
-        var strategy = new Option<string>("--strategy")
-        {
-            Description = "How Coyote chooses.",
-            HelpName = string.Join('|', CoyoteStrategies.Names),
-            DefaultValueFactory = static _ => CoyoteStrategies.Names[0],
-        };
-        var runs = new Option<int>("--runs")
-        {
-            Description = "How many runs.",
-            HelpName = "N",
-            CustomParser = static result => Parsing.Number<int>(result, "--runs", 1, int.MaxValue),
-            DefaultValueFactory = static _ => RunsDefault,
-        };
+        var threeNodes = new Option<bool>("--three-nodes") { Description = "Only the tests of a whole cluster." };
+        Option<TimeSpan> time = Parsing.TimeOption(TimeSpan.FromMinutes(1), "For how long after the build, such as 5m or 8h. Default 1m.");
+        Option<int?> jobs = CampaignArguments.Jobs();
+        jobs.Description = "How many processes at a time. Default: one for each core.";
         var from = new Option<uint>("--from")
         {
             Description = "Coyote's first seed; the others follow it.",
@@ -53,29 +33,15 @@ internal static class CoyoteCommand
             CustomParser = static result => Parsing.Number<uint>(result, "--from", 0, int.MaxValue),
             DefaultValueFactory = static _ => 1,
         };
-        Option<string> artifacts = CampaignArguments.Artifacts(
-            "Folder for the recording, Coyote's trace and its report of the run that failed.");
-        var what = new ScenarioArguments(scenarios);
-        Option<string> profile = Parsing.ProfileOption();
-        var cluster = new CoyoteClusterArguments([what.Scenario, what.Assembly, profile, strategy, runs]);
-        var command = new Command(Name, Description) { what.Scenario, what.Assembly, profile, strategy, runs, from, artifacts };
-        cluster.AddTo(command);
+        Option<string> artifacts = CampaignArguments.Artifacts("Folder for the traces of failed schedules.");
+        var command = new Command("coyote", Description) { threeNodes, time, jobs, from, artifacts };
         command.SetAction(async (parsed, _) =>
         {
-            string folder = parsed.GetRequiredValue(artifacts);
-            if (cluster.Of(parsed) is (TimeSpan time, int jobs))
-            {
-                SuiteProgram program = await SuiteProgram.BuildAsync(TestSuite.Find(Name)!, options: null, terminal, folder);
-                return await new CoyoteClusterRun(program, ClusterSubject.All, terminal).ExploreAsync(time, jobs, parsed.GetValue(from));
-            }
-
-            var options = new CoyoteOptions
-            {
-                Strategy = CoyoteStrategies.Parse(parsed.GetRequiredValue(strategy)),
-                Runs = parsed.GetValue(runs),
-                Seed = parsed.GetValue(from),
-            };
-            return new CoyoteRun(what.Of(parsed).Wanted, parsed.GetRequiredValue(profile), options, terminal).Explore(folder);
+            SuiteProgram program =
+                await SuiteProgram.BuildAsync(TestSuite.Coyote, options: null, terminal, parsed.GetRequiredValue(artifacts));
+            IReadOnlyList<ClusterSubject> subjects = parsed.GetValue(threeNodes) ? ClusterSubject.ThreeNodes : ClusterSubject.All(program);
+            return await new CoyoteRun(program, subjects, terminal)
+                .ExploreAsync(parsed.GetValue(time), parsed.GetValue(jobs) ?? Environment.ProcessorCount, parsed.GetValue(from));
         });
         return command;
     }

@@ -1,4 +1,3 @@
-using SimGraph.Coyote.Engine;
 using SimGraph.Replication.Peers;
 using SimGraph.Replication.StateMachine;
 using Xunit;
@@ -9,7 +8,7 @@ namespace SimGraph.CoyoteMemory.Tests.Races;
 public sealed class AccessWatchTests
 {
     [Fact]
-    public void A_race_on_a_property_is_found_and_replays() =>
+    public void A_race_on_a_property_is_found() =>
         AssertFound(typeof(ClientSession), "ClientSession.set_LastRequest writes", () =>
         {
             var session = new ClientSession(1);
@@ -17,17 +16,13 @@ public sealed class AccessWatchTests
         });
 
     [Fact]
-    public void A_race_on_a_queue_is_found_and_replays() =>
+    public void A_race_on_a_queue_is_found() =>
         AssertFound(typeof(SnapshotTransfer), "SnapshotTransfer.Note writes a Queue", () =>
         {
             var transfer = new SnapshotTransfer(message: null!, state: null!, id: 1, marksMax: 2);
             return Race.RunAsync(() => transfer.Note(SnapshotMark.Beginning), () => transfer.Note(SnapshotMark.Beginning));
         });
 
-    private static void AssertFound(Type watched, string access, Func<Task> scenario)
-    {
-        CoyoteOutcome found = Race.Search([watched], scenario);
-        Assert.Contains(access, found.Bug, StringComparison.Ordinal);
-        Assert.Contains(access, Race.Replay([watched], scenario, found.Trace!).Bug, StringComparison.Ordinal);
-    }
+    private static void AssertFound(Type watched, string access, Func<Task> scenario) =>
+        Assert.Contains(access, Race.Find([watched], scenario), StringComparison.Ordinal);
 }

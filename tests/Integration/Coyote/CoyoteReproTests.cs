@@ -12,7 +12,7 @@ public sealed class CoyoteReproTests
     private const string Tests = "SimGraph.Coyote.Tests.CoyoteTests.";
 
     [Theory]
-    [InlineData("A_scope_that_loses_a_task_is_found", "planted-lost-task", 2, "a task outlived the stop")]
+    [InlineData("An_update_is_lost_between_two_volatile_accesses", "planted-lost-update", 2, "an update got lost")]
     [InlineData("A_lost_wakeup_is_found_as_a_deadlock", "planted-lost-wakeup", 3, "Deadlock")]
     public async Task A_Coyote_schedule_is_reproduced(string test, string file, int exitCode, string failure)
     {
@@ -38,7 +38,7 @@ public sealed class CoyoteReproTests
         using var folder = new TemporaryFolder();
         string[] lines =
             new CoyoteTrace { Program = "SimGraph.Coyote.Tests", Configuration = BuiltPrograms.Configuration, Test = "T.M", Name = "n",
-            Trace = "{}" }.ToText().Split('\n');
+            Trace = """{"ScheduleSeed": 1}""" }.ToText().Split('\n');
         int place = Math.Max(1, Array.FindIndex(lines, one => one.Split(' ')[0] == line.Split(' ')[0]));
         lines[place] = line;
         string file = Path.Combine(folder.Path, "a.trace");

@@ -29,8 +29,8 @@ public sealed class UserErrorTests
     [Fact, Slow]
     public void Only_callers_of_decoders_catch_a_FormatException() => Assert.Equal(
         [
-            "ContainerEngine", "ImageArchive", "MessageLink", "Misuse", "PlainScalar", "PlanText", "RunArtifact",
-            "SuiteReplay", "SystemVariables",
+            "ContainerEngine", "ImageArchive", "MessageLink", "Misuse", "PlainScalar", "PlanText", "ReproCommand", "RunArtifact",
+            "SystemVariables",
         ],
         TypesWith(static body => body.ExceptionHandlers.Any(static handler => IsFormatException(handler.CatchType))
             || body.Instructions.Any(static one => one.OpCode == OpCodes.Isinst && IsFormatException(one.Operand))));

@@ -18,7 +18,7 @@ public sealed class CampaignCommandTests : IDisposable
 
     public static TheoryData<string, string, int> Outcomes =>
     [
-        .. from command in (string[])["run", "explore", "coyote"]
+        .. from command in (string[])["run", "explore"]
            from outcome in ((string Name, int Code)[])
            [
                ("sound", 0), ("safety", 2), ("liveness", 3), ("leak", 4), ("nondeterministic", 5), ("unhandled", 6), ("untested", 7),
@@ -43,7 +43,7 @@ public sealed class CampaignCommandTests : IDisposable
             "interrupted" => new((_, _) => interrupt.Cancel()),
             _ => new((world, _) => world.Fail(Enum.Parse<ViolationClass>(outcome, ignoreCase: true), "test.fails", "always")),
         };
-        string[] limits = command == "coyote" ? ["--runs", "100"] : ["--seeds", "100", "--shrink-time", "0"];
+        string[] limits = ["--seeds", "100", "--shrink-time", "0"];
         var run = CommandRun.Of([scenario], interrupt.Token, [command, "--scenario", "subject", "--artifacts", _folder.Path, .. limits]);
         Assert.Equal((code, string.Empty), (run.ExitCode, run.Error));
     }

@@ -56,9 +56,9 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
         }
 
         string program = PatchBuild.ProgramIn(folder);
-        if (await InTreeAsync(() => workspace.RewriteAsync(project, program, cancellation), cancellation) is { } failure)
+        if (await workspace.RewriteAsync(program, cancellation) is { Succeeded: false } failure)
         {
-            return DefectOutcome.NotTried(defect, $"its assemblies cannot be rewritten: {failure}");
+            return DefectOutcome.NotTried(defect, $"its assemblies cannot be rewritten: {failure.Explanation}");
         }
 
         if (PatchBuild.Verify(folder) is { } lost)

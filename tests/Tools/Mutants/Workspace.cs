@@ -2,6 +2,7 @@
 // checkout and its repository untouched even if this process is killed.
 
 using System.Globalization;
+using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Tools.Mutants.Compilation;
 using static SimGraph.Soak.Processes.ChildCommand;
@@ -14,7 +15,7 @@ internal sealed class Workspace(string? keepFolder, TextWriter error) : ScratchT
     public const string ToolProject = "soak/SimGraph.Soak.csproj";
     public const string ServerProject = "system/Server/SimGraph.Server.csproj";
 
-    private const string RewriteTargets = "CoyoteRewrite.targets";
+    private const string RewriterProject = "simulation/CoyoteRewriter/SimGraph.CoyoteRewriter.csproj";
     private static readonly TimeSpan GitTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
 
@@ -151,20 +152,15 @@ internal sealed class Workspace(string? keepFolder, TextWriter error) : ScratchT
         return null;
     }
 
-    /// <summary>
-    /// Rewrites the assemblies in a folder for Coyote, as the build of a test project does. Most projects need no rewriting, and assemblies
-    /// that are already rewritten stay unchanged.
-    /// </summary>
-    public Task<ChildResult> RewriteAsync(string project, string folder, CancellationToken cancellation) =>
-        File.ReadAllText(project).Contains(RewriteTargets, StringComparison.Ordinal)
-            ? RunInTreeAsync(
-                Dotnet,
-                [
-                    "msbuild", project, "-nologo", "-t:RewritePatched", "-p:Configuration=Release", "-p:BuildProjectReferences=false",
-                    $"-p:PatchedOutput={folder}",
-                ],
-                BuildTimeout, cancellation)
+    /// <summary>Renews the copies that Coyote tests run, after an assembly in a folder has changed. Most projects have none.</summary>
+    public Task<ChildResult> RewriteAsync(string folder, CancellationToken cancellation)
+    {
+        string arguments = Path.Combine(folder, CoyoteTrace.CopiesFolder, "complete");
+        string rewriter = Path.Combine(OutputOf(RewriterProject), Path.ChangeExtension(Path.GetFileName(RewriterProject), ".dll"));
+        return File.Exists(arguments)
+            ? RunInTreeAsync(Dotnet, ["exec", rewriter, folder, .. File.ReadAllLines(arguments)], BuildTimeout, cancellation)
             : Task.FromResult(new ChildResult(0, TimedOut: false, [], []));
+    }
 
     public Task<ChildResult> RunTestsAsync(
         string project, string folder, IReadOnlyList<string> arguments, TimeSpan timeout, CancellationToken cancellation)

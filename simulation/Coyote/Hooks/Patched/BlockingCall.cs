@@ -18,7 +18,6 @@ internal enum BlockingCall
     WaitMultiple,
     Signal,
     SignalAndWait,
-    WaitForTask,
     Join,
     Yield,
     Spin,

@@ -1,20 +1,17 @@
 // Coyote brings its own models of tasks, locks and events, and its rewriter redirects the calls that it knows. That list has no end, it
-// cannot reach into libraries, and several models are wrong. So a user's test runs the real .NET instead, on a patched core library. There
+// cannot reach into libraries, and several models are wrong. So a test runs the real .NET instead, on a patched core library. There
 // all pool work, timers, clocks, random numbers and blocking waits end in a few methods, which first ask this class. Coyote only chooses
 // the next thread.
 //
 // An answer of null lets the patched method continue as usual. Any other answer is its result.
 
 using System.Reflection;
-using Microsoft.Coyote.Rewriting;
-using Microsoft.Coyote.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>Answers the calls that the threads of a schedule make to .NET.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class PatchedCalls
 {
     internal static readonly object Done = true;
@@ -66,11 +63,6 @@ internal static class PatchedCalls
         if (!thread.Schedule.IsRunning)
         {
             return AnswerAfterEnd(call, first, isNested);
-        }
-
-        if (thread.Schedule.IsFormer)
-        {
-            return (BlockingCall)call == BlockingCall.WaitForTask && !isNested ? PauseUntilEnd(thread, (Task)first!) : null;
         }
 
         // A specification monitor runs inside the scheduler. It may read the clock or complete a task, but cannot wait.
@@ -152,15 +144,4 @@ internal static class PatchedCalls
             (_, BlockingCall.WaitOne) => throw new ThreadInterruptedException(),
             _ => null,
         };
-
-    // A trace without a seed has no step where a library, such as PLINQ, waits for a task of its own.
-    private static object? PauseUntilEnd(ScheduleThread thread, Task task)
-    {
-        if (CoyoteInternals.TasksOf(thread.Schedule.Runtime).Contains(task))
-        {
-            Operation.PauseUntil(() => task.IsCompleted);
-        }
-
-        return null;
-    }
 }

@@ -1,13 +1,11 @@
 using System.Diagnostics;
 using System.Reflection;
-using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Specifications;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>Fails a schedule that reaches something outside the process, or a thread of .NET that no schedule can own.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal static class Refusal
 {
     internal const string Advice = $"On Linux, {EscapeAdvice.RunsUnchanged}.";

@@ -5,12 +5,10 @@
 
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
-using Microsoft.Coyote.Rewriting;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>The classes whose static constructors the threads of a schedule run or wait for.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleClasses(Schedule schedule)
 {
     private readonly Dictionary<nint, ScheduleThread> _threadByClass = [];
@@ -42,7 +40,7 @@ internal sealed class ScheduleClasses(Schedule schedule)
         RuntimeTypeHandle handle;
         using (thread.EnterScheduler())
         {
-            if (!schedule.IsRunning || schedule.IsFormer)
+            if (!schedule.IsRunning)
             {
                 return null;
             }

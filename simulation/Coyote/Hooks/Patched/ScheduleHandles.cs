@@ -2,12 +2,9 @@
 // does: two calls of Set release two waiters of an AutoResetEvent, even if neither has run in between. .NET also sets
 // handles without the patched methods, as in Timer.Dispose, so each step repeats that offer.
 
-using Microsoft.Coyote.Rewriting;
-
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>The waits of a schedule for events, semaphores and mutexes.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleHandles(Schedule schedule)
 {
     private readonly List<Waiter> _waiters = [];

@@ -2,13 +2,11 @@
 // would then run no other. A lock that a thread outside the schedule holds is simply waited for.
 
 using System.Reflection;
-using Microsoft.Coyote.Rewriting;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>The monitors and <see cref="Lock"/> objects that the threads of a schedule hold or wait for.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleLocks(Schedule schedule)
 {
     /// <summary>What a <see cref="Lock"/> returns inside .NET if it has not been entered.</summary>

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Tasks;
@@ -7,7 +6,6 @@ using SimGraph.Simulation.Kernel.Tasks;
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>Turns each work item of the thread pool, and each started thread, into an operation of Coyote.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleThreads(Schedule schedule)
 {
     private readonly List<StartedThread> _started = [];

@@ -3,14 +3,12 @@
 // stalls together stay short. The timers of IPlatform.Clock never do, because tests rely on them to wait until all is quiet.
 
 using System.Diagnostics;
-using Microsoft.Coyote.Rewriting;
 using SimGraph.Coyote.Platform;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>Shows the clock of a schedule to .NET, and decides when it may advance although threads can run.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleTime
 {
     // Much code takes a timestamp of zero for "not set".

@@ -1,11 +1,9 @@
-using Microsoft.Coyote.Rewriting;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>Backs each timer of .NET, and so each delay and timeout, with a timer of the schedule's clock.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleTimers(Schedule schedule)
 {
     private readonly Dictionary<object, ITimer> _timers = new(ReferenceEqualityComparer.Instance);

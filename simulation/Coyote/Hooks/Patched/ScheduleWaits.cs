@@ -1,13 +1,11 @@
 // A thread that spins never waits, so virtual time would stand still, and a spin with a limit would never end. After some rounds without a
 // write, it therefore naps until another thread takes a step or some time has passed, much as SpinWait itself does.
 
-using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>Lets the threads of a schedule wait, sleep and spin on its virtual clock.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class ScheduleWaits(Schedule schedule)
 {
     private const int YieldsBeforeNaps = 20;

@@ -1,11 +1,9 @@
 using System.Reflection;
-using Microsoft.Coyote.Rewriting;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
 /// <summary>A thread that the code under test starts. It runs the body of an operation of Coyote, which calls its own delegate.</summary>
-[SkipRewriting("It is a part of the scheduler.")]
 internal sealed class StartedThread
 {
     private readonly object _settings;

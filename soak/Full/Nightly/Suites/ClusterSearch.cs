@@ -1,5 +1,5 @@
-// `simgraph coyote --three-nodes` runs tests of the suite `coyote` as a soak session does, but keeps no file of state. Each job starts one
-// process after the other, in which the tests get equal times. The start of a process and the first schedule of a test are extra.
+// `simgraph coyote` runs tests of the suite `coyote` as a soak session does, but keeps no file of state. Each job starts one process after
+// the other, in which the tests get equal times. The start of a process and the first schedule of a test are extra.
 //
 // A schedule that has begun always finishes.
 
@@ -8,7 +8,7 @@ using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Suites;
 
-/// <summary>Explores the tests with three whole nodes for a given time, and counts the schedules and states of each subject.</summary>
+/// <summary>Explores Coyote tests for a given time, and counts the schedules and states of each subject.</summary>
 internal sealed class ClusterSearch(SuiteProgram program, IReadOnlyList<ClusterSubject> subjects)
 {
     /// <summary>Long enough to pay for the start of a process, and short enough that a long search soon reaches every test.</summary>

@@ -18,6 +18,12 @@ internal sealed class CoyoteRepro(Terminal terminal)
     public async Task<int> RunAsync(string path, CoyoteTrace trace, string? assembly, bool skipsBuild)
     {
         terminal.Out.WriteLine($"{trace.Name}, under Coyote, {trace.Test}, {trace.Configuration} build of {trace.Program}");
+        if (!trace.HasSeed)
+        {
+            terminal.Out.WriteLine($"Inconclusive. {CoyoteTrace.WithoutSeed}");
+            return ExitCodes.Harness;
+        }
+
         assembly ??= AssemblyBeside(path, trace);
         if (assembly is null ? Checkout.TryFind(Environment.CurrentDirectory) is null : !File.Exists(assembly))
         {
@@ -47,7 +53,6 @@ internal sealed class CoyoteRepro(Terminal terminal)
         }
     }
 
-    // The tests of the database have no such folder, because they are rewritten in place.
     private static string? AssemblyBeside(string path, CoyoteTrace trace)
     {
         string output = Path.GetFullPath(Path.Join(path, "..", ".."));
@@ -87,22 +92,8 @@ internal sealed class CoyoteRepro(Terminal terminal)
             return ExitCodes.Held;
         }
 
-        if (bug == CoyoteTrace.Undecided)
-        {
-            terminal.Out.WriteLine($"Inconclusive. {bug}");
-            return ExitCodes.Harness;
-        }
-
-        return WriteBug(terminal, trace.Name, bug);
-    }
-
-    public static ViolationClass ClassOf(string bug) => CoyoteTrace.IsLiveness(bug) ? ViolationClass.Liveness : ViolationClass.Safety;
-
-    /// <summary>Prints a bug that Coyote found, and returns its exit code.</summary>
-    public static int WriteBug(Terminal terminal, string name, string bug)
-    {
         ViolationClass kind = ClassOf(bug);
-        terminal.Out.WriteLine($"{kind.ToString().ToUpperInvariant()} {name}");
+        terminal.Out.WriteLine($"{kind.ToString().ToUpperInvariant()} {trace.Name}");
         foreach (string line in bug.Split('\n'))
         {
             terminal.Out.WriteLine($"  {line.TrimEnd()}");
@@ -110,4 +101,6 @@ internal sealed class CoyoteRepro(Terminal terminal)
 
         return (int)kind;
     }
+
+    public static ViolationClass ClassOf(string bug) => CoyoteTrace.IsLiveness(bug) ? ViolationClass.Liveness : ViolationClass.Safety;
 }

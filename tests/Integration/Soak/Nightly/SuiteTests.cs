@@ -39,7 +39,7 @@ public sealed class SuiteTests : IDisposable
         TestSuite.All, static suite => Assert.NotNull(TestProgram.FolderOf(new Checkout(RepositoryFiles.Find()), suite.Program)));
 
     [Theory]
-    [InlineData("coyote", "planted-lost-wakeup", 3, "Deadlock detected", 2)]
+    [InlineData("coyote", "planted-lost-wakeup", 3, "Deadlock", 2)]
     [InlineData("stops", "planted-TasksEnd", 4, "stop.outlived", 1)]
     public async Task A_failure_has_a_signature_a_row_and_commands_that_repeat_it(
         string suite, string test, int exitCode, string signature, int commands)
@@ -101,10 +101,14 @@ public sealed class SuiteTests : IDisposable
     }
 
     [Fact]
+    public async Task The_search_of_all_tests_includes_the_components_but_no_planted_defect() => Assert.Matches(
+        @"(?m)^shutdown +3 .*\ncomponents +(\d+) +- +- .* \1 other tests", await RunAsync(0, "coyote", "--time", "1ms", "--jobs", "1"));
+
+    [Fact]
     public async Task A_failure_ends_the_search_of_three_nodes_and_both_of_its_commands_repeat_it()
     {
         using var output = new StringWriter();
-        CoyoteClusterRun run = await SearchOfAsync("planted-lost-wakeup", output, TestContext.Current.CancellationToken);
+        CoyoteRun run = await SearchOfAsync("planted-lost-wakeup", output, TestContext.Current.CancellationToken);
         Assert.Equal(3, await run.ExploreAsync(TimeSpan.FromHours(1), jobs: 2, firstSeed: 1));
         Assert.Equal(2, Directory.GetFiles(PathOf("artifacts"), "*.trace").Length);
         Assert.DoesNotContain("No new states", output.ToString());
@@ -121,7 +125,7 @@ public sealed class SuiteTests : IDisposable
     {
         using var output = new StringWriter();
         using var interrupt = new CancellationTokenSource();
-        CoyoteClusterRun run = await SearchOfAsync("cluster-election", output, interrupt.Token);
+        CoyoteRun run = await SearchOfAsync("cluster-election", output, interrupt.Token);
         Task<int> search = run.ExploreAsync(TimeSpan.FromHours(1), jobs: 1, firstSeed: 1);
         await interrupt.CancelAsync();
         Assert.Equal(130, await search);
@@ -156,13 +160,13 @@ public sealed class SuiteTests : IDisposable
 
     private string PathOf(string file) => Path.Join(_checkout.Path, file);
 
-    private async Task<CoyoteClusterRun> SearchOfAsync(string test, TextWriter output, CancellationToken interrupt)
+    private async Task<CoyoteRun> SearchOfAsync(string test, TextWriter output, CancellationToken interrupt)
     {
         TestSuite suite = TestSuite.Find("coyote")!;
         var terminal = Terminal.Of(output, output, isInteractive: false, interrupt);
         string assembly = new TestProgram(suite.Program, TestProgram.OwnConfiguration, PathOf("properties/coyote")).Find();
         SuiteProgram program = await SuiteProgram.OpenAsync(suite, assembly, options: null, terminal, PathOf("artifacts"));
-        return new CoyoteClusterRun(program, [new ClusterSubject("subject", [test])], terminal);
+        return new CoyoteRun(program, [new ClusterSubject("subject", [test])], terminal);
     }
 
     private async Task<string> RunAsync(int exitCode, params string[] arguments)

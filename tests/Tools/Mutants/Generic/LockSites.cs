@@ -1,5 +1,4 @@
 // A lock statement compiles to: try { Monitor.Enter(gate, ref taken); ... } finally { if (taken) Monitor.Exit(gate); }
-// Coyote's replacement of Monitor has the same names, so assemblies that it has rewritten can be mutated too.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;

@@ -72,6 +72,11 @@ internal sealed class LockTester(IReadOnlyList<Mutation> mutations, Workspace wo
     private async Task<DefectOutcome?> TrySuiteAsync(Mutation mutation, string suite, string folder, CancellationToken cancellation)
     {
         string program = Plant(mutation, suite, folder);
+        if (await workspace.RewriteAsync(program, cancellation) is { Succeeded: false } failure)
+        {
+            return DefectOutcome.NotTried(mutation.ToDefect(), $"its assemblies cannot be rewritten: {failure.Explanation}");
+        }
+
         string related = $"*{mutation.Source.Split('.', '`')[0]}*";
         foreach (string filter in (string[])["-method", "-method-"])
         {
