@@ -67,7 +67,10 @@ internal sealed class ThreeNodes
 
     internal ClusterMember ChooseMember() => Members[Driver.Choose(Members.Length)];
 
-    /// <summary>Starts a majority or all members, and waits until they have applied the first entry of a new leader.</summary>
+    /// <summary>
+    /// Starts a majority or all members, and waits until they have applied the first entry of a new leader. They then know each other's
+    /// folders too, without which two of them could not replace it.
+    /// </summary>
     internal Task StartAsync(ImmutableArray<ClusterMember> members) => JoinAsync(members, History.Term + 1);
 
     /// <summary>Starts all members, and returns before any has a leader.</summary>
@@ -150,6 +153,7 @@ internal sealed class ThreeNodes
     {
         await StartEachAsync(members);
         Driver.RunUntil("the nodes follow a leader", () => History.Term >= term && members.All(member => member.LastApplied.Term >= term));
+        Driver.RunUntil("the leader records their folders", () => members.All(member => members.All(member.KnowsFolderOf)));
     });
 
     private async Task StartEachAsync(ImmutableArray<ClusterMember> members)
