@@ -3,6 +3,7 @@
 
 using System.CommandLine;
 using System.CommandLine.Parsing;
+using SimGraph.Properties;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing;
 using SimGraph.Soak.Commands;
@@ -12,12 +13,12 @@ using SimGraph.Soak.Scenarios;
 namespace SimGraph.Soak;
 
 /// <summary>The command <c>simgraph</c>.</summary>
-internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition edition, Terminal terminal)
+internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, Terminal terminal)
 {
-    public int Run(string[] args) => Invoke(Build, args, terminal);
+    public int Run(string[] args) => Invoke("simgraph", Build, args, terminal);
 
     /// <summary>Parses and runs a command line, and turns errors into messages and exit codes.</summary>
-    internal static int Invoke(Func<RootCommand> build, string[] args, Terminal terminal)
+    internal static int Invoke(string program, Func<RootCommand> build, string[] args, Terminal terminal)
     {
         using FalseSuccess.Scope running = FalseSuccess.ForbidExit();
         try
@@ -26,7 +27,7 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
             ParseResult parsed = root.Parse(args);
             if (parsed.Errors.Count > 0)
             {
-                var mistake = new UsageException($"{BestOf(parsed.Errors)} (see {PathOf(parsed.CommandResult)} --help)");
+                var mistake = new UsageException($"{BestOf(parsed.Errors)} (see {PathOf(parsed.CommandResult, program)} --help)");
                 return parsed.CommandResult.Command.Action is ReportingAction action
                     ? action.Refuse(parsed, CommandFailure.Of(mistake, terminal.Interrupted)) : throw mistake;
             }
@@ -51,25 +52,29 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
 
     internal RootCommand Build()
     {
-        WeightedScenario[] mix = WeightedScenario.Select(edition.Mix, scenarios);
+        var search = new SearchCommand(scenarios, WeightedScenario.Select(ScenarioMix.Weights, scenarios), terminal);
         List<(Command Command, Example[] Examples)> commands =
         [
             (DemoCommand.Create(terminal), DemoCommand.Examples),
             (TestCommand.Create(terminal), TestCommand.Examples),
-            (RunCommand.Create(scenarios, mix, terminal), RunCommand.Examples),
-            (ExploreCommand.Create(scenarios, mix, terminal), ExploreCommand.Examples),
-            (GuideCommand.Create(scenarios, terminal), GuideCommand.Examples),
-            (ReproCommand.Create(scenarios, edition, terminal), ReproCommand.Examples),
-            (HostCommand.Create(edition, terminal), HostCommand.Examples),
-            (ShrinkCommand.Create(scenarios, edition, terminal), ShrinkCommand.Examples),
-            (CauseCommand.Create(scenarios, edition, terminal), CauseCommand.Examples),
+            (RunCommand.Create(search), RunCommand.Examples),
+            (ExploreCommand.Create(search), ExploreCommand.Examples),
+            (ReproCommand.Create(scenarios, terminal), ReproCommand.Examples),
+            (HostCommand.Create(terminal), HostCommand.Examples),
+            (ShrinkCommand.Create(scenarios, terminal), ShrinkCommand.Examples),
+            (CauseCommand.Create(scenarios, terminal), CauseCommand.Examples),
             (ScenariosCommand.Create(scenarios, terminal), []),
             (RepeatRunsCommand.Create(), []),
-            .. edition.CreateCommands(scenarios, terminal),
+            (SoakCommand.Create(scenarios, terminal), SoakCommand.Examples),
+            (CoyoteCommand.Create(terminal), CoyoteCommand.Examples),
+            (CheckCommand.Create(terminal), CheckCommand.Examples),
+            (StatesCommand.Create(terminal), StatesCommand.Examples),
+            (WorkerCommand.Create(scenarios, terminal), []),
+            (CoyoteTestsCommand.Create(), []),
         ];
         var root = new RootCommand();
         commands.ForEach(one => root.Add(one.Command));
-        HelpWithExamples.AddTo(root, commands.ToDictionary(static one => one.Command.Name, static one => one.Examples));
+        HelpWithExamples.AddTo(root, commands.ToDictionary(static one => one.Command.Name, static one => one.Examples), Overview.Write);
         root.SetAction(int (_) => throw new UsageException("a command is required, such as test or host (see simgraph --help)"));
         return root;
     }
@@ -83,9 +88,6 @@ internal sealed class SimGraphApp(IReadOnlyList<IScenario> scenarios, IEdition e
             ? char.ToLowerInvariant(message[0]) + message[1..] : message;
     }
 
-    private static string PathOf(CommandResult command)
-    {
-        string name = command.Command is RootCommand ? "simgraph" : command.Command.Name;
-        return command.Parent is CommandResult parent ? $"{PathOf(parent)} {name}" : name;
-    }
+    private static string PathOf(CommandResult command, string program) =>
+        command.Parent is CommandResult parent ? $"{PathOf(parent, program)} {command.Command.Name}" : program;
 }

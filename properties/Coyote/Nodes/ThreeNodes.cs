@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
-using SimGraph.Coyote.Engine;
 using SimGraph.Coyote.Platform;
 using SimGraph.Coyote.Tests.Harness;
 using SimGraph.Replication.Client;
@@ -20,12 +19,10 @@ internal sealed class ThreeNodes
     private readonly List<Task> _work = [];
 
     /// <param name="flushEntries">The entries between two flushes of a node's state.</param>
-    /// <param name="visited">Counts the states.</param>
     /// <param name="hasFaults">Whether nodes can crash and links can be cut, which costs steps at each connection.</param>
-    internal ThreeNodes(int flushEntries, VisitedStates visited, bool hasFaults)
+    internal ThreeNodes(int flushEntries, bool hasFaults)
     {
         Links = hasFaults ? new ClusterLinks() : null;
-        History = new ClusterHistory(visited);
         Driver = new ScheduleDriver(_site);
         ImmutableSortedDictionary<NodeId, NetworkAddress> addresses = Enumerable.Range(1, 3)
             .ToImmutableSortedDictionary(id => new NodeId(id), id => new NetworkAddress($"node{id}", 1));
@@ -35,7 +32,7 @@ internal sealed class ThreeNodes
 
     internal ScheduleDriver Driver { get; }
 
-    internal ClusterHistory History { get; }
+    internal ClusterHistory History { get; } = new();
 
     internal ImmutableArray<ClusterMember> Members { get; private set; }
 
@@ -70,7 +67,10 @@ internal sealed class ThreeNodes
 
     internal ClusterMember ChooseMember() => Members[Driver.Choose(Members.Length)];
 
-    /// <summary>Starts a majority or all members, and waits until they have applied the first entry of a new leader.</summary>
+    /// <summary>
+    /// Starts a majority or all members, and waits until they have applied the first entry of a new leader. They then know each other's
+    /// folders too, without which two of them could not replace it.
+    /// </summary>
     internal Task StartAsync(ImmutableArray<ClusterMember> members) => JoinAsync(members, History.Term + 1);
 
     /// <summary>Starts all members, and returns before any has a leader.</summary>
@@ -130,13 +130,17 @@ internal sealed class ThreeNodes
         }
     }
 
-    /// <summary>Starts the stopped nodes again, and checks their graphs. Any majority must have every acknowledged write.</summary>
+    /// <summary>
+    /// Starts the stopped nodes again, and checks their graphs. Any majority must have every acknowledged write. But before the first
+    /// write, or until it knows the folders of its members, the rules for founders may keep it from electing a leader alone.
+    /// </summary>
     internal Task CheckRecoveryAsync() => Driver.WithoutPreemptionAsync(async () =>
     {
-        // Until a write is acknowledged, the cluster may not be founded, and then it needs the members with the lowest ids.
-        ClusterMember last = History.AcknowledgedIndex == 0 ? Members[^1] : ChooseMember();
-        await StartAsync(Members.Remove(last));
-        await JoinAsync([last], History.Term);
+        ClusterMember last = ChooseMember();
+        ImmutableArray<ClusterMember> first = Members.Remove(last);
+        first = History.AcknowledgedIndex > 0 && first.All(member => first.All(member.KnowsFolderOf)) ? first : Members;
+        await StartAsync(first);
+        await JoinAsync(Members.RemoveRange(first), History.Term);
         foreach (ClusterMember member in Members)
         {
             await Driver.FinishAsync("the graph is read", member.CheckWritesAsync());
@@ -149,6 +153,7 @@ internal sealed class ThreeNodes
     {
         await StartEachAsync(members);
         Driver.RunUntil("the nodes follow a leader", () => History.Term >= term && members.All(member => member.LastApplied.Term >= term));
+        Driver.RunUntil("the leader records their folders", () => members.All(member => members.All(member.KnowsFolderOf)));
     });
 
     private async Task StartEachAsync(ImmutableArray<ClusterMember> members)

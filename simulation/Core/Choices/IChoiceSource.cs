@@ -1,5 +1,5 @@
 // Everything that could differ between two runs is a choice, and one object answers every choice. Its implementation determines the mode of
-// the run: seeded exploration, exact replay of a recording, or Coyote's engine.
+// the run: seeded exploration, a strategy, or exact replay of a recording.
 
 using SimGraph.Simulation.Kernel;
 
@@ -28,5 +28,5 @@ public interface IChoiceSource
     /// <param name="site">The site of these choices.</param>
     /// <param name="ordinal">The number of earlier picks.</param>
     /// <param name="ready">The ready continuations, oldest first; never empty.</param>
-    uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready) => Next(site, machine: 0, ordinal, (uint)ready.Count);
+    internal uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready) => Next(site, machine: 0, ordinal, (uint)ready.Count);
 }

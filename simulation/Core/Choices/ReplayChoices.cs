@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Choices;
 
 /// <summary>Answers from a recording, and checks that each request matches the recorded one.</summary>
-public sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
+internal sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
 {
     private readonly IChoiceSource? _omitted;
     private int _position;
@@ -46,9 +46,6 @@ public sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
 
     /// <inheritdoc/>
     /// <exception cref="ReplayDivergedException">The pick does not match the recording.</exception>
-    public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready)
-    {
-        ArgumentNullException.ThrowIfNull(ready);
-        return ready.Count == 1 ? 0 : Next(site, machine: 0, ordinal, (uint)ready.Count);
-    }
+    public uint Pick(ChoiceSite site, ulong ordinal, ReadyList ready) =>
+        ready.Count == 1 ? 0 : Next(site, machine: 0, ordinal, (uint)ready.Count);
 }

@@ -5,7 +5,7 @@
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>An immutable disk state, with the calls that were in flight.</summary>
-public sealed class DiskSnapshot
+internal sealed class DiskSnapshot
 {
     private readonly List<InFlightChange> _inFlight;
 
@@ -34,7 +34,6 @@ public sealed class DiskSnapshot
     /// </param>
     public DiskSnapshot After(bool losesPower, DiskChooser choose)
     {
-        ArgumentNullException.ThrowIfNull(choose);
         DiskChooser unlessCertain = (what, bound) => bound == 1 ? 0 : choose(what, bound);
         DiskImage image = Image.Fork(out DiskCopies copies);
         foreach (InFlightChange change in _inFlight)

@@ -6,14 +6,10 @@ using SimGraph.Simulation.Exploration.Shrinking;
 namespace SimGraph.Simulation.Exploration;
 
 /// <summary>Lists every option of a plan by name, for printing. Nested records use dotted names, and list items use their index.</summary>
-public static class PlanListing
+internal static class PlanListing
 {
     /// <summary>Lists numbers, times, flags and names in property order, followed by the lists.</summary>
-    public static IReadOnlyList<KeyValuePair<string, string>> Of(object plan)
-    {
-        ArgumentNullException.ThrowIfNull(plan);
-        return new ListingOnDemand(plan);
-    }
+    public static IReadOnlyList<KeyValuePair<string, string>> Of(object plan) => new ListingOnDemand(plan);
 
     private static List<KeyValuePair<string, string>> List(object plan)
     {

@@ -10,7 +10,7 @@ using SimGraph.Simulation.Kernel.Tasks;
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>The live resources of one process.</summary>
-public sealed class Ledger
+internal sealed class Ledger
 {
     private readonly World _world;
     private readonly LedgerEntry _head = new();
@@ -80,7 +80,6 @@ public sealed class Ledger
     /// <summary>Removes a resource that has ended. Call it exactly once for each entry.</summary>
     public void Remove(LedgerEntry entry)
     {
-        ArgumentNullException.ThrowIfNull(entry);
         Invariant.Check(entry.Previous is not null, "a ledger entry is removed once");
         entry.Previous!.Next = entry.Next;
         entry.Next!.Previous = entry.Previous;

@@ -12,7 +12,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>Probabilistic concurrency testing: random priorities for tasks, lowered at random steps.</summary>
-public sealed class PriorityChangePoints : ScheduleStrategy
+internal sealed class PriorityChangePoints : ScheduleStrategy
 {
     private const uint PriorityBound = 1u << 31;
     private const uint DepthMost = 64;
@@ -41,7 +41,6 @@ public sealed class PriorityChangePoints : ScheduleStrategy
     /// <inheritdoc/>
     protected override int PickAt(long step, ReadyList ready)
     {
-        ArgumentNullException.ThrowIfNull(ready);
         int best = Highest(ready);
         for (int i = 0; i < _changePoints.Length; i++)
         {

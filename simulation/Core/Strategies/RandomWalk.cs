@@ -4,12 +4,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Strategies;
 
 /// <summary>Picks a ready continuation uniformly at random at every step.</summary>
-public sealed class RandomWalk(IChoiceSource below) : ScheduleStrategy(below, "random-walk")
+internal sealed class RandomWalk(IChoiceSource below) : ScheduleStrategy(below, "random-walk")
 {
     /// <inheritdoc/>
-    protected override int PickAt(long step, ReadyList ready)
-    {
-        ArgumentNullException.ThrowIfNull(ready);
-        return ready.Count == 1 ? 0 : (int)Draw((uint)ready.Count);
-    }
+    protected override int PickAt(long step, ReadyList ready) => ready.Count == 1 ? 0 : (int)Draw((uint)ready.Count);
 }

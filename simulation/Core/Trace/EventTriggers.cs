@@ -15,7 +15,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Trace;
 
 /// <summary>Lets a scenario act directly after an event: before any other step, timer or delivery.</summary>
-public sealed class EventTriggers
+internal sealed class EventTriggers
 {
     private const string DiskSitePrefix = "rare-disk-call-";
     private const string OtherSitePrefix = "rare-action-";
@@ -68,8 +68,6 @@ public sealed class EventTriggers
         string name, Func<bool> condition, IReadOnlyList<Machine> machines, CancellationToken cancellationToken)
     {
         ArgumentException.ThrowIfNullOrEmpty(name);
-        ArgumentNullException.ThrowIfNull(condition);
-        ArgumentNullException.ThrowIfNull(machines);
         return await TryWhenAsync(name, condition, machines, cancellationToken)
             ?? throw new TaskCanceledException(null, null, cancellationToken);
     }

@@ -21,7 +21,7 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Simulation.Exploration.Causes;
 
 /// <summary>Searches for the cause of one failure. An instance runs only once.</summary>
-public sealed class CauseSearch
+internal sealed class CauseSearch
 {
     private const double ShrinkingShare = 0.75;
 
@@ -47,9 +47,6 @@ public sealed class CauseSearch
     /// <param name="options">The search limits, which are validated here.</param>
     public CauseSearch(IPlannedScenario scenario, FailingCase failing, CauseOptions options)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentNullException.ThrowIfNull(failing);
-        ArgumentNullException.ThrowIfNull(options);
         options.Validate();
         _scenario = scenario;
         _case = failing;

@@ -10,7 +10,7 @@ using static System.FormattableString;
 namespace SimGraph.Simulation.Exploration.Causes;
 
 /// <summary>Formats the cause of a failure as lines of text.</summary>
-public static class CauseText
+internal static class CauseText
 {
     private const int NeedsMax = 8;
     private const int PhrasesMax = 3;
@@ -19,7 +19,6 @@ public static class CauseText
     /// <summary>Lists what the failure needs and when it was decided. The last line is one sentence that says what to check.</summary>
     public static IReadOnlyList<string> Of(CauseReport report)
     {
-        ArgumentNullException.ThrowIfNull(report);
         RecordedRun run = report.Run ?? new RecordedRun(string.Empty, [], report.Outcome.Result.Violation);
         if (report.IsOfScript)
         {

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Faults;
 namespace SimGraph.Simulation.Exploration.Shrinking;
 
 /// <summary>Serializes plans as JSON, for artifacts.</summary>
-public static class PlanText
+internal static class PlanText
 {
     private static readonly JsonSerializerOptions Options = new()
     {
@@ -14,11 +14,7 @@ public static class PlanText
     };
 
     /// <summary>Writes a plan.</summary>
-    public static string Write(object plan)
-    {
-        ArgumentNullException.ThrowIfNull(plan);
-        return JsonSerializer.Serialize(plan, plan.GetType(), Options);
-    }
+    public static string Write(object plan) => JsonSerializer.Serialize(plan, plan.GetType(), Options);
 
     /// <summary>Reads a plan.</summary>
     /// <exception cref="FormatException">The text is not a plan of this type.</exception>
