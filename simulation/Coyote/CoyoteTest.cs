@@ -56,7 +56,8 @@ public static class CoyoteTest
 
         lock (OneAtATime)
         {
-            (uint? seed, bool isLiveness, string text) = RewrittenCopies.Of(identity.Program).Explore(scenario, identity, options);
+            (uint? seed, bool isLiveness, string text) =
+                AssertionScopes.Without(() => RewrittenCopies.Of(identity.Program).Explore(scenario, identity, options));
             if (seed is not null)
             {
                 // Some frameworks print the violation too, so it has only the first line.

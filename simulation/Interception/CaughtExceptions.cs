@@ -13,6 +13,8 @@ using Microsoft.Extensions.Options;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
@@ -25,6 +27,8 @@ namespace SimGraph.Simulation.Interception;
 /// <summary>Judges the exceptions that the frameworks of a run's hosts catch.</summary>
 internal sealed class CaughtExceptions
 {
+    private static readonly string[] Connections = ["socket", "stream", "connection", "channel", "pipe", "session"];
+
     private readonly World _world;
     private readonly HarmfulFaults _faults;
 
@@ -47,10 +51,22 @@ internal sealed class CaughtExceptions
             == BackgroundServiceExceptionBehavior.StopHost;
 
         // The registration and the subscription end with the host.
-        services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.Register(() => judge._faults.HasFaults = true);
+        CancellationToken stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+        process.Services.HostStops.Add(stopping);
+        stopping.Register(() => judge._faults.HasFaults = true);
         services.GetService<DiagnosticListener>()?.Subscribe(
             new Requests(new RequestEvents(escaped => judge.Judge(process, escaped))), RequestEvents.IsWanted);
     }
+
+    // A failed connection is disposed under its users, and so is everything in a host that stops.
+    private static bool UsesDisposed(Incarnation process, Exception exception) => exception is ObjectDisposedException
+        && !Array.Exists(Connections, word => exception.Message.Contains(word, StringComparison.OrdinalIgnoreCase))
+        && !process.StopRequest.IsCancellationRequested && !process.Services.IsHostStopping;
+
+    // Within a request, a framework also turns exceptions into answers, such as that of an invalid token.
+    private static EscapedException? OfSwallowed(Exception exception, SimulatedTask? work) => work is not { IsRequest: true }
+        && SwallowedExceptions.MayCount(exception) && !Members.Is(exception, WebHooks.HubException.Type)
+        && SwallowedExceptions.SourceOf(exception) is { } source ? new(HostedChecks.HandlerException, source, exception) : null;
 
     // A request without a response has no status. The torn record that a power loss has left is no failed call.
     private bool IsFailedCall(Incarnation process, Exception exception) => FailedCalls.ReportsTimeout(exception)
@@ -60,16 +76,21 @@ internal sealed class CaughtExceptions
     // Only the stack shows who has caught an exception, and it is complete when the step is over.
     private void OnThrown(Incarnation process, Exception exception)
     {
-        if (!_hosts.ContainsKey(process) || exception is OperationCanceledException { InnerException: not TimeoutException })
+        bool isHost = _hosts.ContainsKey(process);
+        bool isCancellation = exception is OperationCanceledException { InnerException: not TimeoutException };
+        if (isCancellation && !(isHost && process.Services.HasOwnCancellation))
         {
             return;
         }
 
         SimulatedTask? work = _world.Scheduler.Current;
-        if (_faults.HasFaults && IsFailedCall(process, exception))
+        if (_faults.HasFaults && !isCancellation && IsFailedCall(process, exception))
         {
-            _hosts[process] = _world.Scheduler.Turn;
             work?.FailedCallTurn = _world.Scheduler.Turn;
+            if (isHost)
+            {
+                _hosts[process] = _world.Scheduler.Turn;
+            }
         }
 
         _followsFailedCall.TryAdd(exception, new(
@@ -77,7 +98,9 @@ internal sealed class CaughtExceptions
         _world.Scheduler.AtEndOfStep += () =>
         {
             using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-            if (EscapedException.OfRethrown(exception) is { Check: not HostedChecks.ServerExit } escaped)
+            EscapedException? escaped = isHost ? EscapedException.OfRethrown(exception, isCancellation) : null;
+            escaped ??= OfSwallowed(exception, work);
+            if (escaped is { Check: not HostedChecks.ServerExit } && (!isCancellation || escaped.Check == HostedChecks.BackgroundException))
             {
                 Judge(process, escaped);
             }
@@ -100,6 +123,7 @@ internal sealed class CaughtExceptions
     }
 
     private bool IsExplained(Incarnation process, Exception exception) => _faults.HasFaults && !ProgrammingErrors.AreIn(exception)
+        && !UsesDisposed(process, exception)
         && !Misuse.Flatten(exception).Any(static one =>
             one is InvariantViolationException || Assertions.IsFailure(one) || ProgrammingErrors.IsAnswerOfFileSystem(one))
         && Misuse.Flatten(exception).Any(one => IsFailedCall(process, one) || FollowsFailedCall(one));

@@ -38,7 +38,7 @@ public static class HostSimulation
     public static void AddSimulation(this IHostApplicationBuilder builder, IPlatform platform)
     {
         ArgumentNullException.ThrowIfNull(builder);
-        Add(builder.Services, platform, Assembly.GetCallingAssembly());
+        Add(builder.Services, platform, Assembly.GetCallingAssembly(), builder.Configuration);
     }
 
     /// <summary>Does the same for a builder that configures its services in a callback, such as <c>Host.CreateDefaultBuilder</c>.</summary>
@@ -48,9 +48,9 @@ public static class HostSimulation
     /// <exception cref="InvalidOperationException">The process does not run on the copy of .NET that the package patches.</exception>
     [MethodImpl(MethodImplOptions.NoInlining)]
     public static IServiceCollection AddSimulation(this IServiceCollection services, IPlatform platform) =>
-        Add(services, platform, Assembly.GetCallingAssembly());
+        Add(services, platform, Assembly.GetCallingAssembly(), configuration: null);
 
-    private static IServiceCollection Add(IServiceCollection services, IPlatform platform, Assembly tests)
+    private static IServiceCollection Add(IServiceCollection services, IPlatform platform, Assembly tests, IConfiguration? configuration)
     {
         ArgumentNullException.ThrowIfNull(services);
         Incarnation process = ProcessOf(platform);
@@ -62,10 +62,11 @@ public static class HostSimulation
             new KestrelAdapter(process, provider.GetService<IServer>(), provider.GetRequiredService<IConfiguration>()));
         services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()
             .AddSingleton<IConnectionListenerFactory>(new KestrelTransport(platform.Network));
+        var settings = new HostSettings(process.World.Trace.Secrets, configuration);
         services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider =>
         {
             // Every host creates this first, when its settings are complete.
-            HostSettings.AddTo(process.World.Trace.Secrets, provider.GetService<IConfiguration>());
+            settings.Complete(provider.GetService<IConfiguration>());
             return new LoggerFactory(
                 [new StoryLoggerProvider(platform.Logging), .. LoggersOfUser(services, provider)],
                 provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>());

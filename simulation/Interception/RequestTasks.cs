@@ -15,6 +15,7 @@ internal sealed class RequestTasks(Incarnation process) : IStartupFilter
         // The name only appears in reports. It may differ between runs of a seed, so the schedule must not depend on it.
         SimulatedTask task = process.CreateTask("request", CancellationToken.None);
         task.Path = $"{context.Request.Method} {context.Request.Path}";
+        task.IsRequest = true;
         using SimulatedTask.Interruption asRequest = task.Enter();
         return serve(context);
     }

@@ -16,7 +16,7 @@ internal static class ScheduleMethods
         .. HookedMethod.All.Where(static method => method.Call
             is QueueWork or ChangeTimer or DeleteTimer or HoldTimer or GetUtcNow or GetTimestamp or GetTickCount or GetTickCount64
             or NewGuid or NextNumber or FillNumbers or FillSecret or GetVariable or StartThread or Sleep or CreateHandle
-            or ExitProcess or FailFast),
+            or OpenFile or ExitProcess or FailFast),
 
         // Every other lock, event and blocking collection of .NET ends in these methods.
         new(EnterMonitor, Monitor, "Enter", [0]),

@@ -15,6 +15,18 @@ public sealed class ReportTests
     private static int[]? _table;
 
     [Fact]
+    public void A_secret_in_a_file_that_the_test_opens_is_hidden()
+    {
+        DirectoryInfo folder = Directory.CreateTempSubdirectory();
+        string file = Path.Join(folder.FullName, "payments.json");
+        File.WriteAllText(file, """{ "ApiKey": "made4up2k8Lw" }""");
+
+        string report = Failures.Of(_ => throw new IOException($"{File.ReadAllText(file).Split('"')[^2]} is refused"));
+        folder.Delete(recursive: true);
+        Assert.Contains("*** is refused", report, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_wait_for_a_thread_outside_the_test_is_reported_with_its_line()
     {
         object gate = new();

@@ -43,6 +43,51 @@ public sealed class SecretTests
     });
 
     [Fact]
+    public void A_setting_is_hidden_before_its_host_is_built() => AssertHidden("fifth8up6p3Wc", static platform =>
+    {
+        WebApplicationBuilder builder = WebApplication.CreateBuilder();
+        builder.AddSimulation(platform);
+        platform.Logging.CreateLogger("shop").Log(LogLevel.Error, default, "starts", null, static (text, _) => text);
+        builder.Configuration.AddInMemoryCollection([new("Payments:ApiKey", "fifth8up6p3Wc")]);
+        return builder.Configuration["Payments:ApiKey"]!;
+    });
+
+    [Fact]
+    public void The_names_of_requests_probes_and_promises_hide_them()
+    {
+        List<string> texts = [];
+        RunResult result = new World(new WorldOptions { TraceListener = one => texts.Add($"{one.Task}") }).Run(static async (world, own) =>
+        {
+            WebApplicationBuilder builder = WebApplication.CreateBuilder();
+            builder.AddSimulation(own);
+            await using WebApplication app = builder.Build();
+            app.MapGet("/{key}", (string key) =>
+            {
+                own.Probes.Reachable($"used.{key}");
+                own.Logging.CreateLogger("shop").Log(LogLevel.Error, default, "serves", null, static (text, _) => text);
+                world.CountPromise($"{key} works");
+            });
+            await app.StartAsync();
+            using var http = new HttpClient();
+            await http.GetAsync($"http://localhost/{OfVariable}");
+            await app.StopAsync();
+        });
+
+        Assert.Contains("GET /***", texts);
+        Assert.Contains("used.***", result.Probes.Keys);
+        Assert.All([.. texts, .. result.Probes.Keys, .. result.Counters.Keys], static text => Assert.DoesNotContain(OfVariable, text));
+    }
+
+    [Fact]
+    public void Token()
+    {
+        var failure = Assert.Throws<SimulationFailedException>(static () => SimulationTest.Run(
+            static (_, _) => throw new IOException(), options: new() { Seeds = 1, RepeatsInNewProcess = false }));
+
+        Assert.Contains("SIMGRAPH_SEED", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void An_inconclusive_test_hides_them_too()
     {
         var failure = Assert.Throws<SimulationFailedException>(static () => StopTest.Run(static _ => new CancellationTokenSource(), new()

@@ -11,18 +11,20 @@ internal static class MethodCode
         .Select(static field => (OpCode)field.GetValue(null)!).ToDictionary(static code => code.Value);
 
     /// <summary>The instructions that name a method, a field or a type, each with that member.</summary>
-    public static IEnumerable<(OpCode Code, MemberInfo Member)> UsesOf(MethodBase method, Func<OperandType, bool> isWanted)
+    public static IEnumerable<(OpCode Code, MemberInfo Member)> UsesOf(MethodBase method, Func<OperandType, bool> isWanted) =>
+        InstructionsOf(method, Range.All, isWanted).Where(static one => one.Member is not null)!;
+
+    /// <summary>The instructions in a range of bytes. Only those with a wanted kind of operand have their member.</summary>
+    public static IEnumerable<(OpCode Code, MemberInfo? Member)> InstructionsOf(
+        MethodBase method, Range range, Func<OperandType, bool> isWanted)
     {
-        byte[] code = IfLoadable(method.GetMethodBody)?.GetILAsByteArray() ?? [];
+        byte[] code = IfLoadable(method.GetMethodBody)?.GetILAsByteArray()?[range] ?? [];
         for (int at = 0; at < code.Length;)
         {
             OpCode instruction = Codes[code[at++] == 0xFE ? (short)(0xFE00 | code[at++]) : code[at - 1]];
-            if (instruction.OperandType is OperandType.InlineMethod or OperandType.InlineField or OperandType.InlineType
-                && isWanted(instruction.OperandType)
-                && Resolve(method, BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(at))) is { } member)
-            {
-                yield return (instruction, member);
-            }
+            bool resolves = instruction.OperandType is OperandType.InlineMethod or OperandType.InlineField or OperandType.InlineType
+                && isWanted(instruction.OperandType);
+            yield return (instruction, resolves ? Resolve(method, BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(at))) : null);
 
             at += instruction.OperandType switch
             {

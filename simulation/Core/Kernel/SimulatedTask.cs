@@ -38,6 +38,9 @@ public sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolOwn
     /// <summary>The <see cref="Scheduler.Turn"/> in which it was created.</summary>
     internal long FirstTurn { get; }
 
+    /// <summary>Whether it serves a request of ASP.NET Core.</summary>
+    internal bool IsRequest { get; set; }
+
     /// <summary>The turn of the latest call that a fault has failed, in this task or in one that has woken it.</summary>
     internal long FailedCallTurn { get; set; } = -1;
 

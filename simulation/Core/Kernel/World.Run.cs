@@ -24,7 +24,7 @@ public sealed partial class World
         {
             using (Watchdog = StepWatchdog.Watch(this))
             {
-                end = RunOnThisThread(scenario);
+                end = Options.HostsPrograms ? RunOnThisThread(scenario) : AssertionScopes.Without(() => RunOnThisThread(scenario));
             }
 
             // The watchdog halts a run even if its long step then ends.
@@ -138,6 +138,8 @@ public sealed partial class World
         " | ",
         _machines.Where(machine => machine.IsOn).Select(machine => $"{machine.Name}: {GracefulExit.DescribeAlive(machine.Process!)}"));
 
+    private SortedDictionary<string, T> WithoutSecrets<T>(SortedDictionary<string, T> counts) => Trace.Secrets?.HideNames(counts) ?? counts;
+
     private RunResult Result(bool stopped) => new()
     {
         Seed = Options.Seed,
@@ -149,8 +151,8 @@ public sealed partial class World
         Violation = Violation is null ? null : Trace.Secrets?.Values.Hide(Violation) ?? Violation,
         Stopped = stopped,
         Faults = new SortedDictionary<string, long>(_faults, StringComparer.Ordinal),
-        Probes = Probes.Snapshot(),
-        Counters = new SortedDictionary<string, long>(_counters, StringComparer.Ordinal),
+        Probes = WithoutSecrets(Probes.Snapshot()),
+        Counters = WithoutSecrets(new SortedDictionary<string, long>(_counters, StringComparer.Ordinal)),
         Checkpoints = Trace.Checkpoints,
     };
 }

@@ -5,6 +5,8 @@ namespace SimGraph.Simulation.Testing;
 /// <summary>A scenario whose plans users do not write, so that its test reports them in words.</summary>
 internal interface IDescribedTest
 {
+    ScenarioIdentity Identity { get; }
+
     /// <summary>Returns the steps of a plan, one on each line.</summary>
     string DescribePlan(object plan);
 

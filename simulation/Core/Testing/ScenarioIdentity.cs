@@ -21,8 +21,8 @@ internal sealed record ScenarioIdentity(string Code, string Values)
     /// <summary>Objects may refer to each other.</summary>
     private const int ValuesMax = 1_000;
 
-    public static ScenarioIdentity Of(IScenario scenario) =>
-        scenario is FunctionScenario function ? function.Identity : new(scenario.Name, HashOf(FieldsOf(scenario)));
+    public static ScenarioIdentity Of(IScenario scenario) => (scenario as FunctionScenario)?.Identity
+        ?? (scenario as IDescribedTest)?.Identity ?? new(scenario.Name, HashOf(FieldsOf(scenario)));
 
     public static ScenarioIdentity Of(Delegate function, object settings) => new(NameOf(function.Method), HashOf([function, settings]));
 

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Testing.Discovery;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Testing;
 
@@ -44,13 +45,16 @@ internal sealed partial record TestName(string Method, string? Class = null)
         // After an await in a shared method, only the framework knows the test.
         object? xunit = Read("Xunit.TestContext, xunit.v3.core", "Current", "TestMethod");
         object? nunit = Read("NUnit.Framework.TestContext, nunit.framework", "CurrentContext", "Test");
-        if ((TestMethod.OnStack() ?? Read(xunit, "Method") ?? Read(nunit, "Method", "MethodInfo")) is not MethodInfo test
+        object? tunit = Read("TUnit.Core.TestContext, TUnit.Core", "Current", "Metadata", "TestDetails");
+        Type? type = (Read(xunit, "TestClass", "Class") ?? Read(tunit, "ClassType")) as Type;
+        MethodInfo? ofTUnit = type?.GetMethods().FirstOrDefault(one => one.Name == Read(tunit, "MethodName") as string);
+        if ((TestMethod.OnStack() ?? Read(xunit, "Method") ?? Read(nunit, "Method", "MethodInfo") ?? ofTUnit) is not MethodInfo test
             || !TestMethod.IsTest(test))
         {
             return new TestName(caller);
         }
 
-        Type? type = Read(xunit, "TestClass", "Class") as Type ?? ClassOf(test);
+        type ??= ClassOf(test);
         bool Uses(string framework) => test.CustomAttributes.Any(one => one.AttributeType.Namespace == framework);
         var name = new TestName(test.Name, type is { IsGenericType: false } ? type.FullName : null)
         {
@@ -61,7 +65,7 @@ internal sealed partial record TestName(string Method, string? Class = null)
         };
         name.Row?.SkipUnless(Environment.GetEnvironmentVariable(TestRow.Variable));
         return Read(nunit, "MethodName") as string == test.Name && Read(nunit, "FullName") is string full
-            ? name with { Filter = FilterOfNUnit(full, test) } : name;
+            ? name with { Filter = FilterOfNUnit(LocalSecrets.OfProcess.Hide(full), test) } : name;
     }
 
     public override string ToString() => Method;

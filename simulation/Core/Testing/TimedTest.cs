@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
@@ -103,7 +104,11 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
         // Tests of different classes, and the cases of a theory, can have the same name and seed.
         string path = TestFiles.PathOf(FormattableString.Invariant($"{test} {group.FirstSeed} {(uint)group.Hash:x8}"));
-        FoundFailure found = analysis.Keep(group, RepeatCommand.OfSeed(group.FirstSeed, test), path);
+
+        // A single seed is not compared with another process.
+        RunCommands commands = group.First.Name == ProcessComparison.ViolationName ? new(RepeatCommand.With(test))
+            : RepeatCommand.OfSeed(group.FirstSeed, test);
+        FoundFailure found = analysis.Keep(group, commands, path);
         ShownFailure shown = analysis.Show(found);
         string? steps = scenario is IDescribedTest described
             ? described.DescribePlan((shown.Smallest ?? analysis.CaseOf(found)).Plan)

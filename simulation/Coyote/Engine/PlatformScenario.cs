@@ -75,7 +75,7 @@ internal sealed class PlatformScenario
             string.Join(", ", platform.Alive));
         _hasEnded = true;
         await time;
-        CheckForgottenTasks();
+        CheckForgottenTasks(schedule);
         Specification.Assert(!schedule.Locks.HasDeadlock, "Deadlock detected.");
 
         // A task that has only signalled the test, and takes no further step, does no harm.
@@ -98,11 +98,11 @@ internal sealed class PlatformScenario
         Operation.PauseUntil(() => !CoyoteInternals.CanAnotherRun(runtime, self));
     }
 
-    private static void CheckForgottenTasks()
+    private static void CheckForgottenTasks(Schedule schedule)
     {
         object runtime = CoyoteInternals.RuntimeOfThread!;
         WaitUntilQuiet();
-        string? problem = ForgottenTasks.ProblemOf(CoyoteInternals.TasksOf(runtime));
+        string? problem = schedule.Hidden.Describe() ?? ForgottenTasks.ProblemOf(CoyoteInternals.TasksOf(runtime));
         Specification.Assert(problem is null, "{0}", problem);
     }
 

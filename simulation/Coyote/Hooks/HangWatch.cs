@@ -77,6 +77,11 @@ internal sealed class HangWatch : IDisposable
 
     private void OnException(object? sender, FirstChanceExceptionEventArgs thrown)
     {
+        if (ScheduleThread.Current is { IsInScheduler: false, Schedule: { IsRunning: true } schedule })
+        {
+            schedule.Hidden.NoteThrown(thrown.Exception);
+        }
+
         if (thrown.Exception is ThreadInterruptedException && _interrupted == Thread.CurrentThread)
         {
             _interrupted = null;

@@ -59,6 +59,8 @@ internal sealed class Schedule
 
     internal ScheduleClasses Classes { get; }
 
+    internal HiddenFailures Hidden { get; } = new();
+
     /// <summary>Call it in the first operation of each schedule.</summary>
     /// <param name="clock">The clock of its platform.</param>
     /// <param name="seed">Decides its random numbers and stalls. Null for a trace that has none.</param>

@@ -4,6 +4,7 @@ using System.Reflection;
 using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Testing.Discovery;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Coyote.Loading;
 
@@ -58,7 +59,7 @@ internal sealed record TestIdentity(Assembly Program, string Method, string Name
         from parameter in test?.GetParameters() ?? []
         let field = closure?.GetType().GetField(parameter.Name!)
         where field is not null
-        let text = Convert.ToString(field.GetValue(closure) as IConvertible, CultureInfo.InvariantCulture) ?? string.Empty
+        let text = LocalSecrets.Hide(Convert.ToString(field.GetValue(closure) as IConvertible, CultureInfo.InvariantCulture) ?? "")
         where text.Length > 0
         select $"-{string.Concat(text.Take(ArgumentLengthMax).Select(static letter => char.IsLetterOrDigit(letter) ? letter : '_'))}");
 }

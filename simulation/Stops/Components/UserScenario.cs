@@ -26,13 +26,14 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Deleg
 
     public override IReadOnlyList<string> RequiredProbes => [];
 
-    /// <summary>What the test has passed. <see cref="ScenarioIdentity"/> tells the rows of a theory apart by it.</summary>
-    public object[] Arguments { get; } = [create, subject.Options];
+    /// <summary>Tells apart the rows of a theory, and the lambdas of one test, which the compiler numbers as in b__3_1.</summary>
+    public ScenarioIdentity Identity { get; } =
+        new(name, ScenarioIdentity.HashOf([create, subject.Options, create.Method.Name.Split('_')[^1]]));
 
     BuildIdentity IScenario.Build => BuildIdentity.Of(subject.Code);
 
     public override ScenarioOutcome Run(ScenarioRequest request, StopPlan plan) =>
-        new(StopRun.Run(subject, plan, request), [new("plan", string.Join(' ', UserPlans.Describe(subject, plan)))]);
+        new(StopRun.Run(subject, plan, request), Identity.AddTo([new("plan", string.Join(' ', UserPlans.Describe(subject, plan)))]));
 
     public ShrinkReport? Shrink(ShrinkLoop loop, CancellationToken cancellation) => loop.Run(this, cancellation);
 

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Variants;
@@ -19,6 +20,7 @@ internal sealed record ReportedFailure(FoundFailure Found, string FoundBy, strin
     {
         RunCommands commands = group switch
         {
+            { First.Name: ProcessComparison.ViolationName } => new(ReproduceCommand.ForComparison(scenario, profile, group.FirstSeed)),
             { Case.IsPlain: true } => RunCommands.OfTool(ReproduceCommand.For(scenario, profile, group.FirstSeed)),
             { ArtifactPath: { } path } => RunCommands.OfTool(ReproduceCommand.For(path, scenario)),
             _ when Variant.OfSweep(group.Case) is { } sweep =>

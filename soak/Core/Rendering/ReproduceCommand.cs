@@ -33,6 +33,10 @@ internal static class ReproduceCommand
     public static string ForCampaign(IScenario scenario, string profile) =>
         $"{Invocation()} run --scenario {scenario.Name} --profile {profile}{AssemblyOf(scenario)}";
 
+    /// <summary>For a seed that gives another run in a new process. Only a campaign compares that.</summary>
+    public static string ForComparison(IScenario scenario, string profile, ulong seed) =>
+        FormattableString.Invariant($"{ForCampaign(scenario, profile)} --from {seed} --seeds 1");
+
     /// <summary>For a varied run of a soak session that has no recording.</summary>
     public static string ForVariant(IScenario scenario, string profile, ulong seed, string variant) =>
         (scenario is HostedScenario hosted

@@ -28,6 +28,8 @@ internal static class CoyoteTestsCommand
 
     private static void Run(string assembly, string[] methods)
     {
+        // The tests find their files of settings there, as they do under their framework.
+        AppContext.SetData("APP_CONTEXT_BASE_DIRECTORY", Path.GetDirectoryName(Path.GetFullPath(assembly)) + Path.DirectorySeparatorChar);
         var counts = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (CollectedTest found in ScenarioAssembly.Read(assembly, notes: null, methods).Others)
         {

@@ -22,6 +22,8 @@ public sealed class SecretsTests
     [InlineData("HELLO 3 AUTH me abc", "HELLO 3 AUTH ***")]
     [InlineData("got eyJhbGciOiJIUzI1NiJ9.e30.abc from Bearer abcdefgh1", "got *** from Bearer ***")]
     [InlineData("<Password>abc</Password>", "<Password>***</Password>")]
+    [InlineData("<a><Password>ab\nnext line", "<a><Password>***\nnext line")]
+    [InlineData("at Tests.<Token>b__0(List<Secret> all)\n<a></a>", "at Tests.<Token>b__0(List<Secret> all)\n<a></a>")]
     [InlineData("Jwt:Key=abc JwtSettings__Key=abc STRIPE_KEY=sk_test_4eC39HqLy", "Jwt:Key=*** JwtSettings__Key=*** STRIPE_KEY=***")]
     [InlineData("GET /maps?key=madeup4003&n=1", "GET /maps?key=***&n=1")]
     public void A_secret_is_hidden(string text, string expected)

@@ -66,6 +66,7 @@ public sealed class TestFunctionTests : IDisposable
 
         Assert.Equal(SimGraph.Soak.ExitCodes.Nondeterminism, run.ExitCode);
         Assert.Contains("nondeterminism.other-process", run.Out, StringComparison.Ordinal);
+        Assert.Matches("reproduce .* run --scenario .* --from 1 --seeds 1", run.Out);
     }
 
     [Fact]

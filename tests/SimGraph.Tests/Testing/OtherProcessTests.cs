@@ -18,6 +18,7 @@ public sealed class OtherProcessTests
 
         Assert.Equal(ViolationClass.Nondeterminism, failure.Violation!.Class);
         Assert.Matches(@"(?s)here +#\d+ step .*there +#\d+ step .*ImmutableHashSet", failure.Message);
+        Assert.DoesNotContain(TestVariables.SeedName, failure.Message, StringComparison.Ordinal);
     }
 
     [Fact, Slow]

@@ -8,29 +8,55 @@ internal sealed class BackgroundServices(Incarnation process)
 {
     private const string BaseClass = "Microsoft.Extensions.Hosting.BackgroundService";
 
-    private readonly List<(string Name, Func<Task?> Execution)> _started = [];
+    private readonly List<Started> _started = [];
 
     /// <summary>Whether a failed service ends the host, which no fault excuses. Otherwise the host's own exceptions are judged.</summary>
     public bool EndHost { get; set; } = true;
 
-    /// <summary>Notes the service, if the task is the one with which <c>StartAsync</c> calls <c>ExecuteAsync</c>.</summary>
+    /// <summary>The <c>ApplicationStopping</c> of each host, while the process lives.</summary>
+    public List<CancellationToken> HostStops { get; } = [];
+
+    public bool IsHostStopping => HostStops.Exists(static stop => stop.IsCancellationRequested);
+
+    /// <summary>Whether a service has ended by a cancellation, although neither it nor a host was told to stop.</summary>
+    public bool HasOwnCancellation => _started.Exists(static service => service.Execution() is { IsCanceled: true } && !service.IsStopped)
+        && !IsHostStopping;
+
+    /// <summary>Returns the service, if the work is the task with which <c>StartAsync</c> calls <c>ExecuteAsync</c>.</summary>
+    public static Started? StartedBy(object work) => work is Task { Status: TaskStatus.WaitingToRun } task
+        && TaskInternals.DelegateOf(task) is { Target: { } service, Method.DeclaringType: { FullName: BaseClass } type }
+            ? new(service, type) : null;
+
     public void NoteStart(Task task)
     {
-        if (TaskInternals.DelegateOf(task) is { Target: { } service, Method.DeclaringType: { FullName: BaseClass } type })
+        if (StartedBy(task) is { } service)
         {
-            _started.Add((service.GetType().Name, type.GetProperty("ExecuteTask")!.GetMethod!.CreateDelegate<Func<Task?>>(service)));
+            _started.Add(service);
         }
     }
 
     /// <summary>Fails the run if a service has failed.</summary>
     public void Check()
     {
-        foreach ((string name, Func<Task?> execution) in _started)
+        foreach (Started service in _started)
         {
-            if (EndHost && execution()?.Exception?.InnerException is { } failure and not OperationCanceledException)
+            if (EndHost && service.Failure is { } failure)
             {
-                process.World.ReportCaught(process.Machine, $"{name}.ExecuteAsync", failure);
+                process.World.ReportCaught(process.Machine, service.Name, failure);
             }
         }
+    }
+
+    internal sealed class Started(object service, Type baseClass)
+    {
+        public Func<Task?> Execution { get; } = baseClass.GetProperty("ExecuteTask")!.GetMethod!.CreateDelegate<Func<Task?>>(service);
+
+        public string Name => $"{service.GetType().Name}.ExecuteAsync";
+
+        public Exception? Failure => Execution()?.Exception?.InnerException is { } failure and not OperationCanceledException
+            ? failure : null;
+
+        public bool IsStopped => RuntimeMembers.FindField(baseClass, "_stoppingCts")?.GetValue(service)
+            is not CancellationTokenSource { IsCancellationRequested: false };
     }
 }

@@ -30,7 +30,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
     public UnobservedExceptions Unobserved { get; } = new(world);
 
-    /// <summary>Receives each exception that a live process throws, before anything has caught it.</summary>
+    /// <summary>Receives each exception that a live process throws, before anything has caught it, and judges it.</summary>
     public Action<Incarnation, Exception>? Thrown { get; set; }
 
     /// <summary>Whether a new task was announced, and not yet received.</summary>
@@ -115,7 +115,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
             // The scenario may catch an assertion to try it again. In a program, a retry loop or an error page would hide it.
             _assertion ??= process.Machine != world.Harness && Assertions.IsFailure(exception)
                 ? (exception, process.Machine, world.Now) : null;
-            Thrown?.Invoke(process, exception);
+            (Thrown ?? SwallowedExceptions.Watch)(process, exception);
         }
     }
 
@@ -155,6 +155,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     {
         _ofEndedProcesses.UnionWith(process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted));
         process.Services.Check();
+        process.Services.HostStops.Clear();
         process.AsyncMethods.HandOver(Unobserved);
         if (_unrestricted.Contains(process))
         {

@@ -16,7 +16,8 @@ internal static class Skips
             markers = markers.Concat(type.GetCustomAttributes(inherit: true));
         }
 
-        return markers.Concat(test.Class.Assembly.GetCustomAttributes(inherit: false)).Any(marker => IsMarked(marker, test.Class));
+        return IsUnlisted(test)
+            || markers.Concat(test.Class.Assembly.GetCustomAttributes(inherit: false)).Any(marker => IsMarked(marker, test.Class));
     }
 
     /// <param name="marker">An attribute, or the object around a row.</param>
@@ -25,6 +26,15 @@ internal static class Skips
         && (type.Is("Ignore", "Explicit", "Skip", "IncludeExclude", "ConditionBase", "ConditionalFact", "ConditionalTheory")
             || type.GetProperties().Any(property => Says(property, marker))
             || (marker is Attribute && type.GetMethods().Any(IsOwnDecision)));
+
+    // MSTest needs an attribute on the class, and TUnit needs one for inherited tests.
+    private static bool IsUnlisted(TestMethod test)
+    {
+        bool Lacks(string name) => !test.Class.CustomAttributes.Any(one => one.Is(name));
+        return test.Method.CustomAttributes.Any(one => one.Is("TestMethod") ? Lacks("TestClass")
+            : one.AttributeType.FullName == "TUnit.Core.TestAttribute"
+                && test.Method.DeclaringType != test.Class && Lacks("InheritsTests"));
+    }
 
     // Whether the marker has a condition that lets the test run. The fixture of an assembly could have changed its answer.
     private static bool Admits(object marker, Type tests)

@@ -139,13 +139,14 @@ internal static partial class TestDiscovery
                 named with { Subject = subject, Position = position, Problem = null, Reservation = reservation });
     }
 
-    /// <summary>Names a row by its plain values, or by its position if it has other values or long ones.</summary>
+    /// <summary>Names a row by its plain values, or by its position if it has other values, long ones or secrets.</summary>
     private static string SuffixOf(object?[] row, int index)
     {
         object?[] values = [.. row.Where(static value => value is not CancellationToken)];
         string text = string.Concat(values.Select(
             static value => $"-{Unsafe.Replace(Convert.ToString(value ?? "null", CultureInfo.InvariantCulture)!, "_")}"));
         return text.Length <= ArgumentsLengthMax && Array.TrueForAll(values, static value => value is null or IConvertible)
+            && values.OfType<string>().All(static value => LocalSecrets.Hide(value) == value)
             ? text
             : FormattableString.Invariant($"-row{index + 1}");
     }

@@ -15,9 +15,11 @@ internal sealed class LocalSecrets
     private static readonly ConcurrentDictionary<string, string[]> FilesOfPrograms = new(StringComparer.Ordinal);
     private static readonly ConcurrentDictionary<string, bool> OpenedFiles = new(StringComparer.Ordinal);
     private static readonly ConcurrentDictionary<string, SecretValues> OfEnvironments = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<string, string> ShownNames = new(StringComparer.Ordinal);
 
     private readonly List<IEnumerable<KeyValuePair<string, string?>>> _settings = [];
     private SecretValues? _values;
+    private int _settingsRead;
 
     /// <summary>In a simulated process, the driver hides them.</summary>
     public static SecretValues OfProcess
@@ -37,8 +39,17 @@ internal sealed class LocalSecrets
     }
 
     /// <summary>Those of the process and of this run.</summary>
-    public SecretValues Values => _values ??= OfProcess.With(
-        _settings.SelectMany(static one => one).SelectMany(static one => SettingsFile.SecretsOf((one.Key, $"{one.Value}"))));
+    public SecretValues Values
+    {
+        get
+        {
+            // A program may add a setting at any time.
+            IEnumerable<KeyValuePair<string, string?>> settings = _settings.SelectMany(static one => one);
+            int count = settings.Count();
+            (_values, _settingsRead) = (count == _settingsRead ? _values : null, count);
+            return _values ??= OfProcess.With(settings.SelectMany(static one => SettingsFile.SecretsOf((one.Key, $"{one.Value}"))));
+        }
+    }
 
     /// <summary>Hides the secrets of the process, and those that their names or forms reveal.</summary>
     public static string Hide(string text) => Secrets.Hide(OfProcess.Hide(text));
@@ -69,10 +80,19 @@ internal sealed class LocalSecrets
         return null;
     }
 
-    public void AddSettings(IEnumerable<KeyValuePair<string, string?>> settings)
+    public void AddSettings(IEnumerable<KeyValuePair<string, string?>> settings) => _settings.Add(settings);
+
+    /// <summary>Hides the secrets in the names of probes or counters. Each run has the same names, so they are searched once.</summary>
+    public SortedDictionary<string, T> HideNames<T>(SortedDictionary<string, T> counts)
     {
-        _settings.Add(settings);
-        _values = null;
+        string Shown(string name) => ShownNames.GetOrAdd(name, static (name, run) => run.Values.Hide(name), this);
+        foreach (string name in counts.Keys.Where(name => Shown(name) != name).ToArray())
+        {
+            counts.Remove(name, out T? count);
+            counts.TryAdd(Shown(name), count!);
+        }
+
+        return counts;
     }
 
     // A test may set a variable at any time. Reading them is cheap, but searching them is not.

@@ -64,6 +64,8 @@ internal sealed partial class SecretValues(IEnumerable<string> values, params st
     {
         Sections = [.. violation.Sections.Select(section => section with { Text = hide(section.Text) })],
         Detail = violation.Detail is { } detail ? hide(detail) : null,
+        Task = violation.Task is { } task ? hide(task) : null,
+        Waits = [.. violation.Waits.Select(hide)],
     };
 
     /// <summary>Adds the secrets of some <see cref="SettingsFile"/>s, which need not exist.</summary>
@@ -102,6 +104,7 @@ internal sealed partial class SecretValues(IEnumerable<string> values, params st
     public TraceRecord Hide(TraceRecord happened) => _values is [] ? happened : happened with
     {
         Text = happened.Text is { } text ? Hide(text) : null,
+        Task = happened.Task is { } task ? Hide(task) : null,
 
         // The lengths within a message must stay valid.
         Payload = happened.Payload is { } payload ? Search.Replace(payload, static length => new string('*', length)) : null,

@@ -10,6 +10,7 @@ using Microsoft.Coyote.Rewriting;
 using Microsoft.Coyote.Runtime;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
@@ -88,7 +89,7 @@ internal static class PatchedCalls
     private static object? AnswerAtOnce(ScheduleThread thread, InterceptedCall call, object? first, object? second, object? third) =>
         call switch
         {
-            InterceptedCall.QueueWork => thread.Schedule.Threads.Queue(first!),
+            InterceptedCall.QueueWork => Queue(thread.Schedule, first!),
             InterceptedCall.ChangeTimer => thread.Schedule.Timers.Change(first!, (uint)second!, (uint)third!),
             InterceptedCall.DeleteTimer => thread.Schedule.Timers.Delete(first!),
             InterceptedCall.HoldTimer => ScheduleTimers.Hold(first!),
@@ -97,6 +98,12 @@ internal static class PatchedCalls
             _ => null,
         };
 
+    private static object? Queue(Schedule schedule, object work)
+    {
+        schedule.Hidden.NoteWork(work);
+        return schedule.Threads.Queue(work);
+    }
+
     private static object? Answer(ScheduleThread thread, InterceptedCall call, object? first, object? second) => call switch
     {
         InterceptedCall.NewGuid => thread.Schedule.Random.NextGuid(),
@@ -104,6 +111,7 @@ internal static class PatchedCalls
         InterceptedCall.FillNumbers => thread.Schedule.Random.FillSpanAt((nint)first!),
         InterceptedCall.FillSecret => thread.Schedule.Random.Fill((nint)first!, (int)second!),
         InterceptedCall.GetVariable => InterceptedTimers.VariableOf((string?)first),
+        InterceptedCall.OpenFile => new LocalSecrets().AddFile(first as string),
         InterceptedCall.StartThread => thread.Schedule.Threads.Start(thread, (Thread)first!),
         InterceptedCall.Sleep => thread.Schedule.Waits.Sleep(thread, (int)first!),
         InterceptedCall.CreateHandle when first!.GetType().Name == "SafeSocketHandle" => Refusal.Of("a real socket"),

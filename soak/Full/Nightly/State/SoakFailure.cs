@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Variants;
@@ -110,7 +111,8 @@ internal sealed record SoakFailure
         : TestSuite.Find(Scenario) is null ? StoredTestRun.Of(this)?.Command : ReproduceCommand.ForTest($"{Scenario}/{Profile}", Seed);
 
     public string ToCommand(IScenario scenario) =>
-        Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed) + (NeedsTwoRuns ? " --twice" : string.Empty)
+        Name == ProcessComparison.ViolationName ? ReproduceCommand.ForComparison(scenario, Profile, Seed)
+        : Variant.Method == Variant.Run ? ReproduceCommand.For(scenario, Profile, Seed) + (NeedsTwoRuns ? " --twice" : string.Empty)
         : File.Exists(Artifact) ? ReproduceCommand.For(Artifact, scenario)
         : ReproduceCommand.ForVariant(scenario, Profile, Seed, Variant.ToString());
 }

@@ -41,7 +41,11 @@ internal static partial class Secrets
     private const string Url = @"://[^\s/:@]{0,100}:(?<secret>[^\s/]{1,300})@";
     private const string Sql = @"(?:password|identified\s{1,8}by)\s{1,8}E?(?<secret>'(?:[^'\\]|''|\\.)*'?|\$\w{0,20}\$.*)";
     private const string Redis = @"(?-i:\bAUTH)[ \t]{1,8}(?<secret>[^\r\n]+)";
-    private const string Xml = "<" + Name + ">(?<secret>[^<]+)";
+
+    // Without its end tag, an element has been cut off. Or it is a name in code, such as List<Token> or Tests.<Token>b__0.
+    private const string Xml = "<" + Name + ">(?<secret>(?>[^<]+))(?=</" + Name + @">)|(?<![\w.<+])<" + Name
+        + @">(?<secret>(?>\s*)[^<\r\n]+)";
+
     private const string Bearer = @"\bbearer[ ](?<secret>[\w.~+/=-]{8,})|(?<![\w-])(?<secret>(?-i:eyJ)[\w-]{8,}\.[\w.-]*)";
     private const string Pem = @"BEGIN[ A-Z]{1,20}PRIVATE KEY-----(?<secret>[^-]+)";
 

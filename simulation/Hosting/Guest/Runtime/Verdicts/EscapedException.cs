@@ -23,7 +23,9 @@ internal sealed record EscapedException(string Check, string Source, Exception E
     /// Returns null unless a framework has caught the exception where it awaits the program. The stack trace of an exception ends at the
     /// method that has caught it.
     /// </summary>
-    public static EscapedException? OfRethrown(Exception exception)
+    /// <param name="exception">The exception.</param>
+    /// <param name="isOwnCancellation">Whether a background service has been cancelled although nothing has stopped it.</param>
+    public static EscapedException? OfRethrown(Exception exception, bool isOwnCancellation = false)
     {
         var trace = new StackTrace(exception);
         MethodBase? frame = trace.GetFrame(trace.FrameCount - 1)?.GetMethod();
@@ -34,7 +36,8 @@ internal sealed record EscapedException(string Check, string Source, Exception E
         return exception switch
         {
             // A cancellation without a timeout is how a background service stops.
-            not OperationCanceledException { InnerException: not TimeoutException } when IsIn(HostHooks.BackgroundCatcher) =>
+            _ when (isOwnCancellation || exception is not OperationCanceledException { InnerException: not TimeoutException })
+                && IsIn(HostHooks.BackgroundCatcher) =>
                 new(HostedChecks.BackgroundException, "a background service", exception),
             _ when IsIn(WebHooks.GrpcCatcher) && !Members.Is(exception, WebHooks.RpcException.Type) => OfCall("a gRPC method", exception),
             _ when (IsIn(WebHooks.HubCatcher) || IsIn(WebHooks.HubStreamCatcher))

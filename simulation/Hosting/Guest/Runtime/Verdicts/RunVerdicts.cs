@@ -240,7 +240,7 @@ internal sealed class RunVerdicts
         // Tests provoke such exceptions on purpose in the servers that they host themselves.
         if (_plan.ChecksServices && process.MainReplacement is null)
         {
-            activity.Escaped.AddRange(activity.Rethrown.Select(EscapedException.OfRethrown).OfType<EscapedException>());
+            activity.Escaped.AddRange(activity.Rethrown.Select(static one => EscapedException.OfRethrown(one)).OfType<EscapedException>());
             activity.Escaped.ForEach(escaped => Judge(process, escaped));
         }
 

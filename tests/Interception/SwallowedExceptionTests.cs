@@ -1,0 +1,129 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Caching.Memory;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+/// <summary>An exception of the program counts if .NET drops or only logs it, but not if .NET passes it on.</summary>
+public sealed class SwallowedExceptionTests
+{
+    [Fact]
+    public void An_exception_that_a_timer_drops_counts() =>
+        Assert.Equal("unhandled.InvalidOperationException", Runs.Failing(static _ => TickAsync(Break)).Name);
+
+    [Fact]
+    public void So_does_an_assertion_of_the_scenario() => Assert.Equal(
+        "unhandled.FailException",
+        new World(new WorldOptions()).Run(static (_, _) => TickAsync(static () => Assert.Fail())).Violation?.Name);
+
+    [Fact]
+    public void An_exception_that_a_cache_logs_counts()
+    {
+        static async Task EvictAsync()
+        {
+            using var cache = new MemoryCache(new MemoryCacheOptions());
+            cache.Set(1, 1, new MemoryCacheEntryOptions().RegisterPostEvictionCallback(static (_, _, _, _) => Break()));
+            cache.Remove(1);
+            await Task.Delay(10);
+        }
+
+        Assert.Equal("unhandled.InvalidOperationException", Runs.Failing(static _ => EvictAsync()).Name);
+        Assert.Equal("unhandled.InvalidOperationException", RunHost(static _ => { }, static _ => EvictAsync()));
+    }
+
+    [Fact]
+    public void An_exception_that_reaches_the_program_does_not_count() => Runs.Passing(static async _ =>
+    {
+        await Task.Run(Break).ContinueWith(static failed => Assert.NotNull(failed.Exception), TaskScheduler.Default);
+        Assert.Throws<AggregateException>(static () => Parallel.Invoke(Break));
+        Assert.Throws<InvalidOperationException>(static () => new Lazy<int>(static () => throw new InvalidOperationException()).Value);
+        await TickAsync(static () => Record.Exception(Break));
+    });
+
+    [Fact]
+    public void The_exception_of_a_health_check_is_its_answer() => Assert.Null(RunHost(
+        static services => services.AddHealthChecks().AddCheck("store", static () => throw new InvalidOperationException()),
+        static async app => Assert.Equal(
+            HealthStatus.Unhealthy, (await app.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()).Status)));
+
+    [Theory]
+    [InlineData("own", "unhandled.TaskCanceledException")]
+    [InlineData("host", null)]
+    [InlineData("service", null)]
+    public void A_cancelled_service_fails_unless_it_was_stopped(string token, string? expected)
+    {
+        async Task WaitAsync(IHostApplicationLifetime host, CancellationToken stop)
+        {
+            using var own = new CancellationTokenSource(500);
+            await Task.Delay(Timeout.Infinite, token == "own" ? own.Token : token == "host" ? host.ApplicationStopping : stop);
+        }
+
+        Assert.Equal(expected, RunHost(
+            services => services.AddHostedService(all => new Service(stop => WaitAsync(all.GetService<IHostApplicationLifetime>()!, stop))),
+            static _ => Task.Delay(1000)));
+    }
+
+    [Theory]
+    [InlineData("System.Threading.SemaphoreSlim", "unhandled.ObjectDisposedException")]
+    [InlineData("System.Net.Sockets.NetworkStream", null)]
+    public void A_failed_call_explains_only_a_disposed_connection(string disposed, string? expected)
+    {
+        using var http = new HttpClient();
+        async Task HandleAsync(HttpContext context)
+        {
+            await Record.ExceptionAsync(() => http.GetAsync("http://store/"));
+            throw new ObjectDisposedException(disposed);
+        }
+
+        RunResult result = new World(new WorldOptions()).Run(async (world, _) =>
+        {
+            Machine store = world.AddMachine("store", new MachineOptions());
+            store.Boot(static (_, stop) => Task.Delay(Timeout.Infinite, stop));
+            store.Crash();
+            world.AddMachine("server", new MachineOptions()).Boot((platform, stop) =>
+            {
+                WebApplicationBuilder builder = WebApplication.CreateBuilder();
+                builder.AddSimulation(platform);
+                WebApplication app = builder.Build();
+                app.Run(HandleAsync);
+                return app.RunAsync(stop);
+            });
+            await Task.Delay(100);
+            await http.GetAsync("http://server/");
+        });
+
+        Assert.Equal(expected, result.Violation?.Name);
+    }
+
+    private static void Break() => throw new InvalidOperationException("broken");
+
+    private static async Task TickAsync(Action tick)
+    {
+        using var timer = new System.Timers.Timer(500);
+        timer.Elapsed += (_, _) => tick();
+        timer.Start();
+        await Task.Delay(700);
+    }
+
+    private static string? RunHost(Action<IServiceCollection> add, Func<WebApplication, Task> use) => Runs.Of(async platform =>
+    {
+        WebApplicationBuilder builder = WebApplication.CreateBuilder();
+        builder.AddSimulation(platform);
+        add(builder.Services);
+        await using WebApplication app = builder.Build();
+        await app.StartAsync();
+        await use(app);
+        await app.StopAsync();
+    }).Violation?.Name;
+
+    private sealed class Service(Func<CancellationToken, Task> execute) : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => execute(stoppingToken);
+    }
+}
