@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Variants;
@@ -111,7 +112,8 @@ internal sealed record SoakFailure
         : TestSuite.Find(Scenario) is null ? StoredTestRun.Of(this)?.Command : ReproduceCommand.ForTest($"{Scenario}/{Profile}", Seed);
 
     public string ToCommand(IScenario scenario) =>
-        Variant != Variant.Plain && File.Exists(Artifact) ? ReproduceCommand.For(Artifact, scenario)
+        Name == ProcessComparison.ViolationName ? ReproduceCommand.ForComparison(scenario, Profile, Seed)
+        : Variant != Variant.Plain && File.Exists(Artifact) ? ReproduceCommand.For(Artifact, scenario)
         : ToTurn().Variant != Variant.Plain ? ReproduceCommand.ForVariant(scenario, Profile, Seed, Variant.ToString())
         : ReproduceCommand.For(scenario, Profile, Seed) + (NeedsTwoRuns ? " --twice" : string.Empty);
 }
