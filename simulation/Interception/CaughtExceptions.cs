@@ -73,7 +73,7 @@ internal sealed class CaughtExceptions
         || FailedCalls.ReportsServerError(exception) || exception is NetworkException or HttpRequestException { StatusCode: null }
         || (FailedCalls.ReportsTransport(exception) && (exception is not IOException || _faults.MayHaveBroken(process.Machine)));
 
-    // Only the stack shows who has caught an exception, and it is complete when the step is over.
+    // Only the stack shows which method has caught an exception, and it is complete when the step is over.
     private void OnThrown(Incarnation process, Exception exception)
     {
         bool isHost = _hosts.ContainsKey(process);

@@ -2,7 +2,7 @@
 // queue and the counters, under one lock. The calling thread supervises them: it aborts runs that must stop, and does not wait for a run
 // that loops forever within a step. Such a background thread is abandoned, and the campaign fails with its seed.
 //
-// A limit on time only stops new runs. The runs that outlast it are the likeliest to hang, so each goes on until it has a verdict.
+// A limit on time only stops new runs. The runs that outlast it are the likeliest to hang, so each continues until it has a verdict.
 //
 // Several scenarios share a campaign run by run: a free thread takes the one that has had the least of its share. Turns of one scenario at
 // a time would leave threads idle at the end of each turn, and would compile the scenarios one after the other.

@@ -31,10 +31,6 @@ public sealed record LastingFaults
     /// <summary>Has the meaning of <see cref="MachineFault.Other"/>.</summary>
     public int Argument { get; init; }
 
-    /// <summary>Whether a faulty machine never reaches its peers again, so that they must replace it if it is their leader.</summary>
-    internal bool SilencesMachine =>
-        Duration == TimeSpan.Zero && Kinds is [Crash or PowerLoss or Stop or Pause or CutOff or CutFromPeers, ..];
-
     internal string Describe(IReadOnlyList<Machine> faulty) =>
         $"only these faults continue: {string.Join(", ", Kinds)} of {string.Join(" and ", faulty.Select(static machine => machine.Name))}";
 

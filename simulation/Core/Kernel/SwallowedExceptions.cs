@@ -1,5 +1,5 @@
-// .NET calls a program from many places, and some of them catch every exception and go on: System.Timers.Timer, a host, the client of a
-// hub, the eviction of a cache. They need no list. The stack trace of an exception ends at the method that has caught it, and the IL of
+// .NET calls a program from many places, and some of them catch every exception and continue: System.Timers.Timer, a host, the client of
+// a hub, the eviction of a cache. They need no list. The stack trace of an exception ends at the method that has caught it, and the IL of
 // that method shows what its catch block does.
 //
 // A block that takes every exception, and drops or logs it, has swallowed it. One with a type or a filter expects the exception, as a

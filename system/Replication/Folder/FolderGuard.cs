@@ -93,7 +93,7 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         if (IsOfAnotherCluster(own, claim) || IsOfAnotherCluster(claim, own))
         {
             return $"the data folders of node {peer.Value} and node {self.Value} belong to different clusters of the name '{clusterId}': "
-                + "delete the folder of the one that is to join the other and start it again, or restore both to the same index";
+                + "delete the folder of the one that is to join the other and start it again, or restore both in one command";
         }
 
         lock (_gate)
@@ -109,7 +109,11 @@ internal sealed class FolderGuard(NodeId self, string clusterId, ulong incarnati
         }
     }
 
-    // If a cluster has had its UID since its first entry, every log of that cluster contains the UID.
-    private static bool IsOfAnotherCluster(FolderClaim one, FolderClaim other) =>
-        !one.Cluster.Matches(other.Cluster) || (one.Cluster.IsOriginal && !other.Cluster.IsKnown && other.PredatesUid);
+    // If a cluster has had its UID since its first entry, every log of that cluster contains the UID. The same holds for its origin.
+    private static bool IsOfAnotherCluster(FolderClaim one, FolderClaim other)
+    {
+        bool lacksUid = other.PredatesUid && !other.Cluster.IsKnown;
+        bool hasOtherOrigin = one.PredatesUid && !one.Cluster.IsKnown && one.Cluster != other.Cluster;
+        return !one.Cluster.Matches(other.Cluster) || (lacksUid && (one.Cluster.IsOriginal || hasOtherOrigin));
+    }
 }

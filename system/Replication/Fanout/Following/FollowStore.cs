@@ -4,6 +4,7 @@
 
 using Microsoft.Extensions.Logging;
 using SimGraph.Replication.StateMachine;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
@@ -69,7 +70,7 @@ internal sealed class FollowStore(
     /// <summary>Makes the state durable after the loop has ended, if the disk allows it in time.</summary>
     public async Task FlushLastAsync(TimeProvider clock)
     {
-        using var deadline = Deadline.After(clock, options.StopLimit, CancellationToken.None);
+        using var deadline = Deadline.After(clock, options.StopLimit, Uninterrupted.Token);
         try
         {
             await FlushAsync(deadline.Token);

@@ -13,7 +13,7 @@ internal sealed class HttpCorrectionCheck(World world, string client, Func<HttpR
     private const int Rows = 3;
     private const int ImportsPerStep = 3;
 
-    /// <summary>A request that deletes may arrive late, so the client goes on with another table unless it knows the outcome.</summary>
+    /// <summary>A request that deletes may arrive late, so the client continues with another table unless it knows the outcome.</summary>
     private int _table;
     private bool _mayDelete;
     private int _version;

@@ -280,7 +280,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             ? await administrator.PromoteAsync(members.Voters[0].Id, stop) : members;
     }
 
-    /// <summary>A third of the changes repair no lost voter. If they lose a disk, they go on until a bare quorum is left.</summary>
+    /// <summary>A third of the changes repair no lost voter. If they lose a disk, they continue until a bare quorum is left.</summary>
     private static bool Repairs(PlannedChange change) => change.Ordinal / 8 % 3 != 2;
 
     private void CrashIf(bool condition, Member member)
