@@ -3,6 +3,9 @@
 // the same ticket and bytes. The command carries its session and request number, so it is applied exactly once, regardless of which members
 // received it. An outcome that cannot be determined is reported as unknown.
 //
+// The ids of sessions and elements name something else in another cluster. So the client belongs to the first cluster that serves it, and
+// each later ticket names that cluster.
+//
 // A DEALER that only receives never notices that its peer has vanished, so the sockets are reopened after a few missed replies.
 //
 // Concurrency model: operations run one at a time, and the running one sends and receives. The client starts no tasks.
@@ -36,7 +39,7 @@ public sealed class ForwardingClient
     private int _missed;
     private int _firstTarget;
     private uint _tickets;
-    private int _sessionTag = ClusterTag.Unknown;
+    private int _clusterTag = ClusterTag.Unknown;
 
     /// <param name="platform">Clock, messaging and randomness.</param>
     /// <param name="options">Validated here.</param>
@@ -59,7 +62,8 @@ public sealed class ForwardingClient
     /// <summary>Applies a command exactly once, and returns its outcome when it is committed.</summary>
     /// <exception cref="OutcomeUnknownException">The command was forwarded, and may or may not be applied.</exception>
     /// <exception cref="RequestRefusedException">
-    /// The command cannot be served, or too many operations of this client are waiting; it was not applied.
+    /// The command cannot be served, it has reached another cluster than the first one that served this client, or too many operations of
+    /// this client are waiting; it was not applied.
     /// </exception>
     /// <exception cref="TimeoutException">No member answered in time; the command was not applied.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled; the command was not applied.</exception>
@@ -83,8 +87,7 @@ public sealed class ForwardingClient
 
     private async Task<CommandAnswer> ForwardAsync(ReadOnlyMemory<byte> command, Attempts attempts, CancellationToken token)
     {
-        _sessionTag = _session.Id == 0 ? ClusterTag.Unknown : _sessionTag;
-        ulong ticket = ForwardRequest.TicketOf(_sessionTag, unchecked(++_tickets));
+        ulong ticket = ForwardRequest.TicketOf(_clusterTag, unchecked(++_tickets));
         var message = new Message(new ForwardRequest(_identity, ticket, command).Encode());
         while (true)
         {
@@ -148,9 +151,9 @@ public sealed class ForwardingClient
                     && reply.Ticket == ticket)
                 {
                     HistoryPosition history = message.Count > 1 ? HistoryFrame.Decode(message[0].Span) : default;
-                    if (_session.Id == 0 && reply.Status == ForwardStatus.Done && message.Count > 1)
+                    if (_clusterTag == ClusterTag.Unknown && reply.Status == ForwardStatus.Done && message.Count > 1)
                     {
-                        _sessionTag = ClusterTag.Of(history.Cluster ?? default);
+                        _clusterTag = ClusterTag.Of(history.Cluster ?? default);
                     }
 
                     return (reply, history.Index);

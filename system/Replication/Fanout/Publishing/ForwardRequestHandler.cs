@@ -2,7 +2,6 @@
 // sender's own session and request number inside the command. So a command that is forwarded again, here or at another member, is applied
 // once. A duplicate of a ticket in progress is ignored.
 
-using System.Buffers;
 using System.Text;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Client;
@@ -121,12 +120,12 @@ internal sealed class ForwardRequestHandler(
     private async Task<(ForwardReply Reply, ulong Index)> SubmitAsync(
         ClusterCaller caller, ForwardRequest request, CancellationToken cancellationToken)
     {
-        // A session is named by a log index, so here the same name may belong to another client.
-        if (request.SessionTag is { } tag && tag != ClusterTag.Of(cluster()))
+        // Sessions and elements are named by log indexes, so here the same ids may name those of other clients.
+        if (request.SenderTag is { } tag && tag != ClusterTag.Of(cluster()))
         {
-            var expired = new ArrayBufferWriter<byte>();
-            ClientResult.SessionExpired.Encode(expired);
-            return (new ForwardReply(request.Ticket, ForwardStatus.Done, expired.WrittenMemory), 0);
+            const string Reason = "this member belongs to another cluster than the one that has served this client; "
+                + "if the cluster was created again, discard the ids that you have kept, and create a new client";
+            return (new ForwardReply(request.Ticket, ForwardStatus.Refused, Encoding.UTF8.GetBytes(Reason)), 0);
         }
 
         // The sender does not see the attempts made here. After an unanswered one, the reply must not claim that nothing was applied.

@@ -9,10 +9,10 @@ internal readonly record struct ForwardRequest(string ReplyTo, ulong Ticket, Rea
     /// <summary>Longest identity, as in ZeroMQ.</summary>
     public const int ReplyToBytesMax = 255;
 
-    /// <summary>The cluster of the command's session, if the upper half of the ticket is a <see cref="ClusterTag"/>.</summary>
-    public int? SessionTag => unchecked((int)(Ticket >> 32)) is var tag && ClusterTag.IsTag(tag) && tag != ClusterTag.Unknown ? tag : null;
+    /// <summary>The cluster to which the sender belongs, if the upper half of the ticket is a <see cref="ClusterTag"/>.</summary>
+    public int? SenderTag => unchecked((int)(Ticket >> 32)) is var tag && ClusterTag.IsTag(tag) && tag != ClusterTag.Unknown ? tag : null;
 
-    public static ulong TicketOf(int sessionTag, uint number) => ((ulong)unchecked((uint)sessionTag) << 32) | number;
+    public static ulong TicketOf(int senderTag, uint number) => ((ulong)unchecked((uint)senderTag) << 32) | number;
 
     public byte[] Encode()
     {

@@ -42,6 +42,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
     private (LogPosition, UInt128) _newest;
     private (LogPosition, UInt128) _copy;
     private ReadReplica? _replica;
+    private ReplicaNode? _node;
     private ulong _lastCreated;
 
     private enum Replacement
@@ -65,12 +66,14 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         {
             await PrepareAsync(stop);
             await StartReplicaAsync(port, stop);
+            ClusterUid first = default;
             await ServeAsync(First, Name, FirstPort, async _ =>
             {
                 // The first session gets the same id in the second cluster, and about as many writes.
                 bool isForwarderFirst = _random.Next(2) == 0;
                 await WriteAsync(isForwarderFirst ? forwarder.WriteAsync : oldClient.WriteAsync, writes, stop);
                 await WriteAsync(isForwarderFirst ? oldClient.WriteAsync : forwarder.WriteAsync, 1, stop);
+                first = _node!.Cluster;
                 await UntilAsync(() => _copy == _newest, "fanout.no-convergence", "does not catch up with the first cluster", stop);
             }, stop);
             await (_random.Next(2) == 0 ? StartReplicaAsync(port, stop) : Task.CompletedTask);
@@ -84,8 +87,8 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
             {
                 await WriteAsync(client.WriteAsync, writes + _random.Next(-2, 3), stop);
                 await RequireVerdictAsync(stop);
-                await WriteAsync(forwarder.WriteAsync, port == FirstPort ? 1 : 0, stop);
-                await WriteInOldSessionAsync(oldClient, stop);
+                await (port == FirstPort ? WriteAsOldClientAsync(forwarder.WriteAsync, first, stop) : Task.CompletedTask);
+                await WriteAsOldClientAsync(oldClient.WriteAsync, first, stop);
                 await WriteAsync(client.WriteAsync, writes, stop);
                 await RequireVerdictAsync(stop);
             }, stop);
@@ -170,7 +173,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
             FlushEntries = _random.Next(2) == 0 ? 4 : 1000,
             State = new() { Tree = new() { Folder = $"{folder}/state" } },
         };
-        var node = new ReplicaNode(_platform, options, publisher.Tap(new StateWatch(this)));
+        ReplicaNode node = _node = new ReplicaNode(_platform, options, publisher.Tap(new StateWatch(this)));
         var client = new GraphClient(_platform, cluster);
         _lastCreated = 0;
         try
@@ -229,14 +232,20 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         }
     }
 
-    /// <summary>The client may refuse the second cluster, but must not disturb the writes of its clients.</summary>
-    private async Task WriteInOldSessionAsync(GraphClient client, CancellationToken stop)
+    /// <summary>A client of the first cluster is refused by another one. After a rollback, it is still the same cluster.</summary>
+    private async Task WriteAsOldClientAsync(
+        Func<GraphCommand, CancellationToken, Task<GraphOutcome>> write, ClusterUid first, CancellationToken stop)
     {
         try
         {
-            await WriteAsync(client.WriteAsync, 1, stop);
+            await WriteAsync(write, 1, stop);
+            if (_node!.Cluster != first)
+            {
+                Fail("fanout.write-into-other-cluster", $"a client of cluster {first} has written into cluster {_node.Cluster}");
+            }
         }
-        catch (RequestRefusedException)
+        catch (RequestRefusedException refusal)
+            when (_node!.Cluster != first && refusal.Message.Contains("create a new client", StringComparison.Ordinal))
         {
             machine.World.Count("fanout.other-cluster-refused-by-client");
         }
