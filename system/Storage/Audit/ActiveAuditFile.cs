@@ -25,6 +25,12 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
     /// <summary>Writes complete lines and makes them durable, under the name of the file.</summary>
     public async Task AppendAsync(IDisk disk, ReadOnlyMemory<byte> lines, CancellationToken stopping)
     {
+        // The write would fill the gap with zeros, after which the length looks right.
+        if (file.Length < Length)
+        {
+            throw new DiskException(DiskError.NotFound, file.Path, "another program has truncated the file");
+        }
+
         await file.WriteAsync(Length, lines, CancellationToken.None);
         await file.FlushAsync(CancellationToken.None);
         await RequireNameAsync(disk, Length + lines.Length, stopping);
@@ -34,7 +40,7 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
     /// <summary>Durably removes whatever a failed append has left. May be repeated after a failure.</summary>
     public async Task RemoveUnfinishedAsync()
     {
-        await file.SetLengthAsync(Length, CancellationToken.None);
+        await file.SetLengthAsync(Math.Min(Length, file.Length), CancellationToken.None);
         await file.FlushAsync(CancellationToken.None);
     }
 

@@ -38,6 +38,20 @@ public sealed class AuditRemovalTests
     });
 
     [Fact]
+    public void No_event_is_acknowledged_in_a_file_that_was_emptied() => Run(async (platform, _, log) =>
+    {
+        await using IFile emptied = await platform.Disk.OpenAsync(AuditSample.PathOf(1), FileOpenMode.Existing, None);
+        await emptied.SetLengthAsync(0, None);
+
+        await Assert.ThrowsAsync<AuditException>(() => log.AppendAsync(AuditSample.Event(2), None));
+        await platform.Clock.DelayAsync(TimeSpan.FromSeconds(5), None);
+        Assert.Equal(3ul, (await log.AppendAsync(AuditSample.Event(3), None)).Sequence);
+        Assert.Equal(1ul, (await log.VerifyAsync(None)).FirstBad?.Sequence);
+        Assert.Equal(0, emptied.Length);
+        await log.StopAsync();
+    });
+
+    [Fact]
     public void A_log_that_has_lost_all_its_files_is_not_taken_for_a_new_one() => Run(async (platform, scope, log) =>
     {
         await log.StopAsync();
