@@ -77,8 +77,13 @@ internal sealed class MemberConnection
         }
         catch (Exception exception) when (exception is TimeoutException || (exception is OperationCanceledException && deadline.Expired))
         {
-            bool onlyReads = parsed.CommandResult.Command.Name == "list";
-            string warning = onlyReads ? string.Empty : ". The change may still take effect; repeat the command until it succeeds";
+            const string Repeat = ". The change may still take effect; repeat the command until it succeeds";
+            string warning = parsed.CommandResult.Command.Name switch
+            {
+                "list" => string.Empty,
+                "remove" => Repeat + ", or says that the node is not a member",
+                _ => Repeat,
+            };
             throw new TimeoutException(waiting.ExplainTimeout(timeout, usesTls: tls is not null) + warning, exception);
         }
         finally
