@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 using SimGraph.Http;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
+using SimGraph.Storage.Graph;
 using SimGraph.Transfer;
 using SimGraph.Transfer.Importing;
 
@@ -32,6 +33,12 @@ internal sealed class ImportCommand : Command
             + "import is refused. delete also removes the edges that were added to those nodes since.",
     };
 
+    private readonly Option<ulong> _replace = new("--replace")
+    {
+        Description = "Like --earlier delete, and also deletes the import with this number if the files only resemble it. The refusal of "
+            + "such files gives the number.",
+    };
+
     private readonly ClusterArguments _cluster = new("--to");
 
     public ImportCommand()
@@ -40,6 +47,7 @@ internal sealed class ImportCommand : Command
         Arguments.Add(_files);
         Options.Add(_name);
         Options.Add(_earlier.AcceptOnlyFromAmong("delete", "keep"));
+        Options.Add(_replace);
         _cluster.AddTo(this);
         SetAction(
             (parsed, cancellationToken) => JobProcess.RunAsync((logging, token) => RunAsync(parsed, logging, token), cancellationToken));
@@ -63,10 +71,18 @@ internal sealed class ImportCommand : Command
             var importer = new GraphImporter(
                 [.. clients.Select(static client => new ClusterConnection(client))], new ImportReport(TimeProvider.System))
             {
-                Earlier = parsed.GetValue(_earlier) is { } word ? Enum.Parse<EarlierElements>(word, ignoreCase: true) : null,
+                Earlier = parsed.GetValue(_earlier) is { } word ? Enum.Parse<EarlierElements>(word, ignoreCase: true)
+                    : parsed.GetValue(_replace) == 0 ? null : EarlierElements.Delete,
+                Replaced = new ElementId(parsed.GetValue(_replace)),
             };
             ImportSummary summary = await importer.ImportAsync(files, parsed.GetValue(_name), cancellationToken);
             Console.WriteLine(Describe(summary));
+            if (summary.Deleted is (var nodes, var edges) and not (0, 0))
+            {
+                Console.WriteLine(
+                    string.Create(CultureInfo.InvariantCulture, $"deleted {nodes} nodes and {edges} edges of an earlier import"));
+            }
+
             foreach (IgnoredCount part in summary.Ignored)
             {
                 Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"ignored in {part.File}: {part.What} ({part.Count})"));

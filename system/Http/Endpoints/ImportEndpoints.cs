@@ -6,6 +6,7 @@ using SimGraph.Http.Imports;
 using SimGraph.Http.Routing;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
+using SimGraph.Storage.Graph;
 using SimGraph.Transfer;
 using SimGraph.Transfer.Importing;
 
@@ -18,7 +19,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
 
     public IEnumerable<Route> Routes =>
     [
-        new("POST", "/import", ImportAsync) { Parameters = ["format", "label", "name", "earlier"], IsStream = true },
+        new("POST", "/import", ImportAsync) { Parameters = ["format", "label", "name", "earlier", "replace"], IsStream = true },
         new("GET", "/imports", ListAsync),
     ];
 
@@ -27,6 +28,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
         FileFormat format = ExportEndpoints.FormatOf(call);
         EarlierElements? earlier = call.Text("earlier") is null ? null
             : call.Choice("earlier", ("delete", EarlierElements.Delete), ("keep", EarlierElements.Keep));
+        ElementId replaced = call.Id("replace");
         var running = new RunningImport(call.Text("name"));
         var connection = new PooledConnection(clients, platform.Probes);
         int slot = TakeSlot(running);
@@ -40,7 +42,8 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
                 var importer = new GraphImporter([connection], running, options.ImportBatchSize)
                 {
                     IdBytesMax = options.ImportIdBytesMax,
-                    Earlier = earlier,
+                    Earlier = earlier ?? (replaced == default ? null : EarlierElements.Delete),
+                    Replaced = replaced,
                 };
                 summary = await importer.ImportAsync(files, call.Text("name"), call.Cancellation);
             }
@@ -80,6 +83,14 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
             writer.WriteNumber("edges", summary.Edges);
             writer.WriteBoolean("repeated", summary.WasDone);
             writer.WriteNumber("index", summary.Index);
+            if (summary.Deleted is not (0, 0))
+            {
+                writer.WriteStartObject("deleted");
+                writer.WriteNumber("nodes", summary.Deleted.Nodes);
+                writer.WriteNumber("edges", summary.Deleted.Edges);
+                writer.WriteEndObject();
+            }
+
             if (summary.Ignored.Count > 0)
             {
                 WriteIgnored(writer, summary.Ignored);

@@ -1,7 +1,9 @@
 // Decides, before any element is written, whether an import is new, continues or repeats an earlier one, or would duplicate what an earlier
-// one has left. It deletes elements only if the user asks for that, because clients may have changed or linked them.
+// one has left. It deletes elements only if the user asks for that, because clients may have changed or linked them. Unrelated
+// files can be similar, so similarity is a reason to refuse an import, but none to delete one that the user has not named.
 
 using SimGraph.Replication.Client;
+using SimGraph.Storage.Graph;
 
 namespace SimGraph.Transfer.Importing;
 
@@ -10,13 +12,18 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="plan">The contents of the files.</param>
 /// <param name="name">The name that the user gave.</param>
 /// <param name="choice">What to do with elements that would be duplicated; null refuses the import.</param>
-internal sealed class EarlierImports(IGraphConnection connection, ImportPlan plan, string? name, EarlierElements? choice)
+/// <param name="replaced">The record that the user has named as the earlier version, if any.</param>
+internal sealed class EarlierImports(
+    IGraphConnection connection, ImportPlan plan, string? name, EarlierElements? choice, ElementId replaced)
 {
     private const int ReasonsMax = 4;
 
     private readonly long _name = NodeSample.HashOf(name);
     private readonly HashSet<ulong> _unrelated = [];
     private readonly RepeatedNodes _repeated = new(plan);
+
+    /// <summary>The elements of earlier imports that were deleted.</summary>
+    public (long Nodes, long Edges) Deleted { get; private set; }
 
     /// <summary>Returns the record for the files with this hash. All elements that it counts exist.</summary>
     /// <exception cref="RequestRefusedException">The import would duplicate elements.</exception>
@@ -35,7 +42,7 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
                 {
                     string reason = own.IsUsable ? "these files were imported before, and a part of that was deleted"
                         : "an earlier import of these files cannot be continued";
-                    conflicts.Add(new(own, reason));
+                    conflicts.Add(new(own, reason) { IsCertain = true });
                 }
                 else if (own.IsDone || own.Elements > 0)
                 {
@@ -49,7 +56,7 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
                 await CheckChoiceAsync(conflicts, cancellation);
                 foreach (ImportConflict conflict in conflicts)
                 {
-                    await ClearAsync(conflict.Record, cancellation);
+                    await ClearAsync(conflict, cancellation);
                 }
             }
             else if (own is not null)
@@ -77,7 +84,13 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
         List<ImportConflict> conflicts = [];
         foreach (ImportRecord record in candidates)
         {
-            if ((search.FindConflict(record) ?? await _repeated.FindConflictAsync(record, cancellation)) is { } conflict)
+            ImportConflict? conflict = search.FindConflict(record);
+            if (conflict is null || (!conflict.NeedsItsNodes && !IsEarlierVersion(conflict)))
+            {
+                conflict = await _repeated.FindConflictAsync(record, cancellation) ?? conflict;
+            }
+
+            if (conflict is not null)
             {
                 conflicts.Add(conflict);
             }
@@ -89,6 +102,9 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
 
         return conflicts;
     }
+
+    private bool IsEarlierVersion(ImportConflict conflict) => conflict.IsCertain || conflict.Record.Id == replaced
+        || (conflict.HasSameLabels && !string.IsNullOrEmpty(name) && conflict.Record.Name == _name);
 
     /// <summary>Refuses the import, unless the earlier ones have left nothing, or the user has decided on what they have left.</summary>
     private async Task CheckChoiceAsync(List<ImportConflict> conflicts, CancellationToken cancellation)
@@ -108,11 +124,16 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
         }
 
         // The user has kept several imports side by side, and means to replace at most one of them.
-        string? advice = remaining.Count(static one => one.Conflict.Record.IsDone) > 1
+        ElementId[] similar =
+            [.. remaining.Where(one => !IsEarlierVersion(one.Conflict)).Select(static one => one.Conflict.Record.Id)];
+        string? advice = remaining.Count(static one => one.Conflict.Record.IsDone) > 1 || similar.Length > 1
                 ? $"It is unclear which of them to replace: delete those nodes yourself, or none, and import with {Keep}"
             : remaining.Exists(static one => one.Conflict.NeedsItsNodes)
                 ? $"Edges can only refer to nodes of the same import: import the files of both together with {Delete}, or create "
                     + $"separate nodes with {Keep}"
+            : similar is [var id]
+                ? $"That import may be unrelated, so it is deleted only if you name it: repeat with --replace {id} (over HTTP: "
+                    + $"replace={id}) to replace it, or with {Keep} to import the files beside it"
             : remaining.Count > 0 && choice is null
                 ? $"Repeat with {Delete} to replace them, or with {Keep} to import the files beside them"
             : null;
@@ -123,17 +144,20 @@ internal sealed class EarlierImports(IGraphConnection connection, ImportPlan pla
         }
     }
 
-    /// <summary>Discards an earlier import. Without a choice, it does nothing if that import has just written a batch.</summary>
-    private async Task ClearAsync(ImportRecord record, CancellationToken cancellation)
+    /// <summary>Discards an earlier import. Without a choice for it, nothing happens if it has just written a batch.</summary>
+    private async Task ClearAsync(ImportConflict conflict, CancellationToken cancellation)
     {
-        if (!await record.TryStopAsync(ifUnchanged: choice is null, cancellation))
+        ImportRecord record = conflict.Record;
+        bool deletes = choice == EarlierElements.Delete && IsEarlierVersion(conflict);
+        if (!await record.TryStopAsync(ifUnchanged: !deletes && choice != EarlierElements.Keep, cancellation))
         {
             return;
         }
 
-        if (choice == EarlierElements.Delete && await record.FindElementsAsync(cancellation) is { } elements)
+        if (deletes && await record.FindElementsAsync(cancellation) is { } elements)
         {
-            await elements.DeleteAsync(cancellation);
+            (long nodes, long edges) = await elements.DeleteAsync(cancellation);
+            Deleted = (Deleted.Nodes + nodes, Deleted.Edges + edges);
         }
 
         await record.DiscardAsync(cancellation);

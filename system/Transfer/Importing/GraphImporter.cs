@@ -32,6 +32,9 @@ internal sealed class GraphImporter(
     /// <summary>What to do with elements of an earlier import that this one would duplicate; null refuses the import.</summary>
     public EarlierElements? Earlier { get; init; }
 
+    /// <summary>The record of an import that <see cref="EarlierElements.Delete"/> may delete although the files only resemble it.</summary>
+    public ElementId Replaced { get; init; }
+
     /// <summary>Imports the files, or the part that is still missing.</summary>
     /// <param name="files">The files, in import order.</param>
     /// <param name="name">A different name imports the same files again; null for the default.</param>
@@ -45,7 +48,8 @@ internal sealed class GraphImporter(
         ImportPlan plan = await ImportPlan.ReadAsync(sources, IdBytesMax, progress, cancellationToken);
         await IndexBuild.CheckValuesAsync(connections[0], plan, cancellationToken);
         string hash = await HashAsync(files, name, cancellationToken);
-        ImportRecord record = await new EarlierImports(connections[0], plan, name, Earlier).OpenAsync(hash, cancellationToken);
+        EarlierImports earlier = new(connections[0], plan, name, Earlier, Replaced);
+        ImportRecord record = await earlier.OpenAsync(hash, cancellationToken);
         foreach (IndexDefinition index in plan.Indexes)
         {
             await IndexBuild.RunAsync(connections[0], index, cancellationToken);
@@ -85,7 +89,10 @@ internal sealed class GraphImporter(
 
         async Task<ImportSummary> CompleteAsync(long before, long commands, ImportedElements? created) => new(
             plan.Nodes, plan.Edges, before, commands, WasDone: created is null, await record.CompleteAsync(created, cancellationToken),
-            plan.Ignored);
+            plan.Ignored)
+        {
+            Deleted = earlier.Deleted,
+        };
     }
 
     /// <summary>Computes the hash for the record. It depends on the content of the files, not on their location.</summary>

@@ -9,4 +9,8 @@ namespace SimGraph.Transfer.Importing;
 /// <param name="Index">The log index from which a state contains the entire import.</param>
 /// <param name="Ignored">The parts of the files that were not imported.</param>
 internal sealed record ImportSummary(
-    long Nodes, long Edges, long Before, long Commands, bool WasDone, ulong Index, IReadOnlyList<IgnoredCount> Ignored);
+    long Nodes, long Edges, long Before, long Commands, bool WasDone, ulong Index, IReadOnlyList<IgnoredCount> Ignored)
+{
+    /// <summary>The elements of earlier imports that this attempt has deleted.</summary>
+    public (long Nodes, long Edges) Deleted { get; init; }
+}

@@ -53,13 +53,14 @@ internal sealed class ImportedElements(IGraphConnection connection, IEnumerable<
         await VisitAsync(ElementKind.Node, static _ => Task.CompletedTask, cancellation),
         await VisitAsync(ElementKind.Edge, static _ => Task.CompletedTask, cancellation));
 
-    /// <summary>Deletes the elements. The edges go first, so that one command can delete many nodes.</summary>
-    public async Task DeleteAsync(CancellationToken cancellation)
+    /// <summary>Deletes and counts the elements. The edges go first, so that one command can delete many nodes.</summary>
+    public async Task<(long Nodes, long Edges)> DeleteAsync(CancellationToken cancellation)
     {
-        foreach (ElementKind kind in (ElementKind[])[ElementKind.Edge, ElementKind.Node])
-        {
-            await VisitAsync(kind, ids => DeleteAsync(connection, kind, ids, cancellation), cancellation);
-        }
+        Task<long> DeleteAllAsync(ElementKind kind) =>
+            VisitAsync(kind, ids => DeleteAsync(connection, kind, ids, cancellation), cancellation);
+
+        long edges = await DeleteAllAsync(ElementKind.Edge);
+        return (await DeleteAllAsync(ElementKind.Node), edges);
     }
 
     /// <summary>Reads the nodes that have a label, or else all, until one matches.</summary>

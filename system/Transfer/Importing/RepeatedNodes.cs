@@ -31,7 +31,8 @@ internal sealed class RepeatedNodes(ImportPlan plan)
         {
             if (await elements.FindNodeAsync(label, IsRepeated, cancellation) is { } id)
             {
-                return new(record, $"the files repeat node {id} of {(record.IsDone ? "an earlier" : "an unfinished")} import");
+                string which = record.IsDone ? "an earlier import" : "an unfinished import";
+                return new(record, $"the files repeat node {id} of {which}") { IsCertain = true };
             }
         }
 

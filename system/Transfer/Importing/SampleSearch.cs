@@ -57,8 +57,13 @@ internal sealed class SampleSearch(ImportPlan plan)
             .. record.IsDone ? [] : Found(NodeTrait.KeysAndValues, NodeTrait.Hint),
         ];
         string which = record.IsDone ? "an earlier import" : "an unfinished import";
-        return Found(NodeTrait.Content, NodeTrait.StoredId) is [var same, ..] ? new(record, $"{same.Place} repeats a node of {which}")
-            : similar is [var first, ..] ? new(record, $"{first.Place} resembles a node of {which}")
+        return Found(NodeTrait.Content, NodeTrait.StoredId) is [var same, ..]
+                ? new(record, $"{same.Place} repeats a node of {which}") { IsCertain = true }
+            : similar is [var first, ..]
+                ? new(record, $"{first.Place} resembles a node of {which}")
+                {
+                    HasSameLabels = hasManyTexts || Found(NodeTrait.LabelsAndValues).Length > 0,
+                }
             : plan.EdgeLists.Count > 0 && Found(NodeTrait.End) is [var end, ..]
                 ? new(record, $"{end.Place} has the id of a node of {which}") { NeedsItsNodes = true }
             : null;

@@ -1,3 +1,4 @@
+using System.Globalization;
 using SimGraph.Replication.Client;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
@@ -35,7 +36,7 @@ public sealed class CorrectedImportTests
         var refusal = await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, corrected, name: name));
         Assert.Contains("2 nodes and 0 edges of that import", refusal.Message, StringComparison.Ordinal);
         Assert.Equal(0, connection.Sent);
-        await ImportAsync(connection, corrected, EarlierElements.Delete, name);
+        await ReplaceAsync(connection, corrected, refusal, name);
 
         Assert.True(connection.WasLate);
         Assert.Equal(await AloneAsync(corrected), await TransferFiles.ContentAsync(store));
@@ -91,10 +92,39 @@ public sealed class CorrectedImportTests
         await ImportAsync(connection, [TransferFiles.Of("a.csv", first, firstLabel)]);
         ImportFile[] corrected = [TransferFiles.Of("a.csv", second, label)];
 
-        await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, corrected));
-        await ImportAsync(connection, corrected, EarlierElements.Delete);
+        var refusal = await Assert.ThrowsAsync<RequestRefusedException>(() => ImportAsync(connection, corrected));
+        await ReplaceAsync(connection, corrected, refusal);
 
         Assert.Equal(await AloneAsync(corrected), await TransferFiles.ContentAsync(store));
+    }
+
+    [Theory]
+    [InlineData("id,name\n1,Aton\n2,XL\n3,Cole\n", "Size", null, false)]
+    [InlineData("id,name\n1,Aton\n2,XL\n3,Cole\n", "Size", "daily", false)]
+    [InlineData("id,name\n4,Aton\n5,Bury\n6,Cole\n", "Town", null, false)]
+    [InlineData("id,name\n4,Aton\n5,Bury\n6,Cole\n", "Town", "daily", true)]
+    [InlineData("id,name\n3,Coal\n", "Town", null, true)]
+    public async Task A_similar_import_is_deleted_only_if_it_is_named(string text, string label, string? name, bool isCertain)
+    {
+        await using StoreUnderTest store = await StoreUnderTest.OpenAsync(new LsmOptions());
+        StoreConnection connection = new(store);
+        await ImportAsync(connection, Files(Towns), name: name);
+        string[] before = await TransferFiles.ContentAsync(store);
+        ImportFile[] second = [TransferFiles.Of("b.csv", text, label)];
+        Task<ImportSummary> DeleteAsync() => ImportAsync(connection, second, EarlierElements.Delete, name);
+
+        if (!isCertain)
+        {
+            var refusal = await Assert.ThrowsAsync<RequestRefusedException>(DeleteAsync);
+            Assert.Equal(before, await TransferFiles.ContentAsync(store));
+            Assert.Equal((3, 2), (await ReplaceAsync(connection, second, refusal, name)).Deleted);
+        }
+        else
+        {
+            Assert.Equal((3, 2), (await DeleteAsync()).Deleted);
+        }
+
+        Assert.Equal(await AloneAsync(second), await TransferFiles.ContentAsync(store));
     }
 
     [Theory]
@@ -258,6 +288,15 @@ public sealed class CorrectedImportTests
     private static Task<ImportSummary> ImportAsync(
         StoreConnection connection, ImportFile[] files, EarlierElements? earlier = null, string? name = null) =>
         new GraphImporter([connection], batchOperations: 1) { Earlier = earlier }.ImportAsync(files, name, CancellationToken.None);
+
+    /// <summary>Follows the advice of a refusal.</summary>
+    private static Task<ImportSummary> ReplaceAsync(StoreConnection connection, ImportFile[] files, Exception refusal, string? name = null)
+    {
+        ElementId named = refusal.Message.Split("--replace ") is [_, var rest]
+            ? new ElementId(ulong.Parse(rest.Split(' ')[0], CultureInfo.InvariantCulture)) : default;
+        return new GraphImporter([connection], batchOperations: 1) { Earlier = EarlierElements.Delete, Replaced = named }
+            .ImportAsync(files, name, CancellationToken.None);
+    }
 
     /// <summary>The content of a graph into which only these files are imported.</summary>
     private static async Task<string[]> AloneAsync(ImportFile[] files)
