@@ -56,7 +56,7 @@ internal sealed class GraphMlElement(GraphMlKeys keys, string? labelAttribute, A
     }
 
     /// <summary>Returns the properties. The caller takes the labels or the type first.</summary>
-    /// <param name="position">The number of characters of the file that have been read.</param>
+    /// <param name="position">The number of bytes of the file that have been read.</param>
     public PropertyMap TakeProperties(long position)
     {
         keys.AddDefaults(_properties, position);

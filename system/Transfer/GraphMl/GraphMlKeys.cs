@@ -18,8 +18,8 @@ internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string
     /// <summary>Bytes that defaults may add to the elements of any file. Without a limit, a small file could describe gigabytes.</summary>
     public const int DefaultBytesMax = 8 * 1024 * 1024;
 
-    /// <summary>Further bytes that defaults may add for each character of the file.</summary>
-    public const int DefaultBytesPerCharacter = 16;
+    /// <summary>Further bytes that defaults may add for each byte of the file.</summary>
+    public const int DefaultBytesPerByte = 16;
 
     private readonly string _target = kind == ElementKind.Node ? "node" : "edge";
     private readonly Dictionary<(string Target, string Id), GraphMlKey> _declared = [];
@@ -93,7 +93,7 @@ internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string
 
     /// <summary>Adds the defaults for the properties that an element lacks.</summary>
     /// <param name="properties">The properties of the element.</param>
-    /// <param name="position">The number of characters of the file that have been read.</param>
+    /// <param name="position">The number of bytes of the file that have been read.</param>
     /// <exception cref="FormatException">Defaults have added too much.</exception>
     public void AddDefaults(IDictionary<string, PropertyValue> properties, long position)
     {
@@ -104,10 +104,10 @@ internal sealed class GraphMlKeys(ElementKind kind, bool isExport, Action<string
             _defaultBytes += properties.TryAdd(name, value) ? sizeof(ushort) + name.Length + value.EncodedBytes : 0;
         }
 
-        if (_defaultBytes > DefaultBytesMax + (DefaultBytesPerCharacter * position))
+        if (_defaultBytes > DefaultBytesMax + (DefaultBytesPerByte * position))
         {
             throw new FormatException(
-                $"the defaults of keys exceed their limit: they add more than {DefaultBytesMax} bytes plus {DefaultBytesPerCharacter} "
+                $"the defaults of keys exceed their limit: they add more than {DefaultBytesMax} bytes plus {DefaultBytesPerByte} "
                     + $"times the size of the file to the {_target}s. Remove defaults, or write the values as data");
         }
     }

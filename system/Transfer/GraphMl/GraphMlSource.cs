@@ -14,7 +14,7 @@ internal sealed class GraphMlSource(ImportFile file) : ImportSource(file)
     private IEnumerable<T?> Read<T>(ElementKind kind, Func<GraphMlReader, T> read)
         where T : struct
     {
-        using Stream stream = File.Open();
+        using Utf8Stream stream = new(File);
         using XmlCursor xml = new(File.Name, stream);
         GraphMlReader? reader = null;
         while (xml.Read())

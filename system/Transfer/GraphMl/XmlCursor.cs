@@ -22,29 +22,43 @@ internal sealed class XmlCursor : IDisposable
     /// <summary>The maximum length of a value. The largest property value fits, even as JSON with every byte escaped.</summary>
     public const int ValueLengthMax = 1024 * 1024;
 
+    /// <summary>The maximum size of one tag, comment or CDATA section, each of which the parser holds entirely in memory.</summary>
+    public const int TokenBytesMax = 2 * 1024 * 1024;
+
     private readonly string _name;
-    private readonly XmlTextDecoder _text;
     private readonly XmlReader _reader;
     private readonly char[] _chunk = new char[1024];
+    private long _tokenStart;
 
-    public XmlCursor(string name, Stream stream)
+    static XmlCursor() => Encoding.RegisterProvider(new StrictCodePages());
+
+    public XmlCursor(string name, Utf8Stream stream)
     {
         _name = name;
-        _text = new XmlTextDecoder(name, stream);
 
         // Entities could expand a small file into a huge one, or refer to other files.
         XmlReaderSettings settings = new()
         {
             DtdProcessing = DtdProcessing.Ignore, XmlResolver = null, NameTable = new BoundedNames(this),
         };
-        _reader = XmlReader.Create(_text, settings);
+        try
+        {
+            // A byte order mark overrides the declaration, which an editor does not update. XML does not allow U+FFFF.
+            BoundedTokens bytes = new(this, stream);
+            Encoding utf8 = Encoding.GetEncoding("utf-8", EncoderFallback.ExceptionFallback, new DecoderReplacementFallback("\uFFFF"));
+            _reader = stream.HasMark ? XmlReader.Create(new StreamReader(bytes, utf8), settings) : XmlReader.Create(bytes, settings);
+        }
+        catch (XmlException exception)
+        {
+            throw Malformed(exception);
+        }
     }
 
     /// <summary>The current line number, one-based.</summary>
     public long Line => Math.Max(1, ((IXmlLineInfo)_reader).LineNumber);
 
-    /// <summary>The number of characters that the parser has read.</summary>
-    public long Position => _text.Position;
+    /// <summary>The number of bytes that the parser has read.</summary>
+    public long Position { get; private set; }
 
     /// <summary>The current node. Only the cursor moves the reader.</summary>
     public XmlReader Node => _reader;
@@ -59,7 +73,7 @@ internal sealed class XmlCursor : IDisposable
         SkipText();
         try
         {
-            _text.BeginToken();
+            _tokenStart = Position;
             if (!_reader.Read())
             {
                 return false;
@@ -150,17 +164,13 @@ internal sealed class XmlCursor : IDisposable
     /// <summary>Creates the exception that refuses the file at the current line.</summary>
     public ImportException Refused(string reason) => new(_name, Line, reason);
 
-    public void Dispose()
-    {
-        _reader.Dispose();
-        _text.Dispose();
-    }
+    public void Dispose() => _reader.Dispose();
 
     private ReadOnlySpan<char> ReadChunk()
     {
         try
         {
-            _text.BeginToken();
+            _tokenStart = Position;
             return _chunk.AsSpan(0, _reader.ReadValueChunk(_chunk, 0, _chunk.Length));
         }
         catch (XmlException exception)
@@ -169,8 +179,36 @@ internal sealed class XmlCursor : IDisposable
         }
     }
 
-    private ImportException Malformed(XmlException exception) =>
-        new(_name, Math.Max(1, exception.LineNumber), exception.Message.TrimEnd('.'), exception);
+    private ImportException Malformed(XmlException exception)
+    {
+        // Only its message shows that an error concerns the encoding.
+        string[] signs = ["encoding", "Unicode", "0xFFFF"];
+        string remedy = signs.Any(sign => exception.Message.Contains(sign, StringComparison.Ordinal))
+            ? ": save the file as UTF-8, and name that encoding in <?xml ...?>" : string.Empty;
+        return new(_name, Math.Max(1, exception.LineNumber), exception.Message.TrimEnd('.') + remedy, exception);
+    }
+
+    /// <summary>The encodings that a declaration may name. By default, they would replace an invalid byte with a question mark.</summary>
+    private sealed class StrictCodePages : EncodingProvider
+    {
+        public override Encoding? GetEncoding(int codepage) => null;
+
+        public override Encoding? GetEncoding(string name) => name.EndsWith("ascii", StringComparison.OrdinalIgnoreCase)
+            ? Encoding.GetEncoding(Encoding.ASCII.CodePage, EncoderFallback.ReplacementFallback, DecoderFallback.ExceptionFallback)
+            : CodePagesEncodingProvider.Instance.GetEncoding(name, EncoderFallback.ReplacementFallback, DecoderFallback.ExceptionFallback);
+    }
+
+    private sealed class BoundedTokens(XmlCursor cursor, Stream stream) : ForwardStream
+    {
+        public override int Read(Span<byte> buffer)
+        {
+            int read = cursor.Position - cursor._tokenStart <= TokenBytesMax
+                ? stream.ReadAtLeast(buffer, buffer.Length, throwOnEndOfStream: false)
+                : throw cursor.Refused($"a tag, comment or CDATA section exceeds the limit of {TokenBytesMax} bytes");
+            cursor.Position += read;
+            return read;
+        }
+    }
 
     private sealed class BoundedNames(XmlCursor cursor) : NameTable
     {

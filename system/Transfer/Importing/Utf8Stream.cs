@@ -31,9 +31,13 @@ internal sealed class Utf8Stream : ForwardStream
             _ => Encoding.UTF8,
         };
         int mark = start.AsSpan().StartsWith(encoding.Preamble) ? encoding.Preamble.Length : 0;
+        HasMark = mark > 0;
         Stream rest = new PrefixedStream(start.AsMemory(mark), source);
         _text = encoding is UTF8Encoding ? rest : Encoding.CreateTranscodingStream(rest, encoding, Encoding.UTF8);
     }
+
+    /// <summary>Whether the file has a byte order mark. Otherwise its bytes are passed on as they are.</summary>
+    public bool HasMark { get; }
 
     /// <summary>Returns the beginning of the text without consuming it. Call it once, before reading.</summary>
     public ReadOnlyMemory<byte> Peek(int bytesMax)

@@ -133,10 +133,10 @@ public sealed class GraphMlTests
     [InlineData("windows-1252", 1252, "Zoé €")]
     [InlineData("cp1251", 1251, "Ада")]
     [InlineData("Shift_JIS", 932, "日本")]
-    [InlineData("latin-1", 28591, "Zoé")]
+    [InlineData("ISO-8859-1", 28591, "Zoé")]
     [InlineData("UTF-16", 1200, "Zoé")]
     [InlineData("UTF-16", 1201, "Zoé")]
-    [InlineData("utf-16", 65001, "Zoé \uD83D\uDE00")]
+    [InlineData("utf-8", 65001, "Zoé \uD83D\uDE00")]
     public async Task The_declared_encoding_is_used(string declared, int codePage, string word)
     {
         // Multi-byte characters cross buffer boundaries.
@@ -148,8 +148,35 @@ public sealed class GraphMlTests
     }
 
     [Theory]
-    [InlineData("<graph>\n<node id='Zoé'/></graph>", "line 2: the text is not in utf-8")]
-    [InlineData("<?xml version='1.0' encoding='runes'?><graph/>", "line 1: the encoding 'runes' is not supported")]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    [InlineData("utf-32BE")]
+    public async Task A_byte_order_mark_overrides_the_declaration(string name)
+    {
+        Encoding encoding = Encoding.GetEncoding(name);
+        byte[] document = encoding.GetBytes("<?xml version='1.0' encoding='windows-1252'?><graph><node id='Zoé'/></graph>");
+
+        Assert.Equal(["[] id=Zoé"], (await ImportAsync([.. encoding.Preamble, .. document])).Elements);
+    }
+
+    [Theory]
+    [InlineData("", 2)]
+    [InlineData("\u00EF\u00BB\u00BF", 2)]
+    [InlineData("<?xml version='1.0' encoding='UTF-8'?>", 2)]
+    [InlineData("<?xml version='1.0' encoding='US-ASCII'?>", 2)]
+    [InlineData("<?xml version='1.0' encoding='Shift_JIS'?>", 2)]
+    [InlineData("<?xml version='1.0' encoding='utf-16'?>", 1)]
+    [InlineData("<?xml version='1.0' encoding='runes'?>", 1)]
+    public async Task A_file_in_another_encoding_than_it_declares_is_refused_with_the_remedy(string start, int line)
+    {
+        ImportException refusal = await Assert.ThrowsAsync<ImportException>(
+            () => ImportAsync(Encoding.Latin1.GetBytes($"{start}<graph>\n<node id='Zoé'/></graph>")));
+
+        Assert.StartsWith($"g.graphml, line {line}: ", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("save the file as UTF-8", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
     [InlineData("<graphml><key id='d'/>\n<key id='d' attr.type='int'/></graphml>", "line 2: the key 'd' has two different declarations")]
     [InlineData(
         "<graph><node id='a'><data key='d'>1</data></node>\n<key id='d' attr.name='age'/></graph>",
