@@ -55,8 +55,9 @@ internal static class PrecompiledSimulator
                 File.Copy(Assembly.Load(Path.GetFileNameWithoutExtension(file)).Location, file);
             }
 
-            // Only the parent process reads YAML.
-            string[] used = [.. missing.Where(static file => Path.GetFileName(file) != "YamlDotNet.dll")];
+            // Only the parent process reads YAML and solutions, and runs tools.
+            string[] unused = ["YamlDotNet.dll", "Microsoft.VisualStudio.SolutionPersistence.dll", "CliWrap.dll"];
+            string[] used = [.. missing.Where(file => !unused.Contains(Path.GetFileName(file)))];
 
             // The framework of a private runtime never changes, so its generic code may be compiled into these assemblies.
             compiler.Compile(used, ["--reference", Path.Join(framework, "*.dll"), "--inputbubble"], static _ => { }, cancellation);

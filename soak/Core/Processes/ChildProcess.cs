@@ -1,8 +1,10 @@
-// A child never outlives the call: on an interrupt or a timeout, the entire process tree is killed and awaited.
+// A child never outlives the call: on an interrupt or a timeout, the entire process tree is killed and awaited. Either also ends
+// the wait for a pipe that a detached grandchild keeps open.
 
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Text;
+using CliWrap;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Soak.Processes;
@@ -19,40 +21,38 @@ internal static class ChildProcess
     public static async Task<ChildResult> RunAsync(ChildCommand command, CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
-        using var process = new Process { StartInfo = StartInfoOf(command) };
-        var output = new Queue<string>();
-        var error = new Queue<string>();
-        process.OutputDataReceived += (_, line) => Keep(output, line.Data, command.OnOutput);
-        process.ErrorDataReceived += (_, line) => Keep(error, line.Data, observer: null);
+        Queue<string> output = [], error = [];
+        Command child = Cli.Wrap(command.Program).WithArguments(command.Arguments).WithWorkingDirectory(command.Folder)
+            .WithEnvironmentVariables(command.Environment).WithValidation(CommandResultValidation.None)
+            .WithStandardOutputPipe(LastLines(output, command.OnOutput)).WithStandardErrorPipe(LastLines(error, observer: null));
+
+        // cmd does not understand the escaped quotes of an argument list. With /s it removes only the outer quotes.
+        child = command is { Program: "cmd", Arguments: ["/c", var line] } ? child.WithArguments($"/s /c \"{line}\"") : child;
+        using var ending = new CancellationTokenSource();
+        int? exitCode = null;
         try
         {
-            process.Start();
+            CommandTask<CommandResult> running = child.ExecuteAsync(ending.Token);
+            using var limit = new WorkTimeout(command.Timeout, running.ProcessId, cancellation);
+            using CancellationTokenRegistration kill = limit.Token.Register(ending.Cancel);
+            exitCode = (await running).ExitCode;
         }
         catch (Win32Exception exception)
         {
-            throw new UsageException($"'{command.Program}' does not start: {exception.Message}; it must be installed and on the PATH");
-        }
-
-        process.StandardInput.Close();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        using var ending = new WorkTimeout(command.Timeout, process.Id, cancellation);
-        bool timedOut = false;
-        try
-        {
-            await process.WaitForExitAsync(ending.Token);
+            throw new UsageException(
+                $"'{command.Program}' does not start: {exception.GetBaseException().Message}; it must be installed and on the PATH");
         }
         catch (OperationCanceledException)
         {
-            timedOut = !cancellation.IsCancellationRequested;
-            await KillAsync(process);
+            // The time is up, or the next statement reports the interrupt.
         }
 
         // Ctrl-C in a terminal also reaches the children, so their result is meaningless.
         cancellation.ThrowIfCancellationRequested();
-        return new ChildResult(process.HasExited ? process.ExitCode : -1, timedOut, Kept(output), Kept(error));
+        return new ChildResult(exitCode ?? -1, TimedOut: exitCode is null, [.. output], [.. error]);
     }
 
+    /// <summary>For a process that the caller talks to while it runs, and ends with <see cref="KillAsync"/>.</summary>
     public static ProcessStartInfo StartInfoOf(ChildCommand command)
     {
         var start = new ProcessStartInfo(command.Program, command.Arguments)
@@ -61,20 +61,9 @@ internal static class ChildProcess
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            StandardOutputEncoding = Encoding.UTF8,
+            StandardErrorEncoding = Encoding.UTF8,
         };
-        if (OperatingSystem.IsWindows())
-        {
-            // The default is the console's code page, but dotnet, git and simgraph write UTF-8 to a pipe.
-            start.StandardOutputEncoding = start.StandardErrorEncoding = Encoding.UTF8;
-
-            // cmd does not understand the escaped quotes of an argument list. With /s it removes only the outer quotes.
-            if (command is { Program: "cmd", Arguments: ["/c", var line] })
-            {
-                start.ArgumentList.Clear();
-                start.Arguments = $"/s /c \"{line}\"";
-            }
-        }
-
         foreach ((string name, string? value) in command.Environment)
         {
             if (value is null)
@@ -94,39 +83,19 @@ internal static class ChildProcess
     {
         process.Kill(entireProcessTree: true);
         using var limit = new CancellationTokenSource(KillTimeout);
-        try
-        {
-            await process.WaitForExitAsync(limit.Token);
-        }
-        catch (OperationCanceledException)
-        {
-            // The process was killed but has not exited yet. Waiting longer does not help.
-        }
+        await process.WaitForExitAsync(limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    private static void Keep(Queue<string> lines, string? line, Action<string>? observer)
-    {
-        if (line is null)
+    // dotnet, git and simgraph write UTF-8 to a pipe, whatever the code page of the console.
+    private static PipeTarget LastLines(Queue<string> lines, Action<string>? observer) => PipeTarget.ToDelegate(
+        line =>
         {
-            return;
-        }
-
-        observer?.Invoke(line);
-        lock (lines)
-        {
+            observer?.Invoke(line);
             lines.Enqueue(line);
             if (lines.Count > LinesMax)
             {
                 lines.Dequeue();
             }
-        }
-    }
-
-    private static string[] Kept(Queue<string> lines)
-    {
-        lock (lines)
-        {
-            return [.. lines];
-        }
-    }
+        },
+        Encoding.UTF8);
 }

@@ -1,6 +1,6 @@
 namespace SimGraph.Soak.Processes;
 
-/// <param name="ExitCode">The exit code; after a timeout, that of the killed process.</param>
+/// <param name="ExitCode">The exit code; -1 after a timeout.</param>
 /// <param name="TimedOut">Whether the process was killed at its time limit.</param>
 /// <param name="Out">The last lines of standard output.</param>
 /// <param name="Error">The last lines of standard error.</param>

@@ -1,5 +1,6 @@
 using System.ComponentModel;
-using System.Diagnostics;
+using CliWrap;
+using CliWrap.Buffered;
 using SimGraph.Hosting.Model.Cache;
 
 namespace SimGraph.Hosting.Model.Programs;
@@ -14,42 +15,19 @@ internal static class ToolProcess
         string tool, IEnumerable<string> arguments, string folder, CancellationToken cancellation,
         Dictionary<string, string>? variables = null)
     {
-        var start = new ProcessStartInfo(tool, arguments)
-        {
-            WorkingDirectory = folder,
-            RedirectStandardInput = true,
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-
-        // The welcome text of a new SDK would precede the tool's result.
-        start.Environment["DOTNET_NOLOGO"] = "1";
-        AdaptToMachine(start.Environment);
-        foreach ((string name, string value) in variables ?? [])
-        {
-            start.Environment[name] = value;
-        }
-
-        using var process = new Process { StartInfo = start };
-        List<string?> output = [], error = [];
-        process.OutputDataReceived += (_, line) => output.Add(line.Data);
-        process.ErrorDataReceived += (_, line) => error.Add(line.Data);
+        Command command = Cli.Wrap(tool).WithArguments(arguments).WithWorkingDirectory(folder).WithValidation(CommandResultValidation.None)
+            .WithEnvironmentVariables(all => all.Set(SettingsOfSdk()).Set((variables ?? [])!));
         try
         {
-            process.Start();
+#pragma warning disable VSTHRD002 // The callers are synchronous, and CliWrap needs no synchronization context.
+            BufferedCommandResult result = command.ExecuteBufferedAsync(cancellation).GetAwaiter().GetResult();
+#pragma warning restore VSTHRD002
+            return (result.ExitCode, result.StandardOutput, result.StandardError);
         }
         catch (Win32Exception exception)
         {
-            return (-1, string.Empty, exception.Message);
+            return (-1, string.Empty, exception.GetBaseException().Message);
         }
-
-        using CancellationTokenRegistration kill = cancellation.Register(() => process.Kill(entireProcessTree: true));
-        process.StandardInput.Close();
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        process.WaitForExit();
-        cancellation.ThrowIfCancellationRequested();
-        return (process.ExitCode, string.Join('\n', output), string.Join('\n', error));
     }
 
     /// <summary>The distinct lines of a tool's output that report errors, or else its first lines.</summary>
@@ -61,19 +39,25 @@ internal static class ToolProcess
         return [.. (errors.Length > 0 ? errors : lines).Take(LinesMax)];
     }
 
-    private static void AdaptToMachine(IDictionary<string, string?> variables)
+    private static Dictionary<string, string?> SettingsOfSdk()
     {
+        // The welcome text of a new SDK would precede the tool's result.
+        Dictionary<string, string?> variables = new() { ["DOTNET_NOLOGO"] = "1" };
         if (!RegionalData.HasIcu)
         {
-            variables.TryAdd("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", "1");
+            TryAdd("DOTNET_SYSTEM_GLOBALIZATION_INVARIANT", "1");
         }
 
         // The SDK writes to the home folder at its first start.
         string settings = UserFolders.Writable(".dotnet");
-        if (settings != Path.Join(UserFolders.Home, ".dotnet") && variables.TryAdd("DOTNET_CLI_HOME", Path.GetDirectoryName(settings)))
+        if (settings != Path.Join(UserFolders.Home, ".dotnet") && TryAdd("DOTNET_CLI_HOME", Path.GetDirectoryName(settings)))
         {
-            variables.TryAdd("NUGET_PACKAGES", UserFolders.Packages);
-            variables.TryAdd("XDG_DATA_HOME", Path.GetDirectoryName(settings));
+            TryAdd("NUGET_PACKAGES", UserFolders.Packages);
+            TryAdd("XDG_DATA_HOME", Path.GetDirectoryName(settings));
         }
+
+        return variables;
+
+        bool TryAdd(string name, string? value) => Environment.GetEnvironmentVariable(name) is null && variables.TryAdd(name, value);
     }
 }

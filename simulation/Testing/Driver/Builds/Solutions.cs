@@ -1,14 +1,14 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using System.Text.RegularExpressions;
 using System.Xml;
-using System.Xml.Linq;
+using Microsoft.VisualStudio.SolutionPersistence.Model;
+using Microsoft.VisualStudio.SolutionPersistence.Serializer;
 using SimGraph.Hosting.Driver.Builds;
 
 namespace SimGraph.Hosting.Testing.Driver.Builds;
 
 /// <summary>Lists the projects of solutions, solution filters and folders.</summary>
-internal static partial class Solutions
+internal static class Solutions
 {
     public static bool IsSolution(string path) => Path.GetExtension(path) is ".sln" or ".slnx" or ".slnf";
 
@@ -21,8 +21,8 @@ internal static partial class Solutions
             return !Directory.Exists(path) ? [.. ListedIn(path).Where(ProjectBuild.IsProject)]
                 : In(path) is [_, ..] solutions ? [.. solutions.SelectMany(ProjectsIn).Distinct()] : [.. ProjectsBelow(path)];
         }
-        catch (Exception e)
-            when (e is IOException or UnauthorizedAccessException or XmlException or JsonException or InvalidOperationException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException or JsonException
+            or InvalidOperationException or SolutionException or SolutionArgumentException)
         {
             throw new UsageException($"{path} cannot be read: {e.Message}", e);
         }
@@ -43,18 +43,18 @@ internal static partial class Solutions
     {
         static string Beside(string file, string path) => Path.GetFullPath(path.Replace('\\', '/'), Path.GetDirectoryName(file)!);
 
-        string text = File.ReadAllText(solution);
-        switch (Path.GetExtension(solution))
+        if (SolutionSerializers.GetSerializerByMoniker(solution) is { } serializer)
         {
-            case ".slnx":
-                return XDocument.Parse(text).Descendants("Project").Attributes("Path").Select(path => Beside(solution, path.Value));
-            case ".slnf":
-                var lenient = new JsonDocumentOptions { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
-                JsonNode? filter = JsonNode.Parse(text, documentOptions: lenient)?["solution"];
-                return (filter?["projects"] as JsonArray ?? []).Select(path => Beside(Beside(solution, $"{filter!["path"]}"), $"{path}"));
-            default:
-                return Entry().Matches(text).Select(entry => Beside(solution, entry.Groups[1].Value));
+#pragma warning disable VSTHRD002 // The library has no synchronous method, and the command has no synchronization context.
+            SolutionModel model = serializer.OpenAsync(solution, CancellationToken.None).GetAwaiter().GetResult();
+#pragma warning restore VSTHRD002
+            return model.SolutionProjects.Select(project => Beside(solution, project.FilePath));
         }
+
+        // The library does not read solution filters.
+        var lenient = new JsonDocumentOptions { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+        JsonNode? filter = JsonNode.Parse(File.ReadAllText(solution), documentOptions: lenient)?["solution"];
+        return (filter?["projects"] as JsonArray ?? []).Select(path => Beside(Beside(solution, $"{filter!["path"]}"), $"{path}"));
     }
 
     private static IEnumerable<string> ProjectsBelow(string folder) => Directory.GetFiles(folder).Where(ProjectBuild.IsProject)
@@ -62,7 +62,4 @@ internal static partial class Solutions
             .Where(static below => below is { LinkTarget: null, Name: not ("bin" or "obj" or "node_modules") })
             .SelectMany(static below => ProjectsBelow(below.FullName)))
         .Order(StringComparer.Ordinal);
-
-    [GeneratedRegex("""^Project\("[^"]*"\)\s*=\s*"[^"]*"\s*,\s*"([^"]*)""", RegexOptions.Multiline)]
-    private static partial Regex Entry();
 }

@@ -54,6 +54,15 @@ public sealed class TestProjectTests : IDisposable
         Assert.Equal([Path.Join(_folder.Path, "B.fsproj")], Solutions.ProjectsIn(filter));
     }
 
+    [Theory]
+    [InlineData("A.sln", "text")]
+    [InlineData("A.slnx", "<Solution>")]
+    [InlineData("A.slnx", """<Solution><Project Path="A.csproj" /><Project Path="A.csproj" /></Solution>""")]
+    [InlineData("A.slnf", "{")]
+    public void A_malformed_solution_is_named(string name, string text) => Assert.Contains(
+        $"{name} cannot be read", Assert.Throws<UsageException>(() => Solutions.ProjectsIn(Write(name, text))).Message,
+        StringComparison.Ordinal);
+
     private string Write(string name, string text)
     {
         string path = Path.Join(_folder.Path, name);
