@@ -3,15 +3,19 @@ using System.Text;
 using System.Text.Json;
 using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Simulation.Trace.Messages;
+using static System.FormattableString;
 
 namespace SimGraph.Hosting.Model.Servers.MongoDb;
 
 /// <summary>A value with its exact bytes. Unlike a <see cref="BsonElement"/>, it is neither shortened nor free of secrets.</summary>
 internal sealed class BsonValue(byte type, ReadOnlyMemory<byte> bytes)
 {
-    public const byte Document = 3;
+    public const byte String = 2, Document = 3, Array = 4;
 
-    private const byte String = 2, Array = 4, Binary = 5, Boolean = 8, Null = 10, Int32 = 16;
+    private const byte Double = 1, Binary = 5, Undefined = 6, ObjectId = 7, Boolean = 8, Date = 9, Null = 10, Pattern = 11, Pointer = 12,
+        Code = 13, Symbol = 14, CodeWithScope = 15, Int32 = 16, Timestamp = 17, Int64 = 18, Decimal = 19, MaxKey = 127, MinKey = 255;
+
+    private const int ObjectIdBytes = 12;
 
     public byte Type => type;
 
@@ -33,8 +37,18 @@ internal sealed class BsonValue(byte type, ReadOnlyMemory<byte> bytes)
         Document => $"{{{string.Join(',', Fields().Select(static one => $"{Quote(one.Name)}:{one.Value.Json}"))}}}",
         Array => $"[{string.Join(',', Items.Select(static item => item.Json))}]",
         Binary when !IsUuid => NamedValues.Digest(Payload),
-        _ => ReadScalar(),
+        _ => Scalar,
     };
+
+    /// <summary>A value that is neither a document nor an array, as a short text. Its bytes may be cut off.</summary>
+    public string Scalar
+    {
+        get
+        {
+            var reader = new ByteReader(Bytes);
+            return ReadScalar(ref reader, type);
+        }
+    }
 
     private bool IsUuid => Bytes is [16, 0, 0, 0, 3 or 4, ..];
 
@@ -45,9 +59,16 @@ internal sealed class BsonValue(byte type, ReadOnlyMemory<byte> bytes)
     /// <summary>Creates a document.</summary>
     public static BsonValue Of(params IEnumerable<(string Name, object Value)> fields) => new(Document, Encode(fields));
 
+    public static BsonValue ReadDocument(ref ByteReader reader)
+    {
+        ReadOnlySpan<byte> start = reader.Rest;
+        reader.Take(reader.LittleEndian(sizeof(int)) - sizeof(int));
+        return new(Document, start[..^reader.Rest.Length].ToArray());
+    }
+
     public IEnumerable<(string Name, BsonValue Value)> Fields()
     {
-        for (int position = sizeof(int); type is Document or Array && position < bytes.Length - 1;)
+        for (int position = sizeof(int); type is Document or Array && position < bytes.Length && Bytes[position] != 0;)
         {
             yield return ReadField(ref position);
         }
@@ -79,12 +100,6 @@ internal sealed class BsonValue(byte type, ReadOnlyMemory<byte> bytes)
         _ => throw new UnreachableException(),
     };
 
-    private string ReadScalar()
-    {
-        var reader = new ByteReader(Bytes);
-        return BsonElement.ReadScalar(ref reader, type);
-    }
-
     private (string Name, BsonValue Value) ReadField(ref int position)
     {
         var reader = new ByteReader(Bytes[position..]);
@@ -97,10 +112,62 @@ internal sealed class BsonValue(byte type, ReadOnlyMemory<byte> bytes)
         }
         else
         {
-            BsonElement.ReadScalar(ref reader, kind);
+            ReadScalar(ref reader, kind);
         }
 
         position += reader.Position;
         return (name, new BsonValue(kind, bytes[start..position]));
+    }
+
+    private static string ReadScalar(ref ByteReader body, long type) => type switch
+    {
+        Double => Invariant($"{BitConverter.Int64BitsToDouble(body.LittleEndian(8))}"),
+        String or Code or Symbol => $"\"{MessageText.Line(MessageText.Decode(body.Take(body.LittleEndian(4)).TrimEnd((byte)0)))}\"",
+        Binary => ShowBinary(body.Take(body.LittleEndian(4) + 1)),
+        ObjectId => Convert.ToHexStringLower(body.Take(ObjectIdBytes)),
+        Boolean => body.Number(1) == 0 ? "false" : "true",
+        Date => ShowDate(body.LittleEndian(8)),
+        Null or Undefined => "null",
+        MinKey => nameof(MinKey),
+        MaxKey => nameof(MaxKey),
+        Pattern => $"/{MessageText.Decode(body.Until(0))}/{MessageText.Decode(body.Until(0))}",
+        Int32 => Invariant($"{unchecked((int)body.LittleEndian(4))}"),
+        Timestamp => Invariant($"{unchecked((ulong)body.LittleEndian(8))}"),
+        Int64 => Invariant($"{body.LittleEndian(8)}"),
+        Decimal => ShowDecimal(body.LittleEndian(8), body.LittleEndian(8)),
+        Pointer => ShowSize(body.Take(body.LittleEndian(4) + ObjectIdBytes)),
+        CodeWithScope => ShowSize(body.Take(body.LittleEndian(4) - sizeof(int))),
+        _ => ShowSize(body.Take(body.Rest.Length)),
+    };
+
+    private static string ShowSize(ReadOnlySpan<byte> value) => $"({MessageText.Count(value.Length, "byte")})";
+
+    private static string ShowBinary(ReadOnlySpan<byte> value) => value is [(3 or 4) and var subtype, .. { Length: 16 } uuid]
+        ? new Guid(uuid, bigEndian: subtype == 4).ToString() : $"({MessageText.Count(Math.Max(0, value.Length - 1), "byte")})";
+
+    private static string ShowDate(long time) => time >= 0 && time < DateTimeOffset.MaxValue.ToUnixTimeMilliseconds()
+        ? Invariant($"{DateTimeOffset.FromUnixTimeMilliseconds(time):yyyy-MM-ddTHH:mm:ss.FFF}Z") : Invariant($"Date({time})");
+
+    // IEEE 754 decimal128: a sign, 14 bits of exponent, and the digits as a binary number.
+    private static string ShowDecimal(long low, long high)
+    {
+        const int Bias = 6176, HighDigitBits = 49, DigitsMax = 34;
+        const int KindShift = 58, Infinity = 0b11110, NotANumber = 0b11111;
+        switch ((high >> KindShift) & NotANumber)
+        {
+            case NotANumber:
+                return "NaN";
+            case Infinity:
+                return high < 0 ? "-Infinity" : "Infinity";
+        }
+
+        int scale = Bias - (int)((high >> HighDigitBits) & 0x3FFF);
+        string digits = Invariant($"{new UInt128((ulong)(high & ((1L << HighDigitBits) - 1)), unchecked((ulong)low))}");
+        return (high < 0 ? "-" : null) + scale switch
+        {
+            0 => digits,
+            > 0 and <= DigitsMax => digits.PadLeft(scale + 1, '0').Insert(Math.Max(1, digits.Length - scale), "."),
+            _ => Invariant($"{digits}E{-scale}"),
+        };
     }
 }
