@@ -4,6 +4,7 @@
 // repository, or else at the nearest folder that contains the test and those files.
 
 using System.Globalization;
+using System.Security;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
@@ -89,8 +90,8 @@ internal sealed class HostedTest
             """;
     }
 
-    private static string SummaryOf(Violation violation) => SafeText.Of($"{violation.Name}: {violation.Message}").Split('\n')[0]
-        .Replace("&", "&amp;", StringComparison.Ordinal).Replace("<", "&lt;", StringComparison.Ordinal);
+    private static string SummaryOf(Violation violation) =>
+        SecurityElement.Escape(SafeText.Of($"{violation.Name}: {violation.Message}").Split('\n')[0]);
 
     // The root of a repository lets the user move the test to any project in it.
     private static string RootOf(string[] paths)

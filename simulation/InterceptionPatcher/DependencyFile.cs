@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.InterceptionPatcher;
 
@@ -46,7 +47,6 @@ internal static class DependencyFile
             libraries[Library] = new JsonObject { ["type"] = "package", ["serviceable"] = false, ["sha512"] = "", ["path"] = "." };
         }
 
-        File.WriteAllText($"{path}.new", root.ToJsonString(new JsonSerializerOptions { WriteIndented = true }));
-        File.Move($"{path}.new", path, overwrite: true);
+        WholeFile.Write(path, root.ToJsonString(new JsonSerializerOptions { WriteIndented = true }));
     }
 }

@@ -1,5 +1,3 @@
-using SimGraph.Simulation.TextFiles;
-
 namespace SimGraph.Simulation.States;
 
 /// <summary>An execution of a user's model, as a text file (docs/formats.md).</summary>
@@ -24,9 +22,9 @@ internal sealed record StateScript(string Model, IReadOnlyList<string> Steps)
         ]);
 
     /// <exception cref="UsageException">The text is not a script.</exception>
-    public static StateScript Parse(IEnumerable<TextLine> text)
+    public static StateScript Parse(IEnumerable<string> text)
     {
-        string[] lines = [.. text.Select(static line => line.Text.Trim()).Where(static line => line.Length > 0)];
+        string[] lines = [.. text.Select(static line => line.Trim()).Where(static line => line.Length > 0)];
         if (lines is not [Header, ..])
         {
             throw new UsageException($"this is not a script of `simgraph states`, which begins with '{Header}'");

@@ -4,6 +4,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Patching;
 
@@ -106,9 +107,7 @@ internal sealed class EarlierFrameworks(string runtime)
         });
         if (EntryOf(framework) != entry)
         {
-            string temporary = CacheFiles.Temporary(pointer);
-            File.WriteAllText(temporary, Path.GetFileName(entry));
-            File.Move(temporary, pointer, overwrite: true);
+            WholeFile.Write(pointer, Path.GetFileName(entry));
         }
     }
 

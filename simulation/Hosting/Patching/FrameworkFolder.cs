@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Mono.Cecil;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Patching;
 
@@ -47,9 +48,9 @@ internal sealed class FrameworkFolder(string path) : IDisposable
 
         // Writes a new file, since the old one may be a link.
         string replaced = Path.Join(path, file);
-        string written = replaced + ".new";
+        using var written = new MemoryStream();
         module.Write(written);
-        File.Move(written, replaced, overwrite: true);
+        WholeFile.Write(replaced, written.ToArray());
         return replaced;
     }
 

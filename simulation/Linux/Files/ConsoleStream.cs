@@ -1,8 +1,8 @@
 using System.Buffers;
 using System.Text;
+using System.Text.Unicode;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Linux.Files;
@@ -43,11 +43,29 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
         }
     }
 
+    // A byte that is not UTF-8 appears as \xE9. With a replacement character, different values in a history would become equal.
+    private static string Decode(ReadOnlySpan<byte> bytes)
+    {
+        var text = new StringBuilder();
+        char[] block = new char[bytes.Length];
+        while (true)
+        {
+            Utf8.ToUtf16(bytes, block, out int read, out int written, replaceInvalidSequences: false);
+            text.Append(block, 0, written);
+            if (read == bytes.Length)
+            {
+                return text.ToString();
+            }
+
+            text.Append(@"\x").Append(Convert.ToHexString(bytes.Slice(read, 1)));
+            bytes = bytes[(read + 1)..];
+        }
+    }
+
     // The console logger writes a long entry in blocks, which rarely end with a line.
     private void Emit(bool endsEntry = true)
     {
-        // With a replacement character, different values in a history would become equal.
-        string text = InvalidBytes.Reveal(InvalidBytes.Decode(_pending.WrittenSpan));
+        string text = Decode(_pending.WrittenSpan);
         _pending.ResetWrittenCount();
         foreach (string line in text.Split('\n'))
         {

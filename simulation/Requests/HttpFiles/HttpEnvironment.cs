@@ -21,7 +21,7 @@ internal sealed class HttpEnvironment(IWebApplication application, string? chose
     /// <summary>Returns null if there is no such file.</summary>
     /// <exception cref="UsageException">The file is not text.</exception>
     public static string? ReadText(IWebApplication application, string path) =>
-        application.ReadFile(path) is { } bytes ? TextFile.Join(TextFile.Lines(new MemoryStream(bytes))) : null;
+        application.ReadFile(path) is { } bytes ? TextFile.Read(bytes, path) : null;
 
     /// <param name="file">The file that uses the variable.</param>
     /// <param name="variable">Its name, or a path into an object, such as <c>users[0].name</c>.</param>

@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph;
-using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Requests.HttpFiles;
 
@@ -122,12 +121,6 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
 
     private HttpMessage Build(HttpFile file, HttpEntry entry)
     {
-        if (entry.Headers.Append(entry.Target).Select(static text => InvalidBytes.ProblemOf(text)).OfType<string>()
-            .FirstOrDefault() is { } problem)
-        {
-            throw new UsageException(problem);
-        }
-
         var request = new HttpMessage([.. entry.Headers.Select(HeaderOf)], [])
         {
             Method = entry.Method,
@@ -165,7 +158,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
             string form = string.Concat(entry.Body.Where(static line => !HttpParser.IsComment(line))).Trim();
             return IncludedFile().IsMatch(form)
                 ? BytesOf(file, form)
-                : InvalidBytes.Encode(_variables.ReplaceInForm(FormSeparator().Replace(form, "$1$2")));
+                : Encoding.UTF8.GetBytes(_variables.ReplaceInForm(FormSeparator().Replace(form, "$1$2")));
         }
 
         byte[] lineBreak = type.Contains("multipart/", StringComparison.OrdinalIgnoreCase) ? [.. "\r\n"u8] : [.. "\n"u8];
@@ -177,17 +170,17 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     {
         if (IncludedFile().Match(line.Trim()) is not { Groups: [_, var hasVariables, var name] })
         {
-            return InvalidBytes.Encode(_variables.Replace(line));
+            return Encoding.UTF8.GetBytes(_variables.Replace(line));
         }
 
         string path = Locate(file, _variables.Replace(name.Value));
         byte[] content = application.ReadFile(path) ?? throw new UsageException($"there is no file {path}");
         if (hasVariables.Value == "@latin1")
         {
-            return InvalidBytes.Encode(_variables.Replace(Encoding.Latin1.GetString(content)));
+            return Encoding.UTF8.GetBytes(_variables.Replace(Encoding.Latin1.GetString(content)));
         }
 
         bool isTemplate = hasVariables.Success || Path.GetExtension(path) == ".json";
-        return isTemplate ? InvalidBytes.Encode(_variables.Replace(HttpEnvironment.ReadText(application, path)!)) : content;
+        return isTemplate ? Encoding.UTF8.GetBytes(_variables.Replace(HttpEnvironment.ReadText(application, path)!)) : content;
     }
 }

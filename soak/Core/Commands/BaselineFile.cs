@@ -41,6 +41,6 @@ internal sealed class BaselineFile(string? path, bool updates)
                 .Write(path);
         }
 
-        return Baseline.Read(path);
+        return updates ? Baseline.Read(path).RequireAllText() : Baseline.Read(path);
     }
 }

@@ -15,7 +15,10 @@ internal sealed partial class Baseline
     private const int UnusedMax = 10;
 
     private readonly SortedDictionary<string, BaselineLine> _lines = new(StringComparer.Ordinal);
-    private TextStyle _style = TextStyle.Default;
+    private Encoding _encoding = Encoding.UTF8;
+    private bool _hasMark;
+    private string _lineBreak = "\n";
+    private string? _placeOfUnreadComment;
 
     // The header as it was written, with the comments above it.
     private string? _head;
@@ -34,13 +37,35 @@ internal sealed partial class Baseline
     private static partial Regex HeaderLine { get; }
 
     /// <exception cref="UsageException">The file cannot be read, or is malformed.</exception>
-    public static Baseline Read(string path) => Parse(TextFile.Lines(path), path);
+    public static Baseline Read(string path)
+    {
+        try
+        {
+            byte[] content = File.ReadAllBytes(path);
+            (string text, Encoding encoding) = TextFile.Decode(content);
+            Baseline baseline = Parse(text, path);
+            (baseline._encoding, baseline._hasMark) = (encoding, content.AsSpan().StartsWith(encoding.Preamble));
+            return baseline;
+        }
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new UsageException($"{path} cannot be read: {exception.Message}");
+        }
+    }
 
     /// <exception cref="UsageException">The text is malformed.</exception>
     public static Baseline Parse(string text, string path)
     {
-        using var bytes = new MemoryStream(TextStyle.Default.Encode(text));
-        return Parse(TextFile.Lines(bytes), path);
+        var baseline = new Baseline { _path = path };
+        var comments = new StringBuilder();
+        foreach ((int index, string line) in TextFile.Split(text).Index())
+        {
+            baseline.Take(line, $"{path}:{index + 1}", comments);
+        }
+
+        baseline._lastComments = comments.ToString();
+        baseline._lineBreak = TextFile.LineBreak().Match(text).Groups[1] is { Success: true } first ? first.Value : "\n";
+        return baseline;
     }
 
     /// <summary>A finding needs its own line, or each of its routes needs lines for all of its rules or for all of its doubts.</summary>
@@ -94,22 +119,24 @@ internal sealed partial class Baseline
         return sentences;
 
         string Describe(BaselineLine line) => SafeText.Printable(
-            $"{_path}: this line matched nothing: {InvalidBytes.Reveal(line.Text)}{LookAlikes.HintFor(line.WithoutComment)}");
+            $"{_path}: this line matched nothing: {line.Text}{LookAlikes.HintFor(line.WithoutComment)}");
     }
 
     public string ToText() =>
         $"{_head ?? Header}\n{string.Concat(_lines.Values.Select(static line => $"{line.Comments}{line.Text}\n"))}{_lastComments}";
 
-    /// <summary>The file in the encoding and with the line breaks of its first line, so that each comment keeps its bytes.</summary>
-    public byte[] ToBytes() => _style.Encode(ToText());
+    /// <exception cref="UsageException">An update would lose the bytes of a comment in another encoding.</exception>
+    public Baseline RequireAllText() => _placeOfUnreadComment is { } place ? throw TextFile.NotText(place) : this;
 
-    /// <summary>Replaces the file atomically.</summary>
+    /// <summary>Replaces the file atomically, in its encoding and with the line break of its first line.</summary>
     /// <exception cref="UsageException">The file cannot be written.</exception>
     public void Write(string path)
     {
+        RequireAllText();
         try
         {
-            WholeFile.Write(OutputFile.TargetOf(path), ToBytes());
+            byte[] content = _encoding.GetBytes(ToText().Replace("\n", _lineBreak, StringComparison.Ordinal));
+            WholeFile.Write(OutputFile.TargetOf(path), _hasMark ? [.. _encoding.Preamble, .. content] : content);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -125,40 +152,10 @@ internal sealed partial class Baseline
     private static bool Concerns(BaselineLine line, Finding finding) => Lists(line, finding) || finding.Routes.Any(route =>
         RulesOf(finding).Any(rule => line.Covers(rule, route)) || finding.Doubts.Any(doubt => line.Dispels(doubt, route)));
 
-    private static Baseline Parse(IEnumerable<TextLine> lines, string path)
-    {
-        var baseline = new Baseline { _path = path };
-        var comments = new StringBuilder();
-        try
-        {
-            foreach (TextLine line in lines)
-            {
-                baseline._style = line.Number == 1 ? line.Style : baseline._style;
-                baseline.Take(line.Text, $"{path}:{line.Number}", comments);
-            }
-        }
-        catch (TextFileException exception)
-        {
-            throw new UsageException($"{path}:{exception.Line}: {exception.Problem}");
-        }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new UsageException($"{path} cannot be read: {exception.Message}");
-        }
-
-        baseline._lastComments = comments.ToString();
-        return baseline;
-    }
-
     /// <summary>Takes the next line of the file. Comments are collected until the header or the entry that follows them.</summary>
     private void Take(string text, string place, StringBuilder comments)
     {
-        // Only UTF-8 could keep such a byte in an update.
-        if (_style.Encoding != TextEncodings.Utf8 && InvalidBytes.ProblemOf(text) is { } problem)
-        {
-            throw new UsageException($"{place}: {problem}");
-        }
-
+        _placeOfUnreadComment ??= TextFile.IsText(text) ? null : place;
         Match header = HeaderLine.Match(text);
         bool isHeader = header.Success && _head is null && IsEmpty;
         if (isHeader && header.Groups["version"].Value is not "1" and var version)
@@ -187,9 +184,9 @@ internal sealed partial class Baseline
     private static BaselineLine ParseLine(string text, string place)
     {
         BaselineLine? line = BaselineLine.Parse(text);
-        if (InvalidBytes.ProblemOf(line?.WithoutComment ?? text) is { } problem)
+        if (!TextFile.IsText(line?.WithoutComment ?? text))
         {
-            throw new UsageException($"{place}: {problem}");
+            throw TextFile.NotText(place);
         }
 
         if (line is null)

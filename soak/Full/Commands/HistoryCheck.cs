@@ -79,10 +79,6 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
         {
             throw new UsageException($"{file}:{exception.Line}: {exception.Problem}");
         }
-        catch (TextFileException exception)
-        {
-            throw new UsageException($"{file}:{exception.Line}: {exception.Problem}");
-        }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             throw new UsageException($"{file} cannot be read: {exception.Message}");
@@ -92,10 +88,10 @@ internal sealed class HistoryCheck(HistoryModel model, TimeSpan timeout, long me
     private IEnumerable<string> LinesOf(string file)
     {
         using Stream stream = file == StandardInput ? Console.OpenStandardInput() : File.OpenRead(file);
-        foreach (TextLine line in TextFile.Lines(stream))
+        foreach (string line in TextFile.Lines(stream, file))
         {
             terminal.Interrupted.ThrowIfCancellationRequested();
-            yield return line.Text;
+            yield return line;
         }
     }
 

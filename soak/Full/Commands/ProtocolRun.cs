@@ -71,7 +71,8 @@ internal sealed class ProtocolRun(string assembly, string? wanted, Terminal term
     {
         try
         {
-            return StateScript.Parse(TextFile.Lines(path));
+            using FileStream file = File.OpenRead(path);
+            return StateScript.Parse(TextFile.Lines(file, Path.GetFileName(path)));
         }
         catch (Exception problem) when (problem is IOException or UnauthorizedAccessException or ArgumentException or UsageException)
         {

@@ -43,11 +43,8 @@ public sealed class SavedHistoryTests
     public void A_damaged_event_is_named(string last, string cause) => AssertRefused(Check(Encoding.UTF8, [.. Start, last]), 6, cause);
 
     [Fact]
-    public void A_legacy_encoding_is_refused_in_an_event_but_not_in_other_output()
-    {
-        AssertRefused(Check(Encoding.Latin1, ["größe", .. Start, StaleRead]), 2, "the byte 0xE9");
-        AssertRefused(Check(Encoding.Latin1, """{:process 0, :type :invoke, :f :put, :key "a", :value "é"}"""), 1, "the byte 0xE9");
-    }
+    public void A_legacy_encoding_is_refused() =>
+        AssertRefused(Check(Encoding.Latin1, ["started", .. Start, StaleRead]), 2, "save the file as UTF-8");
 
     [Theory]
     [InlineData("# for example: ")]

@@ -112,7 +112,6 @@ public sealed class BaselineTests
     }
 
     [Theory]
-    [InlineData("iso-8859-1", "\r\n")]
     [InlineData("utf-8", "\n")]
     [InlineData("utf-16", "\r\n")]
     [InlineData("utf-32BE", "\r")]
@@ -132,8 +131,24 @@ public sealed class BaselineTests
         Assert.Equal(Saved($"{Head}Shop\t-\terror\tRequest overlap POST /a\n{Old}"), File.ReadAllBytes(path));
     }
 
+    [Fact]
+    public void A_baseline_with_comments_in_a_legacy_encoding_opens_but_is_not_updated()
+    {
+        using var folder = new TemporaryFolder();
+        string path = Path.Join(folder.Path, "known.txt");
+        byte[] content = Encoding.Latin1.GetBytes("# SimGraph baseline 1\n# Für alle\nroute POST /a # später\n");
+        File.WriteAllBytes(path, content);
+
+        var baseline = Baseline.Read(path);
+        Assert.True(baseline.Accepts(Overlap));
+        Assert.Equal(
+            $"{path}:2: this line is not text in UTF-8; save the file as UTF-8",
+            Assert.Throws<UsageException>(() => baseline.Write(path)).Message);
+        Assert.Equal(content, File.ReadAllBytes(path));
+    }
+
     [Theory]
-    [InlineData("iso-8859-1", "route POST /größe # why", "this line is not text in UTF-8: it has the byte 0xF6")]
+    [InlineData("iso-8859-1", "route POST /größe # why", "this line is not text in UTF-8; save the file as UTF-8")]
     [InlineData("utf-8", "\u200Broute POST /a", "the line has a zero-width space (U+200B)")]
     [InlineData("utf-8", "rule lost\u2013update", "the line has a typographic dash (U+2013)")]
     public void A_wrong_byte_or_character_is_named_with_its_line(string encoding, string line, string cause)

@@ -38,7 +38,13 @@ public sealed class TestCommandTests
         CommandRun.Of([], ["test", .. arguments.Split(' ')]).AssertIsUsageError(problem);
 
     [Theory]
-    [InlineData("All.sln", "Project(\"{1}\") = \"A\", \"a\\A.csproj\", \"{2}\"\r\nProject(\"{3}\") = \"docs\", \"docs\", \"{4}\"")]
+    [InlineData("All.sln", """
+        Microsoft Visual Studio Solution File, Format Version 12.00
+        Project("{FAE04EC0-301F-11D3-BF4B-00C04F79EFBC}") = "A", "a\A.csproj", "{00000000-0000-0000-0000-000000000001}"
+        EndProject
+        Project("{2150E333-8FDC-42A3-9474-1A3956D46DE8}") = "docs", "docs", "{00000000-0000-0000-0000-000000000002}"
+        EndProject
+        """)]
     [InlineData("All.slnx", "<Solution><Folder Name=\"/a/\"><Project Path=\"a/A.csproj\" /></Folder></Solution>")]
     [InlineData("a/A.csproj", "")]
     public void A_folder_has_the_projects_of_its_solution_or_else_those_below_it(string file, string text)

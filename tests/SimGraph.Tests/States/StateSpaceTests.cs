@@ -4,7 +4,6 @@ using SimGraph.Simulation;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.States;
-using SimGraph.Simulation.TextFiles;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 
@@ -154,8 +153,7 @@ public sealed class StateSpaceTests
         UserModel.Of(model, new ProtocolBounds()).Replay(script, TestContext.Current.CancellationToken);
 
     private static StateScript ScriptOf(ModelVerdict verdict, string ending = "") =>
-        StateScript.Parse((StateScript.TextOf("Model", verdict) + ending).Split('\n')
-            .Select(static text => new TextLine(1, text, default)));
+        StateScript.Parse((StateScript.TextOf("Model", verdict) + ending).Split('\n'));
 
     private sealed class Graph(string[] steps) : IStateSpace<char, string>
     {

@@ -2,7 +2,6 @@ using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Linearizability.Formats;
 using SimGraph.Simulation.Linearizability.Models;
-using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Properties.Linearizability.Formats;
 
@@ -29,9 +28,9 @@ internal static class GraphHistoryReader
             {
                 try
                 {
-                    if ((hasHeader ? InvalidBytes.ProblemOf(text) : MissingHeader) is { } problem)
+                    if (!hasHeader)
                     {
-                        throw cursor.Wrong(problem);
+                        throw cursor.Wrong(MissingHeader);
                     }
 
                     ReadLine(ref cursor, history);

@@ -2,6 +2,7 @@
 // test needs a project that references xunit and the scenario's assembly.
 
 using System.Globalization;
+using System.Security;
 using System.Text;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
@@ -38,7 +39,7 @@ public static class RegressionTest
 
             namespace SimGraph.Regressions;
 
-            /// <summary>{{Escape(violation.Name)}}: {{Escape(FirstLine(SafeText.Of(violation.Message)))}}</summary>
+            /// <summary>{{SecurityElement.Escape($"{violation.Name}: {FirstLine(SafeText.Of(violation.Message))}")}}</summary>
             public sealed class {{name}}
             {
                 [Fact]
@@ -78,7 +79,4 @@ public static class RegressionTest
         int end = message.AsSpan().IndexOfAny('\r', '\n');
         return end < 0 ? message : message[..end];
     }
-
-    private static string Escape(string text) => text.Replace("&", "&amp;", StringComparison.Ordinal)
-        .Replace("<", "&lt;", StringComparison.Ordinal).Replace(">", "&gt;", StringComparison.Ordinal);
 }

@@ -11,6 +11,6 @@ internal sealed class HistoryFormatException(int line, string problem) : Excepti
 
     public string Problem { get; } = problem;
 
-    /// <summary>Adds what is hard to see in the line: an invalid byte, or a character that only looks right.</summary>
-    public HistoryFormatException WithCauseIn(string text) => new(Line, InvalidBytes.ProblemOf(text) ?? Problem + LookAlikes.HintFor(text));
+    /// <summary>Adds what is hard to see in the line: a character that only looks right.</summary>
+    public HistoryFormatException WithCauseIn(string text) => new(Line, Problem + LookAlikes.HintFor(text));
 }

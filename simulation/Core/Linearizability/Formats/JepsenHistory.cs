@@ -7,8 +7,6 @@
 //   INFO  jepsen.util - 3    :invoke :cas    [3 0]
 //   2023-11-08 20:02:38,144{GMT}	INFO	[jepsen worker 3] jepsen.util: 3	:invoke	:cas	[3 0]
 
-using SimGraph.Simulation.TextFiles;
-
 namespace SimGraph.Simulation.Linearizability.Formats;
 
 /// <summary>Reads Jepsen events, skipping those of the nemesis.</summary>
@@ -47,17 +45,14 @@ internal static class JepsenHistory
     private static JepsenEvent? ReadLine(int number, string line)
     {
         ReadOnlySpan<char> text = line.AsSpan().Trim();
-        JepsenEvent? read;
         try
         {
-            read = text[0] is '{' or '#' ? ReadMap(number, text) : ReadLog(number, text);
+            return text[0] is '{' or '#' ? ReadMap(number, text) : ReadLog(number, text);
         }
         catch (HistoryFormatException exception)
         {
             throw exception.WithCauseIn(line);
         }
-
-        return read is not null && InvalidBytes.ProblemOf(line) is { } problem ? throw read.Wrong(problem) : read;
     }
 
     private static JepsenEvent? ReadMap(int number, ReadOnlySpan<char> text)

@@ -23,7 +23,6 @@ internal static partial class EventSearch
     /// </summary>
     public static int StartIn(string line)
     {
-        // Each of the InvalidBytes is one character, and so is its replacement. So the count of characters is an index into the line.
         ReadOnlySpan<byte> bytes = Encoding.UTF8.GetBytes(line);
         int afterObjects = 0;
         for (int next = 0; bytes[next..].IndexOf((byte)'{') is >= 0 and var distance;)

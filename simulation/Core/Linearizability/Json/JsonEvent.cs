@@ -16,11 +16,6 @@ internal sealed record JsonEvent(JsonDatum Process, string Origin, string Type, 
     /// <exception cref="HistoryFormatException">The line is malformed.</exception>
     public static JsonEvent Parse(int number, string line)
     {
-        if (InvalidBytes.ProblemOf(line) is { } problem)
-        {
-            throw new HistoryFormatException(number, problem);
-        }
-
         try
         {
             // The events may be the items of an array, one on each line.

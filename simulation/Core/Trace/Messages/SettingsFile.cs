@@ -51,14 +51,17 @@ internal static partial class SettingsFile
             var file = new FileInfo(path);
             file = file.LinkTarget is null ? file : (FileInfo)file.ResolveLinkTarget(returnFinalTarget: true)!;
             return file is { Exists: true, Length: > 0 and <= BytesMax }
-                ? SecretsIn(Path.GetFileName(path), TextFile.Join(TextFile.Lines(path)), readYaml)
+                ? SecretsIn(Path.GetFileName(path), TextOf(path), readYaml)
                 : [];
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or TextFileException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
             return [];
         }
     }
+
+    // A file in another encoding has secrets too.
+    private static string TextOf(string path) => string.Join('\n', TextFile.Split(File.ReadAllText(path)));
 
     private static IEnumerable<string> SecretsIn(string file, string text, Reader? readYaml)
     {

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Simulation.Choices;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Model.Cache;
 
@@ -49,24 +50,12 @@ internal sealed class ContentCache(string folder, long bytesMax)
     }
 
     /// <summary>A cache that is read-only or full keeps nothing.</summary>
-    public void Add(string key, byte[] content)
+    public void Add(string key, byte[] content) => CacheFiles.Try(() =>
     {
-        string temporary = CacheFiles.Temporary(Path.Join(folder, key));
-        CacheFiles.Try(() =>
-        {
-            Directory.CreateDirectory(folder);
-            using (FileStream file = File.Create(temporary))
-            {
-                file.Write(content);
-                file.Write(BitConverter.GetBytes(ChecksumOf(key, new MemoryStream(content), content.Length)));
-                file.Flush(flushToDisk: true);
-            }
-
-            File.Move(temporary, Path.Join(folder, key), overwrite: true);
-            RemoveOld(folder, bytesMax);
-        });
-        CacheFiles.Try(() => File.Delete(temporary));
-    }
+        uint checksum = ChecksumOf(key, new MemoryStream(content), content.Length);
+        WholeFile.Write(Path.Join(folder, key), [.. content, .. BitConverter.GetBytes(checksum)]);
+        RemoveOld(folder, bytesMax);
+    });
 
     /// <summary>Removes the least recently used files of a folder, except those that are open.</summary>
     public static void RemoveOld(string folder, long bytesMax)

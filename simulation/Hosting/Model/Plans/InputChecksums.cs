@@ -19,9 +19,9 @@ internal sealed record InputChecksums(string? Files, string? Variables)
     {
         try
         {
-            return ChecksumOf(paths.Select(static path => TextFile.Join(TextFile.Lines(path)).ReplaceLineEndings("\n")));
+            return ChecksumOf(paths.Select(static path => TextFile.Read(File.ReadAllBytes(path), path).ReplaceLineEndings("\n")));
         }
-        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or TextFileException)
+        catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or UsageException)
         {
             return null;
         }

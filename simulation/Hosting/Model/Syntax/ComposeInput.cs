@@ -57,25 +57,7 @@ internal sealed class ComposeInput
         }
     }
 
-    /// <summary>Returns the text of a Dockerfile or a script, in which only lines of comment may have invalid bytes.</summary>
-    public string ReadCommands(string path, SourceLine reference)
-    {
-        string text = Read(path, reference);
-        foreach ((int index, string line) in text.Split('\n').Index())
-        {
-            if (!line.TrimStart().StartsWith('#'))
-            {
-                new SourceLine(path, string.Empty, index + 1).RefuseInvalidBytes(line);
-            }
-        }
-
-        return text;
-    }
-
-    /// <summary>
-    /// Returns the text of a file, with line feeds as line ends. A comment in a legacy encoding does no harm, so the caller must refuse
-    /// <see cref="InvalidBytes"/> in what it uses.
-    /// </summary>
+    /// <summary>Returns the text of a file, with line feeds as line ends.</summary>
     /// <param name="path">The full path.</param>
     /// <param name="reference">The place that names the file, if any.</param>
     public string Read(string path, SourceLine? reference)
@@ -105,26 +87,13 @@ internal sealed class ComposeInput
 
         var start = new SourceLine(path, string.Empty);
         Charge(bytes.Length + FileCost, reference ?? start);
-        bytes.Position = 0;
-        return Decode(bytes, start);
+        string text = TextFile.Read(bytes.ToArray(), name);
+
+        // Otherwise the first line of the second file would become a part of a value or a comment.
+        int mark = text.IndexOf('\uFEFF', StringComparison.Ordinal);
+        return mark < 0 ? text : throw (start with { Number = 1 + text.AsSpan(0, mark).Count('\n') })
+            .Error("this line has a byte order mark (U+FEFF) inside it; if two files were joined here, add a line break");
 
         UsageException Error(string message) => reference?.Error(message) ?? new UsageException(message);
     }
-
-    private static string Decode(Stream bytes, SourceLine start)
-    {
-        try
-        {
-            return TextFile.Join(TextFile.Lines(bytes).Select(RefuseInnerMark));
-        }
-        catch (TextFileException e)
-        {
-            throw (start with { Number = e.Line }).Error(e.Problem);
-        }
-    }
-
-    // Otherwise the first line of the second file would become a part of a value or a comment.
-    private static TextLine RefuseInnerMark(TextLine line) => !line.Text.Contains('\uFEFF', StringComparison.Ordinal) ? line
-        : throw new TextFileException(
-            line.Number, "this line has a byte order mark (U+FEFF) inside it; if two files were joined here, add a line break");
 }

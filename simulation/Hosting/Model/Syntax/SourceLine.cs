@@ -1,5 +1,3 @@
-using SimGraph.Simulation.TextFiles;
-
 namespace SimGraph.Hosting.Model.Syntax;
 
 /// <summary>A place in a Compose file, a Dockerfile or a file of variables.</summary>
@@ -14,15 +12,6 @@ internal sealed record SourceLine(string File, string Folder, int Number = 1)
             ? relative : path;
 
     public UsageException Error(string message) => new($"{this}: {message}");
-
-    /// <exception cref="UsageException">The text, which is a part of this line, has a byte that is not UTF-8.</exception>
-    public void RefuseInvalidBytes(string text)
-    {
-        if (InvalidBytes.ProblemOf(text) is { } problem)
-        {
-            throw Error(problem);
-        }
-    }
 
     public string FullPathOf(string path)
     {

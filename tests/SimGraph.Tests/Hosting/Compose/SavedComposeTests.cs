@@ -15,14 +15,22 @@ public sealed class SavedComposeTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData(Head + "x-simgraph:\n\u00A0\u00A0workload: app", "1.yaml:5: this line has a no-break space (U+00A0)")]
-    [InlineData("services:\n\u00A0 app:\n\u00A0 \u00A0 build: App", "1.yaml:2: this line has a no-break space (U+00A0)")]
-    [InlineData(Head + "    command:\n      -\u00A0a", "1.yaml:5: this line has a no-break space (U+00A0)")]
-    [InlineData(Head + "    environment:\n      A\u200B: b", "1.yaml:5: this line has a zero-width space (U+200B)")]
-    [InlineData(Head + "    environment:\n      A: b\u3000# why", "1.yaml:5: this line has an unusual space (U+3000)")]
-    [InlineData(Head + "# end\uFEFFx-a: b", "1.yaml:4: this line has a byte order mark (U+FEFF) inside it")]
-    public void An_invisible_character_in_the_structure_is_named(string text, string expected) =>
-        Assert.StartsWith(expected, _folder.ErrorOf(() => _folder.Load(text)), StringComparison.Ordinal);
+    [InlineData(Head + "x-simgraph:\n\u00A0\u00A0workload: app", "1.yaml:5: ", "U+00A0")]
+    [InlineData("services:\n\u00A0 app:\n\u00A0 \u00A0 build: App", "1.yaml:2: ", "U+00A0")]
+    [InlineData(Head + "# end\uFEFFx-a: b", "1.yaml:4: ", "a byte order mark (U+FEFF) inside it")]
+    public void An_invisible_character_in_the_structure_is_named(string text, string place, string character)
+    {
+        string error = _folder.ErrorOf(() => _folder.Load(text));
+        Assert.StartsWith(place, error, StringComparison.Ordinal);
+        Assert.Contains(character, error, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("    command:\n      -\u00A0a", "a no-break space (U+00A0)")]
+    [InlineData("    environment:\n      A\u200B: b", "a zero-width space (U+200B)")]
+    [InlineData("    environment:\n      A: b\u3000# why", "an unusual space (U+3000)")]
+    public void An_invisible_character_in_valid_YAML_is_noted(string text, string character) => Assert.Equal(
+        $"1.yaml:5: this value has {character}, which stays a part of it", _folder.Shorten(Assert.Single(_folder.Load(Head + text).Notes)));
 
     [Fact]
     public void An_invisible_character_in_a_value_is_kept_and_noted_unless_it_is_in_quotes()
@@ -36,31 +44,30 @@ public sealed class SavedComposeTests : IDisposable
     [Fact]
     public void Files_of_variables_can_be_joined()
     {
-        File.WriteAllBytes(_folder.PathOf("a.env"), [.. "A=1\n\uFEFFB=2\n"u8, .. Encoding.Unicode.GetBytes("C=3\r\n")]);
+        _folder.Write("a.env", "A=1\n\uFEFFB=2\nC=3\r\n");
         IReadOnlyDictionary<string, string> variables = _folder.App(WithVariables).Program.Environment;
         Assert.Equal(("1", "2", "3"), (variables["A"], variables["B"], variables["C"]));
     }
 
     [Theory]
-    [InlineData("a.env", "# größe\nA=b # größe\nB='c' # größe", 0)]
     [InlineData("a.env", "A=b\nB=größe", 2)]
-    [InlineData("a.env", "A='b\n# größe\n'", 2)]
-    [InlineData("1.yaml", "# größe\n" + Head + "    environment: { A: b } # größe", 0)]
-    [InlineData("1.yaml", Head + "    environment: { A: größe }", 4)]
-    [InlineData("1.yaml", Head + "    command: |\n      a\n      # größe\n", 6)]
-    public void A_legacy_encoding_is_refused_except_in_comments(string name, string text, int wrongLine)
+    [InlineData("1.yaml", Head + "    environment: { A: b } # größe", 4)]
+    public void A_legacy_encoding_is_refused(string name, string text, int wrongLine)
     {
         _folder.Write("1.yaml", WithVariables);
         File.WriteAllText(_folder.PathOf(name), text, Encoding.Latin1);
-        HostedSystem Load() => _folder.LoadFiles("test.yaml", "1.yaml");
-        if (wrongLine == 0)
-        {
-            Assert.Equal("b", Load().Services[1].Program.Environment["A"]);
-            return;
-        }
-
         Assert.Equal(
-            $"{name}:{wrongLine}: this line is not text in UTF-8: it has the byte 0xF6; save the file as UTF-8", _folder.ErrorOf(Load));
+            $"{name}:{wrongLine}: this line is not text in UTF-8; save the file as UTF-8",
+            _folder.ErrorOf(() => _folder.LoadFiles("test.yaml", "1.yaml")));
+    }
+
+    [Theory]
+    [InlineData("A=1\nB='b\nC=2", "a.env:2: the ' of this value is not closed")]
+    [InlineData("A=\"a\nb\"\nB=\"b\nc\" d", "a.env:4: only a comment may follow the closing \"")]
+    public void A_misplaced_quote_is_reported_with_its_line(string text, string expected)
+    {
+        _folder.Write("a.env", text);
+        Assert.Equal(expected, _folder.ErrorOf(() => _folder.Load(WithVariables)));
     }
 
     [Fact]

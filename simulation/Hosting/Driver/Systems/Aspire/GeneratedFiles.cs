@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Hosting.Driver.Systems.Aspire;
 
@@ -24,15 +24,7 @@ internal static class GeneratedFiles
         string path = Path.Join(Path.GetDirectoryName(appHost.File), "obj", "simgraph", name);
         try
         {
-            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
-            string temporary = CacheFiles.Temporary(path);
-            File.WriteAllText(temporary, file.Text);
-            if (!OperatingSystem.IsWindows())
-            {
-                File.SetUnixFileMode(temporary, file.Mode == UnixFileMode.None ? Readable : file.Mode | UnixFileMode.UserRead);
-            }
-
-            File.Move(temporary, path, overwrite: true);
+            WholeFile.Write(path, $"{file.Text}", file.Mode == UnixFileMode.None ? Readable : file.Mode | UnixFileMode.UserRead);
             return path;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

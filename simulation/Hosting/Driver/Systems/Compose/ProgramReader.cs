@@ -99,7 +99,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         }
 
         (ComposeNode context, string path) = (ContextOf(build), DockerfileOf(build));
-        return File.Exists(path) ? reader.Read(input.ReadCommands(path, context.Line), new SourceLine(path, context.AsPath())) : null;
+        return File.Exists(path) ? reader.Read(input.Read(path, context.Line), new SourceLine(path, context.AsPath())) : null;
     }
 
     /// <summary>A program without a Dockerfile runs with the variables and folders of the image whose program it replaces.</summary>
@@ -201,7 +201,7 @@ internal sealed class ProgramReader(ComposeInput input, Interpolation variables,
         StartCommand? start = isImplicit || needsShell ? new StartCommand(null, words) : StartCommand.Of(words, place.Line, shell);
         if (start is { IsScript: true } && image.HasDotnet && context.FindScript(start.Program!, image) is { } script)
         {
-            start = start.InScript(input.ReadCommands(script, place.Line), place.Line, shell) ?? start;
+            start = start.InScript(input.Read(script, place.Line), place.Line, shell) ?? start;
         }
 
         string[] named = start is null ? [] : context.FindProgram(start, image);

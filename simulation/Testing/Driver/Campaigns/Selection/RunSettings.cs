@@ -71,10 +71,10 @@ internal sealed partial class RunSettings
     {
         try
         {
-            return XElement.Parse(TextFile.ReadValid(file)) is { Name.LocalName: "RunSettings" } root ? root
+            return XElement.Parse(TextFile.Read(File.ReadAllBytes(file), file)) is { Name.LocalName: "RunSettings" } root ? root
                 : throw new XmlException("The root element is not RunSettings.");
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException or ArgumentException or TextFileException)
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or XmlException or ArgumentException)
         {
             throw new UsageException($"the run settings '{file}' cannot be read: {e.Message}", e);
         }

@@ -14,7 +14,6 @@ internal sealed class YamlReader
     private const string MergeKey = "<<";
 
     private readonly Parser _parser;
-    private readonly string[] _lines;
     private readonly SourceLine _file;
     private readonly ComposeInput _input;
     private readonly Interpolation _variables;
@@ -22,7 +21,7 @@ internal sealed class YamlReader
     private long _cost;
 
     private YamlReader(string text, SourceLine file, ComposeInput input, Interpolation variables) =>
-        (_parser, _lines, _file, _input, _variables) = (new Parser(new StringReader(text)), text.Split('\n'), file, input, variables);
+        (_parser, _file, _input, _variables) = (new Parser(new StringReader(text)), file, input, variables);
 
     /// <summary>Returns the documents that are not empty.</summary>
     public static List<ComposeNode> Read(string text, SourceLine file, ComposeInput input, Interpolation variables)
@@ -36,19 +35,10 @@ internal sealed class YamlReader
         {
             // The scanner reports some malformed flow collections without a place.
             int number = (int)((e as YamlException)?.Start ?? reader._parser.Current?.End ?? Mark.Empty).Line;
-            int last = Math.Max(number, (int)((e as YamlException)?.End.Line ?? 0));
-
-            // It also reports some tabs at the start of the file.
-            last = e.Message.Contains("invalid tab", StringComparison.Ordinal) ? Math.Max(last, reader._lines.Length) : last;
-            throw Enumerable.Range(Math.Max(1, number - 1), last - number + 3)
-                .Select(line => YamlFlaws.CauseIn(reader._lines.ElementAtOrDefault(line - 1)) is { } cause ? At(line).Error(cause) : null)
-                .FirstOrDefault(static error => error is not null)
-                ?? At(number).Error(
-                    (e is YamlException ? $"invalid YAML: {e.Message}" : "invalid YAML after this line")
-                    + LookAlikes.HintFor(reader._lines.ElementAtOrDefault(number - 1)));
+            throw (file with { Number = number }).Error(
+                (e is YamlException ? $"invalid YAML: {e.Message}" : "invalid YAML after this line")
+                + LookAlikes.HintFor(text.Split('\n').ElementAtOrDefault(number - 1)));
         }
-
-        SourceLine At(int number) => file with { Number = number };
     }
 
     private List<ComposeNode> ReadDocuments()
@@ -77,7 +67,7 @@ internal sealed class YamlReader
 
         long before = _cost;
         NodeEvent start = _parser.Consume<NodeEvent>();
-        CheckText(start as Scalar, isKey: false);
+        NoteLookAlikes(start as Scalar);
         var node = new ComposeNode(LineOf(start), key) { Overrides = start.Tag == "!override" };
         node = depth > ComposeInput.DepthMax ? throw TooDeep(node.Line) : start switch
         {
@@ -130,7 +120,7 @@ internal sealed class YamlReader
             string key = _parser.TryConsume<Scalar>(out Scalar? scalar) ? scalar.Value
                 : _parser.Accept<AnchorAlias>(out _) && ReadValue(string.Empty, depth).Text is { } text ? text
                 : throw line.Error("a key must be a text; put a value that starts with { or [ in quotes");
-            CheckText(scalar, isKey: true);
+            NoteLookAlikes(scalar);
             if (scalar is { Anchor.IsEmpty: false })
             {
                 _anchors[scalar.Anchor.Value] = (new ComposeNode(line, key) { Text = key }, ComposeInput.ValueCost + key.Length);
@@ -152,36 +142,11 @@ internal sealed class YamlReader
         return [.. entries.Values];
     }
 
-    private void CheckText(Scalar? scalar, bool isKey)
+    private void NoteLookAlikes(Scalar? scalar)
     {
-        if (scalar is null)
+        if (scalar is { Style: ScalarStyle.Plain })
         {
-            return;
-        }
-
-        SourceLine start = LineOf(scalar);
-        if (InvalidBytes.ProblemOf(scalar.Value) is { } problem)
-        {
-            throw FirstLine(static line => InvalidBytes.ProblemOf(line) is not null).Error(problem);
-        }
-
-        if (scalar.Style != ScalarStyle.Plain)
-        {
-            return;
-        }
-
-        if (YamlFlaws.FindMisplaced(scalar.Value, isKey) is { } letter)
-        {
-            throw FirstLine(line => line.Contains(letter, StringComparison.Ordinal)).Error(YamlFlaws.Describe(letter));
-        }
-
-        _input.NoteLookAlikes(start, scalar.Value);
-
-        // A value may have several lines.
-        SourceLine FirstLine(Predicate<string> isWrong)
-        {
-            int index = Array.FindIndex(_lines, Math.Min(start.Number - 1, _lines.Length), isWrong);
-            return index < 0 ? start : start with { Number = index + 1 };
+            _input.NoteLookAlikes(LineOf(scalar), scalar.Value);
         }
     }
 
