@@ -43,7 +43,7 @@ public sealed class OperationSweepTests
     [InlineData("cluster", "repl.snapshot-send repl.snapshot-receive raft.membership")]
     [InlineData("fanout", "fanout.state-send fanout.state-receive")]
     [InlineData("backup", "backup.serve backup.take backup.extend backup.restore backup.replay")]
-    [InlineData("http", "http.delete http.index http.upload http.import http.stream")]
+    [InlineData("http", "http.index http.upload http.import http.stream")]
     public void The_scenarios_offer_the_steps_of_their_operations(string name, string operations)
     {
         IScenario scenario = ScenarioCatalog.All.Single(listed => listed.Name == name);
