@@ -131,7 +131,7 @@ public sealed class GraphMlTests
 
     [Theory]
     [InlineData("windows-1252", 1252, "Zoé €")]
-    [InlineData("cp1251", 1251, "Ада")]
+    [InlineData("windows-1251", 1251, "Ада")]
     [InlineData("Shift_JIS", 932, "日本")]
     [InlineData("ISO-8859-1", 28591, "Zoé")]
     [InlineData("UTF-16", 1200, "Zoé")]

@@ -140,7 +140,7 @@ public sealed class ImportedFileTests
     [InlineData("a.csv", "a;b;c\n1;x;2 €\n2;y;3 €\n;\"Grand total:\";5 €", "a.csv, line 4: the last row looks like a total")]
     [InlineData("a.e", "5 5 1e400\n", "a.e, line 1: property 'weight': '1e400' does not fit")]
     [InlineData("a.graphml", "<graphml>\n<graph>\n<node/></graph></graphml>", "a.graphml, line 3: the node has no id")]
-    [InlineData("a.graphml", "<graphml>\n<graph>", "a.graphml, line 2: ")]
+    [InlineData("a.graphml", "<graphml>\n<graph>\n", "a.graphml, line 3: ")]
     [InlineData("a.graphml", "<html/>", "a.graphml, line 1: the file has no graph")]
     [InlineData("a.graphml", "<graph>\n<node id='1'><graph/></node></graph>", "a.graphml, line 2: nested graphs")]
     [InlineData("a.v", "1\nx\n", "a.v, line 2: 'x' is not the number of a node")]

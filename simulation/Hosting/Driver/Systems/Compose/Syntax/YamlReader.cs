@@ -20,21 +20,23 @@ internal sealed class YamlReader
     private readonly Dictionary<string, (ComposeNode Node, long Cost)> _anchors = new(StringComparer.Ordinal);
     private long _cost;
 
-    private YamlReader(string text, SourceLine file, ComposeInput input, Interpolation variables) =>
-        (_parser, _file, _input, _variables) = (new Parser(new StringReader(text)), file, input, variables);
+    private YamlReader(Scanner scanner, SourceLine file, ComposeInput input, Interpolation variables) =>
+        (_parser, _file, _input, _variables) = (new Parser(scanner), file, input, variables);
 
     /// <summary>Returns the documents that are not empty.</summary>
     public static List<ComposeNode> Read(string text, SourceLine file, ComposeInput input, Interpolation variables)
     {
-        var reader = new YamlReader(text, file, input, variables);
+        var scanner = new Scanner(new StringReader(text));
+        var reader = new YamlReader(scanner, file, input, variables);
         try
         {
             return reader.ReadDocuments();
         }
         catch (Exception e) when (e is YamlException or InvalidOperationException or ArgumentException)
         {
-            // The scanner reports some malformed flow collections without a place.
-            int number = (int)((e as YamlException)?.Start ?? reader._parser.Current?.End ?? Mark.Empty).Line;
+            // The scanner reports some malformed flow collections without a place, and a tab at the start of an earlier value.
+            int number = (int)(e.Message.Contains(" tab", StringComparison.Ordinal) ? scanner.CurrentPosition
+                : (e as YamlException)?.Start ?? reader._parser.Current?.End ?? Mark.Empty).Line;
             throw (file with { Number = number }).Error(
                 (e is YamlException ? $"invalid YAML: {e.Message}" : "invalid YAML after this line")
                 + LookAlikes.HintFor(text.Split('\n').ElementAtOrDefault(number - 1)));
