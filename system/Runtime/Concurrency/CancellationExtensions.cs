@@ -3,7 +3,7 @@ using SimGraph.Runtime.Probes;
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>Callbacks on tokens whose disposal never blocks.</summary>
-public static class CancellationExtensions
+internal static class CancellationExtensions
 {
     /// <summary>
     /// Invokes a callback when the token is cancelled, or immediately if it already is. Dispose the result to unregister.

@@ -1,7 +1,7 @@
 namespace SimGraph.Runtime.Concurrency;
 
 /// <summary>A one-shot event that can be awaited with a timeout. Thread-safe.</summary>
-public sealed class EndSignal
+internal sealed class EndSignal
 {
     private readonly object _gate = new();
     private readonly List<TaskCompletionSource<bool>> _waiters = [];

@@ -4,7 +4,7 @@ namespace SimGraph.Runtime.Concurrency;
 /// A token that is cancelled when either of two others is. Unlike a linked <see cref="CancellationTokenSource"/>, its disposal never blocks
 /// on a cancellation in progress. Dispose it to unregister its callbacks.
 /// </summary>
-public sealed class LinkedCancellation : IDisposable
+internal sealed class LinkedCancellation : IDisposable
 {
     private readonly CancellationTokenSource _source = new();
     private readonly TokenSubscription _first;

@@ -7,7 +7,7 @@ namespace SimGraph.Runtime.Concurrency;
 /// callback. That would block a thread on another task's progress, which the simulation's schedulers cannot resolve. The callback must
 /// therefore be harmless if it runs late.
 /// </summary>
-public readonly struct TokenSubscription : IDisposable
+internal readonly struct TokenSubscription : IDisposable
 {
     private readonly CancellationTokenRegistration _registration;
     private readonly IDisposable? _lease;

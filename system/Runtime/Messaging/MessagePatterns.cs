@@ -1,7 +1,7 @@
 namespace SimGraph.Runtime.Messaging;
 
 /// <summary>The capabilities of each pattern; shared by the real and simulated sockets.</summary>
-public static class MessagePatterns
+internal static class MessagePatterns
 {
     /// <summary>Throws unless the socket may send the message.</summary>
     /// <exception cref="InvalidOperationException">The pattern does not send.</exception>

@@ -8,7 +8,7 @@ using SimGraph.Runtime.Time;
 namespace SimGraph.Runtime.Network;
 
 /// <summary>Connects to a name, tolerating the failure of some of its hosts.</summary>
-public sealed class ConnectionRace
+internal sealed class ConnectionRace
 {
     private static readonly TimeSpan HeadStart = TimeSpan.FromMilliseconds(250);
 
