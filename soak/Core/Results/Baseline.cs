@@ -42,7 +42,7 @@ internal sealed partial class Baseline
         try
         {
             byte[] content = File.ReadAllBytes(path);
-            (string text, Encoding encoding) = TextFile.Decode(content);
+            (string text, Encoding encoding) = TextFile.Decode(content, path);
             Baseline baseline = Parse(text, path);
             (baseline._encoding, baseline._hasMark) = (encoding, content.AsSpan().StartsWith(encoding.Preamble));
             return baseline;

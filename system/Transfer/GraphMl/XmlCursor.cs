@@ -191,11 +191,15 @@ internal sealed class XmlCursor : IDisposable
     /// <summary>The encodings that a declaration may name. By default, they would replace an invalid byte with a question mark.</summary>
     private sealed class StrictCodePages : EncodingProvider
     {
-        public override Encoding? GetEncoding(int codepage) => null;
+        public override Encoding? GetEncoding(string name) =>
+            CodePagesEncodingProvider.Instance.GetEncoding(name, EncoderFallback.ReplacementFallback, DecoderFallback.ExceptionFallback);
 
-        public override Encoding? GetEncoding(string name) => name.EndsWith("ascii", StringComparison.OrdinalIgnoreCase)
-            ? Encoding.GetEncoding(Encoding.ASCII.CodePage, EncoderFallback.ReplacementFallback, DecoderFallback.ExceptionFallback)
-            : CodePagesEncodingProvider.Instance.GetEncoding(name, EncoderFallback.ReplacementFallback, DecoderFallback.ExceptionFallback);
+        public override Encoding? GetEncoding(int codepage)
+        {
+            var ascii = codepage == Encoding.ASCII.CodePage ? (Encoding)Encoding.ASCII.Clone() : null;
+            ascii?.DecoderFallback = DecoderFallback.ExceptionFallback;
+            return ascii;
+        }
     }
 
     private sealed class BoundedTokens(XmlCursor cursor, Stream stream) : ForwardStream

@@ -164,6 +164,7 @@ public sealed class GraphMlTests
     [InlineData("\u00EF\u00BB\u00BF", 2)]
     [InlineData("<?xml version='1.0' encoding='UTF-8'?>", 2)]
     [InlineData("<?xml version='1.0' encoding='US-ASCII'?>", 2)]
+    [InlineData("<?xml version='1.0' encoding='ANSI_X3.4-1968'?>", 2)]
     [InlineData("<?xml version='1.0' encoding='Shift_JIS'?>", 2)]
     [InlineData("<?xml version='1.0' encoding='utf-16'?>", 1)]
     [InlineData("<?xml version='1.0' encoding='runes'?>", 1)]

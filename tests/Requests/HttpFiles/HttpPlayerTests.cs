@@ -20,7 +20,7 @@ public sealed class HttpPlayerTests
         Add("http-client.env.json", """{"prod":{"a":"p"},"dev":{"a":"d","b":"public","v":{"provider":"x"}},"$shared":{"c":3},}""");
         Add("http-client.private.env.json", """{"dev":{"b":"private","s":"{{$shared c}}","key":"KEY","users":[{"id":5}]}}""");
         Add("../.env", "export TOKEN=\"dot\" # why\n# TOKEN=old\nA=1 # why\nB='a #b'\nC=a#b\nD=\"a\nb\"\nE=all");
-        Add("../.env.dev", "E=dev");
+        Add("../.env.dev", "E=dev\nF='C:\\logs\\'\nG='g'");
         Add("requests/body.json", """{"c":{{c}}}""");
         Add("requests/login.http", "# @name login\n# @no-cookie-jar\nPOST /login");
     }
@@ -32,6 +32,7 @@ public sealed class HttpPlayerTests
     [InlineData("@a=1|GET /{{a}}|###|@a=2|GET /{{a}}", "GET /2")]
     [InlineData("GET /{{a}}/{{b}}/{{c}}/{{$dotenv TOKEN}}/{{$processEnv KEY}}", "GET /d/private/3/dot/from-process")]
     [InlineData("GET /{{$datetime 'YYYY-MM-DD' -1 d}}/{{$timestamp}}/{{$randomInt 5 6}}", "GET /2030-01-14/1894708800/5")]
+    [InlineData("GET /a|F: {{$dotenv F}}{{$dotenv G}}", "GET /a F:C:\\logs\\g")]
     [InlineData("GET /a|Authorization: Basic ann pw", "GET /a Authorization:Basic YW5uOnB3")]
     [InlineData("POST /a|Content-Type: json||{|// why|}||# next", "POST /a Content-Type:json {\n}")]
     [InlineData("POST /a||< ./body.json", """POST /a {"c":3}""")]

@@ -6,7 +6,7 @@ namespace SimGraph.Tests.Simulation;
 
 public sealed class TextFileTests
 {
-    private static readonly string[] Sample = ["a = größe", string.Empty, "b = \u4E0A\u0D0A\U0001F4A9\uFFFD\uFFFF\u0085", new('c', 40_000)];
+    private static readonly string[] Sample = ["a = größe", string.Empty, "b = \u4E0A\u0D0A\u0A17\u0A41\U0001F4A9\uFFFF\u0085", new('c', 40_000)];
 
     [Theory]
     [InlineData("utf-8", "\n")]
@@ -32,13 +32,16 @@ public sealed class TextFileTests
     [InlineData("610AFFFE6200")]
     [InlineData("FFFE61000A006200FF")]
     [InlineData("FFFE61000A00620000D8")]
+    [InlineData("FFFE61000A00413D310A")]
+    [InlineData("FFFE61000A00413D31320D0A62000A00")]
+    [InlineData("FEFF0061000A413D310A")]
     public void What_is_not_text_is_refused_with_its_file_and_line(string hex)
     {
         const string Expected = "a.txt:2: this line is not text in UTF-8; save the file as UTF-8";
         byte[] bytes = Convert.FromHexString(hex);
 
         Assert.Equal(Expected, Assert.Throws<UsageException>(() => TextFile.Read(bytes, "a.txt")).Message);
-        Assert.Equal(Expected, Assert.Throws<UsageException>(() => TextFile.Lines(new MemoryStream(bytes), "a.txt").ToList()).Message);
+        Assert.Equal(Expected, Assert.Throws<UsageException>(() => TextFile.Lines(new Pipe(bytes), "a.txt").ToList()).Message);
     }
 
     [Fact]

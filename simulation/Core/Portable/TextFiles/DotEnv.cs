@@ -20,7 +20,12 @@ internal static partial class DotEnv
         where entry.Value is not null
         select (entry.Name, entry.Quote switch
         {
-            null => entry.Value!.Split([" #", "\t#"], StringSplitOptions.None)[0].Trim(),
+            // For the editors, a backslash does not escape a single quote, as in 'C:\logs\'.
+            null => entry.Value!.Split([" #", "\t#"], StringSplitOptions.None)[0].Trim() switch
+            {
+                ['\'', .. var quoted, '\''] => quoted,
+                var bare => bare,
+            },
             '"' => entry.Value!.Replace("\\n", "\n", StringComparison.Ordinal),
             _ => entry.Value!,
         });

@@ -20,24 +20,22 @@ internal static partial class TextFile
         using StreamReader reader = Open(stream);
         for (int number = 1; reader.ReadLine() is { } line; number++)
         {
-            yield return IsText(line) ? line.TrimStart('\uFEFF') : throw NotText($"{name}:{number}");
+            bool isText = IsText(line) && FitsMark(line, reader.CurrentEncoding);
+            yield return isText ? line.TrimStart('\uFEFF') : throw NotText($"{name}:{number}");
         }
     }
 
     /// <summary>Returns the text with line feeds as line breaks.</summary>
     /// <exception cref="UsageException">A line is not text.</exception>
-    public static string Read(byte[] content, string name)
-    {
-        string[] lines = Split(Decode(content).Text);
-        int wrong = Array.FindIndex(lines, static line => !IsText(line));
-        return wrong < 0 ? string.Join('\n', lines) : throw NotText($"{name}:{wrong + 1}");
-    }
+    public static string Read(byte[] content, string name) => string.Join('\n', Checked(Decode(content, name).Text, name, IsText));
 
-    /// <summary>Refuses nothing. The caller applies <see cref="IsText"/> to the parts that matter.</summary>
-    public static (string Text, Encoding Encoding) Decode(byte[] content)
+    /// <summary>Refuses nothing in UTF-8. The caller applies <see cref="IsText"/> to the parts that matter.</summary>
+    public static (string Text, Encoding Encoding) Decode(byte[] content, string name)
     {
         using StreamReader reader = Open(new MemoryStream(content));
-        return (reader.ReadToEnd(), reader.CurrentEncoding);
+        string text = reader.ReadToEnd();
+        Checked(text, name, line => FitsMark(line, reader.CurrentEncoding));
+        return (text, reader.CurrentEncoding);
     }
 
     public static string[] Split(string text) => LineBreak().Replace(text.TrimStart('\uFEFF'), "\n").Split('\n');
@@ -47,22 +45,21 @@ internal static partial class TextFile
 
     public static UsageException NotText(string place) => new($"{place}: this line is not text in UTF-8; save the file as UTF-8");
 
-    private static StreamReader Open(Stream stream)
+    private static string[] Checked(string text, string name, Predicate<string> isText)
     {
-        StreamReader reader = ReaderFor(Encoding.UTF8);
-        if (!stream.CanSeek)
-        {
-            return reader;
-        }
-
-        // A reader forgets the fallback when it switches to the encoding of a byte order mark.
-        long start = stream.Position;
-        reader.Peek();
-        stream.Position = start;
-        return ReaderFor(reader.CurrentEncoding);
-
-        StreamReader ReaderFor(Encoding encoding) => new(
-            stream, Encoding.GetEncoding(encoding.CodePage, EncoderFallback.ReplacementFallback, new DecoderReplacementFallback(Invalid)),
-            leaveOpen: true);
+        string[] lines = Split(text);
+        return Array.FindIndex(lines, line => !isText(line)) is >= 0 and var wrong ? throw NotText($"{name}:{wrong + 1}") : lines;
     }
+
+    private static StreamReader Open(Stream stream) => new(
+        stream, Encoding.GetEncoding("utf-8", EncoderFallback.ReplacementFallback, new DecoderReplacementFallback(Invalid)),
+        leaveOpen: true);
+
+    // After a mark of UTF-16 or UTF-32, the reader replaces invalid bytes with U+FFFD. A line that a program has appended in UTF-8 may be
+    // valid UTF-16, but then its line feed is the second byte of a character.
+    private static bool FitsMark(string line, Encoding encoding) => encoding is UTF8Encoding
+        || !(line.Contains('\uFFFD') || HiddenLineFeed().IsMatch(Encoding.Latin1.GetString(encoding.GetBytes(line))));
+
+    [GeneratedRegex(@"^(..)*?[^\0\n]{3}\n", RegexOptions.Singleline)]
+    private static partial Regex HiddenLineFeed();
 }

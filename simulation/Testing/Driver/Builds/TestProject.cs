@@ -23,10 +23,10 @@ internal sealed partial class TestProject(string path, BuildOptions options, Fun
     private ProjectFacts Facts => _facts ??= sdk(options with { Framework = null, SkipsBuild = true });
 
     /// <summary>Evaluates the project, because shared files often add the packages.</summary>
-    /// <exception cref="UsageException">The project seems to have tests, but cannot be loaded.</exception>
+    /// <exception cref="UsageException">The project is missing, or seems to have tests but cannot be loaded.</exception>
     public bool HasTests()
     {
-        bool seemsSo = Hint().IsMatch(Path.GetFileName(path)) || LinesOf(path).Any(Hint().IsMatch);
+        bool seemsSo = !File.Exists(path) || Hint().IsMatch(Path.GetFileName(path)) || LinesOf(path).Any(Hint().IsMatch);
         try
         {
             // The packages can depend on the framework.

@@ -15,22 +15,14 @@ public sealed class SavedComposeTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Theory]
-    [InlineData(Head + "x-simgraph:\n\u00A0\u00A0workload: app", "1.yaml:5: ", "U+00A0")]
-    [InlineData("services:\n\u00A0 app:\n\u00A0 \u00A0 build: App", "1.yaml:2: ", "U+00A0")]
-    [InlineData(Head + "# end\uFEFFx-a: b", "1.yaml:4: ", "a byte order mark (U+FEFF) inside it")]
-    public void An_invisible_character_in_the_structure_is_named(string text, string place, string character)
-    {
-        string error = _folder.ErrorOf(() => _folder.Load(text));
-        Assert.StartsWith(place, error, StringComparison.Ordinal);
-        Assert.Contains(character, error, StringComparison.Ordinal);
-    }
-
-    [Theory]
-    [InlineData("    command:\n      -\u00A0a", "a no-break space (U+00A0)")]
-    [InlineData("    environment:\n      A\u200B: b", "a zero-width space (U+200B)")]
-    [InlineData("    environment:\n      A: b\u3000# why", "an unusual space (U+3000)")]
-    public void An_invisible_character_in_valid_YAML_is_noted(string text, string character) => Assert.Equal(
-        $"1.yaml:5: this value has {character}, which stays a part of it", _folder.Shorten(Assert.Single(_folder.Load(Head + text).Notes)));
+    [InlineData(Head + "x-simgraph:\n\u00A0\u00A0workload: app", "1.yaml:5: this line has a no-break space (U+00A0)")]
+    [InlineData("services:\n\u00A0 app:\n\u00A0 \u00A0 build: App", "1.yaml:2: this line has a no-break space (U+00A0)")]
+    [InlineData(Head + "    command:\n      -\u00A0a", "1.yaml:5: this line has a no-break space (U+00A0)")]
+    [InlineData(Head + "    environment:\n      A\u200B: b", "1.yaml:5: this line has a zero-width space (U+200B)")]
+    [InlineData(Head + "    environment:\n      A: b\u3000# why", "1.yaml:5: this line has an unusual space (U+3000)")]
+    [InlineData(Head + "# end\uFEFFx-a: b", "1.yaml:4: this line has a byte order mark (U+FEFF) inside it")]
+    public void An_invisible_character_in_the_structure_is_named(string text, string expected) =>
+        Assert.StartsWith(expected, _folder.ErrorOf(() => _folder.Load(text)), StringComparison.Ordinal);
 
     [Fact]
     public void An_invisible_character_in_a_value_is_kept_and_noted_unless_it_is_in_quotes()

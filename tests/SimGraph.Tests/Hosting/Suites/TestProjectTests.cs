@@ -44,6 +44,15 @@ public sealed class TestProjectTests : IDisposable
     }
 
     [Fact]
+    public void A_missing_project_is_reported_but_not_an_application_that_cannot_be_loaded()
+    {
+        static bool HasTests(string path) => new TestProject(path, new(), static _ => throw new UsageException("not loaded")).HasTests();
+
+        Assert.Throws<UsageException>(() => HasTests(Path.Join(_folder.Path, "A.csproj")));
+        Assert.False(HasTests(Write("A.csproj", "<Project />")));
+    }
+
+    [Fact]
     public void A_folder_has_the_projects_of_all_its_solutions_and_a_filter_only_its_own()
     {
         Write("A.slnx", """<Solution><Project Path="A.csproj" /></Solution>""");

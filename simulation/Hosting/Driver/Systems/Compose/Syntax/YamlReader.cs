@@ -69,7 +69,7 @@ internal sealed class YamlReader
 
         long before = _cost;
         NodeEvent start = _parser.Consume<NodeEvent>();
-        NoteLookAlikes(start as Scalar);
+        CheckCharacters(start as Scalar, isKey: false);
         var node = new ComposeNode(LineOf(start), key) { Overrides = start.Tag == "!override" };
         node = depth > ComposeInput.DepthMax ? throw TooDeep(node.Line) : start switch
         {
@@ -122,7 +122,7 @@ internal sealed class YamlReader
             string key = _parser.TryConsume<Scalar>(out Scalar? scalar) ? scalar.Value
                 : _parser.Accept<AnchorAlias>(out _) && ReadValue(string.Empty, depth).Text is { } text ? text
                 : throw line.Error("a key must be a text; put a value that starts with { or [ in quotes");
-            NoteLookAlikes(scalar);
+            CheckCharacters(scalar, isKey: true);
             if (scalar is { Anchor.IsEmpty: false })
             {
                 _anchors[scalar.Anchor.Value] = (new ComposeNode(line, key) { Text = key }, ComposeInput.ValueCost + key.Length);
@@ -144,12 +144,23 @@ internal sealed class YamlReader
         return [.. entries.Values];
     }
 
-    private void NoteLookAlikes(Scalar? scalar)
+    // YAML takes an invisible character for a letter, so a dash and a no-break space begin a text instead of a list.
+    private void CheckCharacters(Scalar? scalar, bool isKey)
     {
-        if (scalar is { Style: ScalarStyle.Plain })
+        if (scalar is not { Style: ScalarStyle.Plain, Value: var text })
         {
-            _input.NoteLookAlikes(LineOf(scalar), scalar.Value);
+            return;
         }
+
+        foreach ((int i, char letter) in text.Index().Where(static one => LookAlikes.IsInvisible(one.Item)))
+        {
+            if (isKey || text[..i] is "" or "-" or [.., ':' or ' ' or '\n'] || text[(i + 1)..] is "" or ['#', ..])
+            {
+                throw LineOf(scalar).Error($"this line has {LookAlikes.NameOf(letter)}; replace it, or put the text in quotes");
+            }
+        }
+
+        _input.NoteLookAlikes(LineOf(scalar), text);
     }
 
     private static int HeightOf(ComposeNode node) => (node.Items ?? node.Entries) is [_, ..] children ? 1 + children.Max(HeightOf) : 0;
