@@ -104,9 +104,9 @@ internal sealed partial class DefectTest(Workspace workspace, MutantsOptions opt
         }
 
         Match summary = run.Out.Select(static line => Summary().Match(line)).LastOrDefault(static match => match.Success) ?? Match.Empty;
-        if (!summary.Success || Number(summary, "total") != 1)
+        if (!summary.Success || Number(summary, "total") == 0)
         {
-            return (Ending.NotRun, summary.Success ? $"{Number(summary, "total")} tests are called {test}"
+            return (Ending.NotRun, summary.Success ? $"no test is called {test}"
                 : $"the test gave no result: {run.Explanation}", TimeSpan.Zero);
         }
 
