@@ -1,5 +1,5 @@
-// A project with the package SimGraph.Interception or SimGraph.Coyote runs on a patched copy of .NET's core, and may use ASP.NET Core. Only
-// the start of a process can select these, so a command with --assembly starts itself again with the files of that project.
+// A project with the package SimGraph.Interception or SimGraph.Coyote runs on a patched copy of .NET's core, and may use ASP.NET Core. Any
+// project may have newer libraries. Only the start of a process can select these, so a command with --assembly starts itself again.
 //
 // This code is compiled in every start of the tool, so it avoids LINQ.
 
@@ -8,10 +8,11 @@ using System.Runtime.InteropServices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.UserScenarios;
 
 namespace SimGraph.Soak;
 
-/// <summary>Runs a command on the patched runtime of the user's assembly, if that has one.</summary>
+/// <summary>Runs a command with the patched runtime and the newer libraries of the user's assembly, if that has any.</summary>
 internal static class InterceptedRestart
 {
     private const string Option = "--assembly";
@@ -32,7 +33,7 @@ internal static class InterceptedRestart
             ? Run(["exec", .. options, ChildTool.EntryAssembly, .. args]) : null;
     }
 
-    /// <summary>Returns the options of <c>dotnet exec</c> that select the runtime of an assembly; none if it has no patched one.</summary>
+    /// <summary>Returns the options of <c>dotnet exec</c> that select the runtime and the libraries of an assembly, if any.</summary>
     public static string[] HostOptionsOf(string? assembly)
     {
         if (!File.Exists(assembly))
@@ -47,7 +48,14 @@ internal static class InterceptedRestart
         // The copy stays in the folder when a project drops the package.
         bool isUsed = File.Exists(dependencies) && File.Exists(settings) && File.Exists(listed)
             && File.ReadAllText(listed).Contains(PatchedFiles.Folder, StringComparison.Ordinal);
-        return isUsed ? ["--runtimeconfig", settings, "--additional-deps", dependencies, "--additionalprobingpath", folder] : [];
+        string[] patched = isUsed ? ["--runtimeconfig", settings, "--additionalprobingpath", folder] : [];
+        if (NewerLibraries.DependencyFileOf(folder) is not { } newer)
+        {
+            return isUsed ? [.. patched, "--additional-deps", dependencies] : [];
+        }
+
+        string all = isUsed ? $"{dependencies}{Path.PathSeparator}{newer}" : newer;
+        return [.. patched, "--additionalprobingpath", Path.GetPathRoot(folder)!, "--additional-deps", all];
     }
 
     private static string? AssemblyIn(string[] args)

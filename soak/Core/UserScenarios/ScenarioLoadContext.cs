@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.Loader;
+using Microsoft.Extensions.Logging;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
@@ -13,24 +14,29 @@ namespace SimGraph.Soak.UserScenarios;
 /// <param name="dependencies">Resolves the assembly's dependencies.</param>
 internal sealed class ScenarioLoadContext(string path, AssemblyDependencyResolver dependencies) : AssemblyLoadContext(path)
 {
-    private static readonly HashSet<string> Shared = FindShared();
+    private readonly HashSet<string> _shared = FindShared(System.IO.Path.GetDirectoryName(System.IO.Path.GetFullPath(path))!);
 
     public string Path { get; } = path;
 
     protected override Assembly? Load(AssemblyName assemblyName) =>
-        !Shared.Contains(assemblyName.Name!) && dependencies.ResolveAssemblyToPath(assemblyName) is { } file
+        !_shared.Contains(assemblyName.Name!) && dependencies.ResolveAssemblyToPath(assemblyName) is { } file
             ? LoadFromAssemblyPath(file)
             : null;
 
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
         dependencies.ResolveUnmanagedDllToPath(unmanagedDllName) is { } file ? LoadUnmanagedDllFromPath(file) : 0;
 
-    private static HashSet<string> FindShared()
+    private static HashSet<string> FindShared(string folder)
     {
         Assembly simulation = typeof(IScenario).Assembly;
         Assembly runtime = typeof(Runtime.IPlatform).Assembly;
-        AssemblyName[] names = [simulation.GetName(), .. simulation.GetReferencedAssemblies(), .. runtime.GetReferencedAssemblies()];
-        return [.. names.Select(static name => name.Name!), .. PatchedRuntime.IsCopy ? NamesInFrameworks() : []];
+        Assembly[] users = [simulation, runtime, typeof(ILogger).Assembly];
+        return
+        [
+            .. users.SelectMany(static one => one.GetReferencedAssemblies()).Append(simulation.GetName()).Select(static name => name.Name!),
+            .. NewerLibraries.In(folder).Select(static file => System.IO.Path.GetFileNameWithoutExtension(file)),
+            .. PatchedRuntime.IsCopy ? NamesInFrameworks() : [],
+        ];
     }
 
     // ASP.NET Core and the user's code must agree on the types of Microsoft.Extensions and on the patched assemblies.

@@ -23,9 +23,16 @@ internal sealed class BackgroundServices(Incarnation process)
         && !IsHostStopping;
 
     /// <summary>Returns the service, if the work is the task with which <c>StartAsync</c> calls <c>ExecuteAsync</c>.</summary>
-    public static Started? StartedBy(object work) => work is Task { Status: TaskStatus.WaitingToRun } task
-        && TaskInternals.DelegateOf(task) is { Target: { } service, Method.DeclaringType: { FullName: BaseClass } type }
-            ? new(service, type) : null;
+    public static Started? StartedBy(object work) => work is not Task { Status: TaskStatus.WaitingToRun } task ? null
+        : TaskInternals.DelegateOf(task) switch
+        {
+            { Target: { } service, Method.DeclaringType: { FullName: BaseClass } type } => new(service, type),
+
+            // Since version 11, the lambda has a closure.
+            { Target: { } closure, Method.DeclaringType.DeclaringType: { FullName: BaseClass } type }
+                when RuntimeMembers.Read(closure, "<>4__this") is { } service => new(service, type),
+            _ => null,
+        };
 
     public void NoteStart(Task task)
     {
