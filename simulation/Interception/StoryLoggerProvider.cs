@@ -34,7 +34,7 @@ internal sealed class StoryLoggerProvider(ILoggerFactory trace) : ILoggerProvide
             {
                 // Formatting may throw or have effects, so every run does it.
                 string message = formatter(state, exception);
-                trace.Log(logLevel, eventId, message, exception, static (text, _) => text);
+                trace.Log(logLevel, eventId, state, exception, (_, _) => message);
             }
         }
     }

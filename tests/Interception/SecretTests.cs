@@ -8,6 +8,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
+using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 
 namespace SimGraph.Tests.Interception;
@@ -51,6 +52,29 @@ public sealed class SecretTests
         builder.Configuration.AddInMemoryCollection([new("Payments:ApiKey", "fifth8up6p3Wc")]);
         return builder.Configuration["Payments:ApiKey"]!;
     });
+
+    [Fact]
+    public void A_logged_value_is_hidden_by_its_name_in_the_template()
+    {
+        List<string?> texts = [];
+        new World(new WorldOptions { TraceListener = one => texts.Add(one.Text) }).Run(static (_, own) =>
+        {
+            LoggerMessage.Define<string, string>(LogLevel.Error, default, "{Key} fails with {Password}")(
+                own.Logging.CreateLogger("shop"), "account", "letmein", null);
+            return Task.CompletedTask;
+        });
+
+        Assert.Contains(texts, static text => $"{text}".EndsWith("account fails with ***", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void The_argument_of_a_test_is_hidden_by_the_name_of_its_parameter()
+    {
+        LocalSecrets.AddArgument("password", "sixth9up4n2Vb");
+        LocalSecrets.AddArgument("key", "order9id4n2Vb");
+
+        Assert.Equal("*** order9id4n2Vb", LocalSecrets.Hide("sixth9up4n2Vb order9id4n2Vb"));
+    }
 
     [Fact]
     public void The_names_of_requests_probes_and_promises_hide_them()

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -7,6 +8,8 @@ namespace SimGraph.Simulation.Kernel;
 /// </summary>
 internal sealed class SimulatedLoggerFactory(Incarnation process) : ILoggerFactory
 {
+    private const int SecretLengthMin = 4;
+
     public ILogger CreateLogger(string categoryName) => new Logger(process, categoryName[(categoryName.LastIndexOf('.') + 1)..]);
 
     public void AddProvider(ILoggerProvider provider) => throw new NotSupportedException("a simulated process logs into its trace only");
@@ -27,7 +30,14 @@ internal sealed class SimulatedLoggerFactory(Incarnation process) : ILoggerFacto
         {
             if (IsEnabled(logLevel))
             {
+                // The message lacks the names of its values, as in "login with {Password} failed".
                 string text = formatter(state, exception);
+                foreach ((string name, object? value) in state as IReadOnlyList<KeyValuePair<string, object?>> ?? [])
+                {
+                    text = value is string { Length: >= SecretLengthMin } secret && Secrets.Labels(name)
+                        ? text.Replace(secret, Secrets.Mask, StringComparison.Ordinal) : text;
+                }
+
                 process.World.Trace.Log(process.Machine, logLevel, category, exception is null ? text : $"{text}: {exception.Message}");
             }
         }

@@ -26,6 +26,11 @@ public sealed class SecretsTests
     [InlineData("at Tests.<Token>b__0(List<Secret> all)\n<a></a>", "at Tests.<Token>b__0(List<Secret> all)\n<a></a>")]
     [InlineData("Jwt:Key=abc JwtSettings__Key=abc STRIPE_KEY=sk_test_4eC39HqLy", "Jwt:Key=*** JwtSettings__Key=*** STRIPE_KEY=***")]
     [InlineData("GET /maps?key=madeup4003&n=1", "GET /maps?key=***&n=1")]
+    [InlineData("?user[password]=abc&u%5Bpwd%5D=abc&to=%3Ftoken%3Dabc", "?user[password]=***&u%5Bpwd%5D=***&to=%3Ftoken%3D***")]
+    [InlineData("{\"password\" :\n \"abc\"}", "{\"password\" :\n \"***\"}")]
+    [InlineData("""{"path":"/password","value":"abc"}""", """{"path":"/password","value":"***"}""")]
+    [InlineData(@"{\u0022password\u0022:\u0022a b\u0022}", @"{\u0022password\u0022:\u0022***\u0022}")]
+    [InlineData("postgres://me:a/b@db/x", "postgres://me:***@db/x")]
     public void A_secret_is_hidden(string text, string expected)
     {
         Assert.Equal(expected, Secrets.Hide(text));
@@ -37,6 +42,7 @@ public sealed class SecretsTests
     [InlineData("fencing token=33, Idempotency-Key: 17")]
     [InlineData("password authentication failed for user \"me\"")]
     [InlineData("at Store.AddAsync(Int32 id, CancellationToken token) in Store.cs:line 3")]
+    [InlineData("GET http://store:8080/users/a@b http://[::1]:80/a@b")]
     [InlineData("PASS: 3 tests passed")]
     [InlineData("Shop, Version=1.0.0.0, Culture=neutral, PublicKeyToken=cc7b13ffcd2ddd51")]
     [InlineData("GET /value?key=account-12&idempotency_key=4eC39HqLy")]

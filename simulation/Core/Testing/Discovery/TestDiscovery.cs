@@ -95,7 +95,7 @@ internal static partial class TestDiscovery
         List<(object?[] Values, bool IsSkipped)> rows = [];
         return ProblemOf(() => rows = TestRows.Of(test.Test)) is { } problem ? [test with { Problem = problem }]
             : from row in rows.Index()
-              let named = test with { Name = test.Name + SuffixOf(row.Item.Values, row.Index), Row = row.Item.Values }
+              let named = test with { Name = test.Name + SuffixOf(test, row.Item.Values, row.Index), Row = row.Item.Values }
               from found in row.Item.IsSkipped ? [named with { IsSkipped = true, Problem = OnlyByName }] : Collect(named)
               select found;
     }
@@ -140,8 +140,13 @@ internal static partial class TestDiscovery
     }
 
     /// <summary>Names a row by its plain values, or by its position if it has other values, long ones or secrets.</summary>
-    private static string SuffixOf(object?[] row, int index)
+    private static string SuffixOf(CollectedTest test, object?[] row, int index)
     {
+        foreach ((ParameterInfo parameter, object? value) in test.Test.Method.GetParameters().Zip(row))
+        {
+            LocalSecrets.AddArgument(parameter.Name, value);
+        }
+
         object?[] values = [.. row.Where(static value => value is not CancellationToken)];
         string text = string.Concat(values.Select(
             static value => $"-{Unsafe.Replace(Convert.ToString(value ?? "null", CultureInfo.InvariantCulture)!, "_")}"));

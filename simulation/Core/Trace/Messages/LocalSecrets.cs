@@ -14,6 +14,7 @@ internal sealed class LocalSecrets
 {
     private static readonly ConcurrentDictionary<string, string[]> FilesOfPrograms = new(StringComparer.Ordinal);
     private static readonly ConcurrentDictionary<string, bool> OpenedFiles = new(StringComparer.Ordinal);
+    private static readonly ConcurrentDictionary<(string Name, string Value), bool> Arguments = [];
     private static readonly ConcurrentDictionary<string, SecretValues> OfEnvironments = new(StringComparer.Ordinal);
     private static readonly ConcurrentDictionary<string, string> ShownNames = new(StringComparer.Ordinal);
 
@@ -68,6 +69,10 @@ internal sealed class LocalSecrets
         return [.. around.Take(Math.Max(root, 0) + 1).SelectMany(SettingsPaths.ConventionalIn).Where(SettingsPaths.MayHaveSettings)];
     });
 
+    /// <summary>Notes the argument of a test, which is a secret if its parameter has a name such as <c>password</c>.</summary>
+    public static void AddArgument(string? name, object? value) =>
+        _ = value is string text && Secrets.Labels($"{name}") && Arguments.TryAdd((name!, text), true);
+
     /// <summary>Notes a file that the run opens.</summary>
     public object? AddFile(string? path)
     {
@@ -99,7 +104,10 @@ internal sealed class LocalSecrets
     private static SecretValues OfVariables()
     {
         (string Name, string Value)[] variables =
-            [.. Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(static one => ($"{one.Key}", $"{one.Value}"))];
+        [
+            .. Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(static one => ($"{one.Key}", $"{one.Value}")),
+            .. Arguments.Keys,
+        ];
         string[] folders = [.. FilesOfPrograms.Keys];
         return OfEnvironments.GetOrAdd(
             string.Concat(variables) + folders.Length,

@@ -24,8 +24,15 @@ internal static partial class Secrets
     private const string Hidden = @"\*{3,}(?![\w*])|'?\$\{\w+\?\}'?";
 
     private const string ShortName = @"(?<![a-z])(?:pass|auth|sig|jwt)";
-    private const string Assignment = @"(?:\\?[""'])?[ \t]{0,8}[:=][ \t]{0,8}";
-    private const string Quoted = @"""(?:[^""\\]|\\.)*""?|\\""(?:(?!\\"").)*(?:\\"")?|'(?:[^']|'')*'?";
+
+    // The name may be in quotes, in brackets as in user[password], or a value itself as in {"name":"password","value":"x"}.
+    private const string Quote = @"(?:\\?[""']|\\u0022)";
+    private const string Assignment = "(?:" + Quote + @"(?:,\s{0,20}" + Quote + "value" + Quote + @")?\s{0,20}:\s{0,40}|(?:" + Quote
+        + @"|\]|%5D)?[ \t]{0,8}(?:[:=]|%3D)[ \t]{0,8})";
+
+    private const string Quoted = @"""(?:[^""\\]|\\.)*""?|\\""(?:(?!\\"").)*(?:\\"")?|'(?:[^']|'')*'?"
+        + @"|\\u0022(?:(?!\\u0022).)*(?:\\u0022)?";
+
     private const string Word = @"(?:(?!&[\w.%-]{1,40}=|[""'](?:[\s,})\]]|$))[^\s;])+";
     private const string Value = "(?<secret>" + Hidden + "|" + Quoted + @"|\{[^}]*\}?|\[[^\]]*\]?|[^;\r\n""'=]{1,100}(?=;)|"
         + Word + ")";
@@ -38,7 +45,7 @@ internal static partial class Secrets
     private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Hidden + "|"
         + Quoted + "|" + Word + ")";
 
-    private const string Url = @"://[^\s/:@]{0,100}:(?<secret>[^\s/]{1,300})@";
+    private const string Url = @"://[^\s/:@]{0,100}:(?<secret>[^\s/]{1,300}|(?<!\[\w{0,4}:)(?!\d+\b)[^\s@""]{1,300})@";
     private const string Sql = @"(?:password|identified\s{1,8}by)\s{1,8}E?(?<secret>'(?:[^'\\]|''|\\.)*'?|\$\w{0,20}\$.*)";
     private const string Redis = @"(?-i:\bAUTH)[ \t]{1,8}(?<secret>[^\r\n]+)";
 
@@ -71,6 +78,9 @@ internal static partial class Secrets
     /// <summary>Whether a variable or an option with this name has a secret as its value.</summary>
     public static bool IsNameOfSecret(string name) => SecretName().IsMatch(name);
 
+    /// <summary>Whether <see cref="Hide"/> takes what follows this name for a secret. A mere "key" is not enough for that.</summary>
+    public static bool Labels(string name) => Hide($"{name}=x") != $"{name}=x";
+
     private static string Masked(Match match)
     {
         Group secret = match.Groups["secret"];
@@ -82,6 +92,7 @@ internal static partial class Secrets
         string quote = secret.ValueSpan switch
         {
             ['\\', '"', ..] => "\\\"",
+            ['\\', 'u', '0', '0', '2', '2', ..] => @"\u0022",
             ['"' or '\'', ..] => secret.Value[..1],
             _ => string.Empty,
         };
