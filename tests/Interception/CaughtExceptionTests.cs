@@ -41,6 +41,29 @@ public sealed class CaughtExceptionTests
     }
 
     [Fact]
+    public void It_also_counts_if_the_client_has_left() => Assert.Equal("unhandled.KeyNotFoundException", Run(
+        static app => app.UseExceptionHandler().Run(static async _ =>
+        {
+            await Task.Delay(2000);
+            Break(true);
+        }),
+        static async _ =>
+        {
+            using var limit = new CancellationTokenSource(1000);
+            await Assert.ThrowsAsync<TaskCanceledException>(() => Http.GetAsync("http://server/", limit.Token));
+            await Task.Delay(2000);
+        },
+        static services => services.AddProblemDetails())?.Name);
+
+    [Fact]
+    public void It_also_counts_if_the_error_page_refuses_the_method() => Assert.Equal("unhandled.KeyNotFoundException", Run(static app =>
+    {
+        app.UseExceptionHandler("/error");
+        app.MapGet("/", static () => Break(true));
+        app.MapPost("/error", static () => "sorry");
+    })?.Name);
+
+    [Fact]
     public void An_exception_that_becomes_a_refusal_is_an_answer() => Assert.Null(Run(static app =>
     {
         app.UseExceptionHandler(new ExceptionHandlerOptions
@@ -181,6 +204,7 @@ public sealed class CaughtExceptionTests
 
     [Theory]
     [InlineData(nameof(Chat.Break), "unhandled.InvalidOperationException")]
+    [InlineData(nameof(Chat.Cycle), "unhandled.JsonException")]
     [InlineData(nameof(Chat.Refuse), null)]
     public void The_exception_of_a_hub_counts_unless_it_is_meant_for_the_client(string method, string? expected)
     {
@@ -189,6 +213,11 @@ public sealed class CaughtExceptionTests
 
         Assert.Equal(expected, Run(static app => app.MapHub<Chat>("/chat"), CallAsync, static services => services.AddSignalR())?.Name);
     }
+
+    [Fact]
+    public void A_hub_whose_service_is_missing_fails() => Assert.Equal("unhandled.InvalidOperationException", Run(
+        static app => app.MapHub<Events>("/events"), static _ => SendAsync("events", Handshake),
+        static services => services.AddSignalR())?.Name);
 
     [Theory]
     [InlineData(BackgroundServiceExceptionBehavior.StopHost, true, true)]
@@ -298,6 +327,13 @@ public sealed class CaughtExceptionTests
     private sealed class Chat : Hub
     {
         public void Break() => throw new InvalidOperationException("broken");
+
+        public object[] Cycle()
+        {
+            object[] self = new object[1];
+            self[0] = self;
+            return self;
+        }
 
         public void Refuse() => throw new HubException("not allowed");
     }

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+using System.Threading.Tasks.Dataflow;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Caching.Memory;
@@ -52,6 +54,32 @@ public sealed class SwallowedExceptionTests
         static async app => Assert.Equal(
             HealthStatus.Unhealthy, (await app.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()).Status)));
 
+    [Fact]
+    public void A_null_reference_counts_wherever_it_ends()
+    {
+        const string Expected = "unhandled.NullReferenceException";
+        Assert.Equal(Expected, RunHost(
+            static services => services.AddHealthChecks().AddCheck("store", static () => HealthCheckResult.Healthy(Missing())),
+            static app => app.Services.GetRequiredService<HealthCheckService>().CheckHealthAsync()));
+        Assert.Equal(Expected, Runs.Failing(static _ => Task.Delay(new ActionBlock<int>(static _ => Missing()).Post(1) ? 10 : 0)).Name);
+        Assert.Equal(Expected, Runs.Failing(static _ => MissingLaterAsync().ContinueWith(
+            static failed => failed.Exception, TaskScheduler.Default)).Name);
+    }
+
+    [Fact]
+    public void A_null_reference_that_the_program_catches_does_not_count() => Runs.Passing(static async _ =>
+    {
+        Assert.Throws<AggregateException>(static () => Parallel.Invoke(static () => Missing()));
+        try
+        {
+            await MissingLaterAsync();
+        }
+        catch (NullReferenceException)
+        {
+            await Task.Delay(1);
+        }
+    });
+
     [Theory]
     [InlineData("own", "unhandled.TaskCanceledException")]
     [InlineData("host", null)]
@@ -102,6 +130,15 @@ public sealed class SwallowedExceptionTests
     }
 
     private static void Break() => throw new InvalidOperationException("broken");
+
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static string Missing(string? text = null) => text!.Trim() + text.Length;
+
+    private static async Task MissingLaterAsync()
+    {
+        await Task.Delay(1);
+        Missing();
+    }
 
     private static async Task TickAsync(Action tick)
     {

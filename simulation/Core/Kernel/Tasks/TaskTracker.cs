@@ -20,6 +20,8 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
     // The processes whose code may resume without its context. That of a strict machine does not, and is spared the cost.
     private readonly HashSet<Incarnation> _unrestricted = [];
 
+    private readonly UncaughtMistakes _mistakes = new(world);
+
     // Built when it is first needed, which it never is for code that keeps its context.
     private Dictionary<Task, SimulatedTask>? _owners;
     private TaskTracker? _outer;
@@ -115,6 +117,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
             // The scenario may catch an assertion to try it again. In a program, a retry loop or an error page would hide it.
             _assertion ??= process.Machine != world.Harness && Assertions.IsFailure(exception)
                 ? (exception, process.Machine, world.Now) : null;
+            _mistakes.NoteThrown(process.Machine, exception);
             (Thrown ?? SwallowedExceptions.Watch)(process, exception);
         }
     }
@@ -174,6 +177,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
 
         _thrown = default;
         Unobserved.Conclude();
+        _mistakes.Conclude();
         if (_assertion is var (assertion, machine, at))
         {
             string statement = FormattableString.Invariant($"{machine.Name} has caught an assertion at {at.TotalSeconds:0.000} s");

@@ -45,6 +45,7 @@ internal static class WebHooks
     public static readonly LibraryHook EndRequest = Handlers.Text($"{Hosting}.EndRequest");
     public static readonly LibraryHook Unhandled = Handlers.Text($"{Hosting}.UnhandledException");
     public static readonly LibraryHook DeveloperPage = Pages.Text($"{Web}.Diagnostics.UnhandledException");
+    public static readonly LibraryHook ErrorPage = Pages.Text($"{Web}.Diagnostics.HandledException");
     public static readonly LibraryHook BadRequest = Http.In($"{Web}.Http.BadHttpRequestException");
     public static readonly LibraryHook ConnectionReset = Connections.In($"{Web}.Connections.ConnectionResetException");
     public static readonly LibraryHook ConnectionAborted = Connections.In($"{Web}.Connections.ConnectionAbortedException");
@@ -85,6 +86,8 @@ internal static class WebHooks
 
     public static readonly LibraryHook HubCatcher = HubErrors.In($"{SignalR}.Internal.DefaultHubDispatcher`1").Frame("ExecuteInvocation");
     public static readonly LibraryHook HubStreamCatcher = HubCatcher.Frame("StreamAsync");
+    public static readonly LibraryHook HubStartCatcher = HubErrors.In($"{SignalR}.HubConnectionHandler`1").Frame("RunHubAsync");
+    public static readonly LibraryHook HubWriteCatcher = HubErrors.In($"{SignalR}.HubConnectionContext").Frame("WriteCore");
 
     /// <summary>These call the program outside of a request, or of a hub's method, and only log its exceptions.</summary>
     public static readonly LibraryHook[] ConnectionCallers =

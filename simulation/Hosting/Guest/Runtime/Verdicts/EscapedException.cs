@@ -43,6 +43,11 @@ internal sealed record EscapedException(string Check, string Source, Exception E
             _ when (IsIn(WebHooks.HubCatcher) || IsIn(WebHooks.HubStreamCatcher))
                 && !Members.Is(exception, WebHooks.HubException.Type) => OfCall("a hub method", exception),
 
+            // These have no frame of the program: a missing service of a hub, and a result that cannot be serialized.
+            InvalidOperationException and not ObjectDisposedException when IsIn(WebHooks.HubStartCatcher) => OfCall("a hub", exception),
+            _ when (exception is NotSupportedException || Members.Is(exception, "System.Text.Json.JsonException"))
+                && IsIn(WebHooks.HubWriteCatcher) => OfCall("the message of a hub", exception),
+
             // A Main that logs every exception then ends with exit code 0, like a job that has completed.
             _ when exception is not OperationCanceledException && Array.Exists(trace.GetFrames(), IsStartOfHost) =>
                 new(HostedChecks.ServerExit, "the start of its host", exception),

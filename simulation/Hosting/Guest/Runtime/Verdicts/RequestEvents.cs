@@ -10,13 +10,13 @@ namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 /// </summary>
 internal sealed class RequestEvents(Action<EscapedException> escaped)
 {
-    private const int ServerError = 500;
+    private const int WrongMethod = 405, ServerError = 500;
 
-    // The unfinished requests whose exceptions the developer page has reported. It may also store them as handled.
+    // The unfinished requests whose exceptions a page has reported. It may also store them as handled.
     private readonly List<object?> _shown = [];
 
-    public static bool IsWanted(string name) =>
-        name == WebHooks.EndRequest.Name || name == WebHooks.Unhandled.Name || name == WebHooks.DeveloperPage.Name;
+    public static bool IsWanted(string name) => name == WebHooks.EndRequest.Name || name == WebHooks.Unhandled.Name
+        || name == WebHooks.DeveloperPage.Name || name == WebHooks.ErrorPage.Name;
 
     /// <summary>Returns whether the event has shown an exception.</summary>
     public bool Examine(string name, object? payload)
@@ -24,7 +24,15 @@ internal sealed class RequestEvents(Action<EscapedException> escaped)
         // An event that another subscriber has enabled arrives here too.
         object? context = IsWanted(name) ? Members.Read(payload, "httpContext") : null;
         bool isEnd = name == WebHooks.EndRequest.Name;
-        if (name == WebHooks.DeveloperPage.Name)
+
+        // At the end of the request, the status is 499 if the client has left.
+        bool isErrorPage = name == WebHooks.ErrorPage.Name;
+        if (isErrorPage && !HasFailed(context))
+        {
+            return false;
+        }
+
+        if (isErrorPage || name == WebHooks.DeveloperPage.Name)
         {
             _shown.Add(context);
         }
@@ -49,9 +57,11 @@ internal sealed class RequestEvents(Action<EscapedException> escaped)
     }
 
     // An exception that UseExceptionHandler turns into a status such as 400 or 404 is the program's way to answer.
+    // The status 405 comes from an error page that does not accept the method of the request.
+    private static bool HasFailed(object? context) => Members.Read(context, "Response", "StatusCode") is >= ServerError or WrongMethod;
+
     private static object? HandledIn(object context) =>
-        Members.Read(context, "Response", "StatusCode") is >= ServerError
-        && Members.Read(context, "Features") is IEnumerable<KeyValuePair<Type, object>> features
+        HasFailed(context) && Members.Read(context, "Features") is IEnumerable<KeyValuePair<Type, object>> features
             ? Members.Read(
                 features.FirstOrDefault(static feature => feature.Key.Name == WebHooks.HandledError.ShortType).Value,
                 WebHooks.HandledError.Name)
