@@ -85,6 +85,9 @@ internal sealed class CoreNode(NodeId id)
     /// <summary>Whether a membership's member is this node with its current data folder.</summary>
     public bool Is(Member? member) => member is not null && member.Id == Id && (member.Incarnation == 0 || member.Incarnation == Folder);
 
+    /// <summary>This node or the predecessor that has the data folder of a member; null if none has.</summary>
+    public CoreNode? ServerOf(Member? member) => Is(member) ? this : Predecessor?.ServerOf(member);
+
     /// <summary>The end of the log and the membership that the node would have after a restart.</summary>
     public (LogPosition Last, Membership Membership) Recoverable()
     {

@@ -248,8 +248,8 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
             {
                 if (leader.Core!.Membership.IsVoter(node.Id))
                 {
-                    // The acknowledgement of a disk may arrive after the disk is lost.
-                    CoreNode? server = node.Is(leader.Core.Membership.Find(node.Id)) ? node : node.Predecessor;
+                    // The acknowledgement of a disk may arrive after that disk, and even the next one, is lost.
+                    CoreNode? server = node.ServerOf(leader.Core.Membership.Find(node.Id));
                     voters++;
                     bool wasDamaged = node.Lost.Contains(new LogPosition(index, entry!.Term));
                     holders += wasDamaged || (server is not null && server.IsDurable(index, entry.Term)) ? 1 : 0;

@@ -48,6 +48,26 @@ public sealed class ConsensusScriptTests
     }
 
     [Fact]
+    public void An_acknowledgement_counts_although_two_disks_of_its_sender_are_lost_before_it_arrives()
+    {
+        var plan = new ConsensusPlan(Schedule: 2047329988, Founders: 4, Steps: 0, HasLeases: false, DriftPercent: 0)
+        {
+            LosesDisks = true,
+            Spares = 0,
+            Script =
+            [
+                "Timeout n1", "Write n1 turns=1", "Deliver n1 > n4 AppendRequest turns=1", "LoseDisk n4 turns=0", "LoseDisk n4 turns=0",
+                "Deliver n1 > n3 AppendRequest",
+            ],
+        };
+
+        RunResult result = Cores.Run(new ScenarioRequest { Seed = 72018787 }, plan).Result;
+
+        Assert.Null(result.Violation);
+        Assert.Equal(2, result.Counters["consensus.disks-lost"]);
+    }
+
+    [Fact]
     public void A_plan_without_a_script_is_read_and_draws_its_steps()
     {
         const string Earlier = """{"Schedule":5,"Founders":3,"Steps":500,"HasLeases":false,"DriftPercent":0,"LosesDisks":false}""";
