@@ -6,7 +6,8 @@ namespace SimGraph.Tests.Simulation;
 
 public sealed class TextFileTests
 {
-    private static readonly string[] Sample = ["a = größe", string.Empty, "b = \u4E0A\u0D0A\u0A17\u0A41\U0001F4A9\uFFFF\u0085", new('c', 40_000)];
+    private static readonly string[] Sample =
+        ["a = größe", string.Empty, "b = \u4E0A\u0D0A\u0A17\u0A41\U0001F4A9\uFFFF\u0085", new('c', 40_000)];
 
     [Theory]
     [InlineData("utf-8", "\n")]
