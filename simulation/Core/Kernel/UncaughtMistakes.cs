@@ -7,7 +7,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Simulation.Kernel.Interception;
 
-namespace SimGraph.Simulation.Kernel.Tasks;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>The exceptions with which the runtime has reported a mistake of a program, such as a null reference.</summary>
 internal sealed class UncaughtMistakes(World world)
