@@ -15,6 +15,8 @@ internal static class AssertionScopes
     private static readonly MethodInfo? SetScope = Type.GetType("TUnit.Assertions.AssertionScope, TUnit.Assertions")
         ?.GetMethod("SetCurrentAssertionScope", BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic);
 
+    private static object? Context => Isolated?.DeclaringType?.GetProperty("CurrentContext")?.GetValue(null);
+
     public static T Without<T>(Func<T> run)
     {
         if (Isolated is null && SetScope is null)
@@ -28,7 +30,7 @@ internal static class AssertionScopes
         {
             SetScope?.Invoke(null, [null]);
             using var isolated = (IDisposable?)Isolated?.GetConstructor([])?.Invoke([]);
-            result.Test = PropertyOf(Isolated?.DeclaringType?.GetProperty("CurrentContext")?.GetValue(null), "CurrentResult");
+            result.Test = PropertyOf(Context, "CurrentResult");
             result.Value = run();
         }
 
@@ -43,5 +45,12 @@ internal static class AssertionScopes
         return result.Value;
     }
 
-    private static object? PropertyOf(object? owner, string name) => owner?.GetType().GetProperty(name)?.GetValue(owner);
+    /// <summary>The message of a failed assertion that NUnit has not thrown, because a run has never left its scope; or null.</summary>
+    public static string? Withheld() => PropertyOf(Context, "MultipleAssertLevel") is > 0
+        && PropertyOf(PropertyOf(Context, "CurrentResult"), "AssertionResults") is IEnumerable<object> results
+        && results.LastOrDefault(static one => $"{PropertyOf(one, "Status")}" == "Failed") is { } failed
+            ? $"{PropertyOf(failed, "Message")}".Trim() : null;
+
+    private static object? PropertyOf(object? owner, string name) =>
+        owner?.GetType().GetProperty(name, BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)?.GetValue(owner);
 }

@@ -16,6 +16,7 @@ public sealed partial class World
         Invariant.Check(!_ended && !Harness.IsOn, "a world runs once");
         Invariant.Check(Scheduler.IsOwnerThread, "a world runs on the thread that created it");
         SchedulerEnd end = SchedulerEnd.Halted;
+        string? assertion = null;
         if (FindGap() is { } gap)
         {
             Fail(ViolationClass.Harness, TrackingGap.ViolationName, $"the run would prove nothing: {gap}");
@@ -24,14 +25,15 @@ public sealed partial class World
         {
             using (Watchdog = StepWatchdog.Watch(this))
             {
-                end = Options.HostsPrograms ? RunOnThisThread(scenario) : AssertionScopes.Without(() => RunOnThisThread(scenario));
+                (end, assertion) = Options.HostsPrograms ? (RunOnThisThread(scenario), null)
+                    : AssertionScopes.Without(() => (RunOnThisThread(scenario), AssertionScopes.Withheld()));
             }
 
             // The watchdog halts a run even if its long step then ends.
             Violation ??= Watchdog?.Overdue;
         }
 
-        Conclude(end);
+        Conclude(end, assertion);
         bool stopped = end == SchedulerEnd.Aborted || (end == SchedulerEnd.StepLimit && Options.StopAtStep <= Options.StepsMax);
         return Result(stopped && Violation is null);
     }
@@ -98,7 +100,7 @@ public sealed partial class World
         return Scheduler.Run(stepsMax, Options.VirtualTimeMax.Ticks);
     }
 
-    private void Conclude(SchedulerEnd end)
+    private void Conclude(SchedulerEnd end, string? assertion)
     {
         if (_escapes.Conclude(Violation, isIdle: end == SchedulerEnd.Idle && !IsIntercepted) is { } escape)
         {
@@ -110,6 +112,10 @@ public sealed partial class World
         if (Violation is null && isComplete)
         {
             Tasks?.Conclude();
+            if (assertion is not null)
+            {
+                Fail(ViolationClass.Safety, "scenario.AssertionException", $"an assertion has failed in an unfinished scope: {assertion}");
+            }
         }
 
         switch (end)

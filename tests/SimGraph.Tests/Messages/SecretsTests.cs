@@ -30,6 +30,7 @@ public sealed class SecretsTests
     [InlineData("{\"password\" :\n \"abc\"}", "{\"password\" :\n \"***\"}")]
     [InlineData("""{"path":"/password","value":"abc"}""", """{"path":"/password","value":"***"}""")]
     [InlineData(@"{\u0022password\u0022:\u0022a b\u0022}", @"{\u0022password\u0022:\u0022***\u0022}")]
+    [InlineData("got [password, abc]", "got [password, ***]")]
     [InlineData("postgres://me:a/b@db/x", "postgres://me:***@db/x")]
     public void A_secret_is_hidden(string text, string expected)
     {

@@ -45,6 +45,9 @@ internal static partial class Secrets
     private const string Flag = @"(?:(?<!\S)--?[\w-]{0,30}" + Name + @"|requirepass|masterauth)[ \t]{1,8}(?!--)(?<secret>" + Hidden + "|"
         + Quoted + "|" + Word + ")";
 
+    // This is how .NET prints a KeyValuePair.
+    private const string Pair = @"\[" + Name + @",[ ](?<secret>[^\],]+)\]";
+
     private const string Url = @"://[^\s/:@]{0,100}:(?<secret>[^\s/]{1,300}|(?<!\[\w{0,4}:)(?!\d+\b)[^\s@""]{1,300})@";
     private const string Sql = @"(?:password|identified\s{1,8}by)\s{1,8}E?(?<secret>'(?:[^'\\]|''|\\.)*'?|\$\w{0,20}\$.*)";
     private const string Redis = @"(?-i:\bAUTH)[ \t]{1,8}(?<secret>[^\r\n]+)";
@@ -101,7 +104,8 @@ internal static partial class Secrets
     }
 
     [GeneratedRegex(
-        Header + "|" + Setting + "|" + Key + "|" + Flag + "|" + Url + "|" + Sql + "|" + Redis + "|" + Xml + "|" + Bearer + "|" + Pem,
+        Header + "|" + Setting + "|" + Key + "|" + Flag + "|" + Url + "|" + Sql + "|" + Redis + "|" + Xml + "|" + Bearer + "|" + Pem
+            + "|" + Pair,
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture)]
     private static partial Regex Secret();
 
