@@ -32,7 +32,7 @@ internal sealed class Utf8Stream : ForwardStream
         };
         int mark = start.AsSpan().StartsWith(encoding.Preamble) ? encoding.Preamble.Length : 0;
         HasMark = mark > 0;
-        Stream rest = new PrefixedStream(start.AsMemory(mark), source);
+        Stream rest = new PrefixedStream(start.AsMemory(mark), source, isWide: encoding is not UTF8Encoding);
         _text = encoding is UTF8Encoding ? rest : Encoding.CreateTranscodingStream(rest, encoding, Encoding.UTF8);
     }
 
@@ -100,11 +100,26 @@ internal sealed class Utf8Stream : ForwardStream
         }
     }
 
-    private sealed class PrefixedStream(ReadOnlyMemory<byte> prefix, Stream rest) : ForwardStream
+    private sealed class PrefixedStream(ReadOnlyMemory<byte> prefix, Stream rest, bool isWide) : ForwardStream
     {
         private ReadOnlyMemory<byte> _prefix = prefix;
+        private byte[] _tail = [];
 
-        public override int Read(Span<byte> buffer) => _prefix.IsEmpty ? rest.Read(buffer) : Take(ref _prefix, buffer);
+        public override int Read(Span<byte> buffer)
+        {
+            int read = _prefix.IsEmpty ? rest.Read(buffer) : Take(ref _prefix, buffer);
+            if (isWide)
+            {
+                // A line that a program has appended in UTF-8 may be valid UTF-16, but then its line feed ends another character.
+                _tail = [.. _tail.Concat(buffer[Math.Max(0, read - 3)..read].ToArray()).TakeLast(3)];
+                if (read == 0 && !buffer.IsEmpty && _tail is [not (0 or LineFeed), not 0, LineFeed])
+                {
+                    throw new DecoderFallbackException();
+                }
+            }
+
+            return read;
+        }
 
         protected override void Dispose(bool disposing)
         {

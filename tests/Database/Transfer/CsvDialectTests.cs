@@ -214,6 +214,11 @@ public sealed class CsvDialectTests
         StringComparison.Ordinal);
 
     [Fact]
+    public async Task UTF_8_that_is_appended_to_UTF_16_is_refused() => Assert.Contains(
+        "byte order mark", await RefusalAsync("a.csv", [0xFF, 0xFE, .. Encoding.Unicode.GetBytes("name\nr1\n"), .. "r2\r\n"u8]),
+        StringComparison.Ordinal);
+
+    [Fact]
     public async Task The_column_limit_is_exact()
     {
         string widest = new(',', CsvHeader.ColumnsMax - 1);
