@@ -51,7 +51,8 @@ public sealed class ChildProcessTests
     [Fact, LinuxOnly("the test uses a POSIX shell")]
     public async Task An_interrupt_does_not_wait_for_a_pipe_that_a_detached_grandchild_keeps_open()
     {
-        int[] ids = await InterruptAsync("exec 3>&1; echo $(tail -f /dev/null >&3 & echo $!)");
+        // Unlike `tail -f`, this grandchild does not end by itself when the pipe is closed.
+        int[] ids = await InterruptAsync("exec 3>&1; echo $(sleep infinity >&3 & echo $!)");
 
         using var detached = Process.GetProcessById(ids[0]);
         detached.Kill();
