@@ -1,34 +1,24 @@
-// The patched runtime gives a run the timers, the thread pool and HttpClient. A host has further parts that need the real machine: the
-// sockets and the heartbeat thread of Kestrel, the thread of the console logger, signals, and the key files of data protection.
-
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.DataProtection.KeyManagement;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Http;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using SimGraph.Runtime;
-using SimGraph.Simulation.Interception;
+using SimGraph.Simulation.Interception.Hosts;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Puts a Generic Host or an ASP.NET Core application on a simulated machine.</summary>
+/// <summary>Sends the log of a Generic Host or an ASP.NET Core application to the story of its run.</summary>
 public static class HostSimulation
 {
-    private const int WorkOfHost = 1500;
-
     /// <summary>
-    /// Makes Kestrel listen on the simulated network, by default on port 80, and sends the log to the story of the run. Call it once for
-    /// each host, inside the program of its machine.
+    /// Sends the log to the story of the run, with its levels and without the lines that only repeat a request. A host runs without this
+    /// call too, and the story then shows what it prints. Call it once for each host, inside the program of its machine.
     /// </summary>
     /// <param name="builder">The builder, such as that of <c>WebApplication.CreateBuilder</c>.</param>
     /// <param name="platform">The platform that the program has received.</param>
@@ -54,36 +44,21 @@ public static class HostSimulation
     {
         ArgumentNullException.ThrowIfNull(services);
         Incarnation process = ProcessOf(platform);
-        process.World.ExtraWork += WorkOfHost;
-        ApplicationName.Correct(services, tests);
-        services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(new RequestTasks(process)));
-        services.RemoveAll<IHostLifetime>().AddSingleton<IHostLifetime>(provider => new SimulatedLifetime(process, provider));
-        services.AddSingleton(provider =>
-            new KestrelAdapter(process, provider.GetService<IServer>(), provider.GetRequiredService<IConfiguration>()));
-        services.RemoveAll<IConnectionListenerFactory>().RemoveAll<IMultiplexedConnectionListenerFactory>()
-            .AddSingleton<IConnectionListenerFactory>(new KestrelTransport(platform.Network));
-        var settings = new HostSettings(process.World.Trace.Secrets, configuration);
-        services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider =>
+        ApplicationName.Check(services, tests);
+        var growing = new StrongBox<IConfiguration?>(configuration);
+        process.World.Trace.Secrets?.AddSettings(HostSettings.Follow(growing));
+        return services.AddLogging().Replace(ServiceDescriptor.Singleton<ILoggerFactory>(provider =>
         {
             // Every host creates this first, when its settings are complete.
-            settings.Complete(provider.GetService<IConfiguration>());
+            growing.Value = null;
+            process.World.Trace.Secrets?.AddSettings(configuration is null ? [] : HostSettings.DataOf(configuration));
             return new LoggerFactory(
                 [new StoryLoggerProvider(platform.Logging), .. LoggersOfUser(services, provider)],
                 provider.GetRequiredService<IOptionsMonitor<LoggerFilterOptions>>());
         }));
-        services.PostConfigure<KeyManagementOptions>(static keys => keys.XmlRepository ??= new KeysInMemory());
-
-        // A gRPC client opens sockets itself, unless its handler has a callback for that.
-        return services.PostConfigureAll<HttpClientFactoryOptions>(options => options.HttpMessageHandlerBuilderActions.Add(built =>
-        {
-            if (built.PrimaryHandler is SocketsHttpHandler { ConnectCallback: null } handler)
-            {
-                handler.ConnectCallback = (context, token) => InterceptedHttp.ConnectAsync(process, context, token);
-            }
-        }));
     }
 
-    // Those of .NET write to the real machine, and that of the console starts a thread as soon as it is created.
+    // Those of .NET would repeat the log on the console, or write it to the real computer.
     private static IEnumerable<ILoggerProvider> LoggersOfUser(IServiceCollection services, IServiceProvider provider) =>
         from service in services
         where service is { IsKeyedService: false } && service.ServiceType == typeof(ILoggerProvider)

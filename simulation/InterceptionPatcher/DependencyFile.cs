@@ -13,6 +13,19 @@ internal static class DependencyFile
     public static bool Lists(string path, string name) => JsonNode.Parse(File.ReadAllText(path))!["libraries"]!.AsObject()
         .Any(library => library.Key.StartsWith($"{name}/", StringComparison.OrdinalIgnoreCase));
 
+    /// <summary>Returns the managed assemblies that the file lists, relative to its folder.</summary>
+    public static IEnumerable<string> AssembliesIn(string path)
+    {
+        JsonNode root = JsonNode.Parse(File.ReadAllText(path))!;
+        return
+            from library in root["targets"]![(string)root["runtimeTarget"]!["name"]!]!.AsObject()
+            where library.Key != Library
+            from asset in (library.Value!["runtime"]?.AsObject() ?? []).Concat(library.Value["runtimeTargets"]?.AsObject() ?? [])
+            let kind = (string?)asset.Value!["assetType"]
+            where kind is null or "runtime"
+            select kind is null ? Path.GetFileName(asset.Key) : asset.Key;
+    }
+
     /// <summary>Writes a file that lists nothing else.</summary>
     public static void Create(string path, JsonObject assets)
     {

@@ -15,7 +15,8 @@ internal sealed class SharedKernel(World world, Action healed)
     /// <summary>Shared, because machines may share a disk.</summary>
     public FileLocks Locks { get; } = new();
 
-    public DiskWriters Writers { get; } = new();
+    /// <summary>Null if the machines of a disk may write to it in turns.</summary>
+    public DiskWriters? Writers { get; init; } = new();
 
     public RunTraffic Traffic { get; } = new();
 

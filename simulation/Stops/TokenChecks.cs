@@ -11,7 +11,7 @@ internal class TokenChecks(Machine machine) : IStopObserver
     protected string CurrentTask => machine.World.Scheduler.Current?.Path ?? "a timer";
 
     /// <summary>Observes the machines that require stop tokens, which are those that run the database.</summary>
-    public static IStopObserver? OfStrict(Machine machine) => machine.RequiresStopTokens ? new TokenChecks(machine) : null;
+    public static IStopObserver? OfStrict(Machine machine) => machine.Options.RequiresStopTokens ? new TokenChecks(machine) : null;
 
     public void WaitsWithoutToken(string wait) => machine.World.Fail(
         ViolationClass.Liveness, "stop.token-lost",

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using SimGraph.Coyote;
 using Xunit;
 
@@ -5,7 +6,7 @@ using Xunit;
 
 namespace SimGraph.Tests.CoyotePackage;
 
-/// <summary>A static constructor runs only in the first schedule, so each test has classes of its own.</summary>
+/// <summary>A static constructor runs again in each schedule, unless its class has a field whose address is fixed.</summary>
 public sealed class StaticConstructorTests
 {
     [Fact]
@@ -42,9 +43,21 @@ public sealed class StaticConstructorTests
         Failures.Of(static _ => Task.FromResult(Stuck.Read())), StringComparison.Ordinal);
 
     [Fact]
+    public void Reflection_waits_for_a_static_constructor()
+    {
+        static int Read() => (int)typeof(Loaded<int>).GetField(nameof(Loaded<>.Value))!.GetValue(null)!;
+
+        HoldsForBoth(Read, Read);
+    }
+
+    [Fact]
+    public void Each_schedule_begins_with_new_static_fields() =>
+        CoyoteTest.Run(static _ => Task.Run(static () => Assert.Equal(1, ++Counted.Value)), Failures.Few);
+
+    [Fact]
     public void A_static_constructor_that_waits_is_refused_if_reflection_needs_its_class()
     {
-        static object? Read() => typeof(Loaded<int>).GetField(nameof(Loaded<>.Value))!.GetValue(null);
+        static object? Read() => typeof(Reflected).GetField(nameof(Reflected.Value))!.GetValue(null);
 
         Assert.Contains(
             "a static constructor waits", Failures.Of(static _ => Task.WhenAll(Task.Run(Read), Task.Run(Read))), StringComparison.Ordinal);
@@ -91,6 +104,17 @@ public sealed class StaticConstructorTests
         public static readonly int Value = Task.Run(Load).Result;
     }
 
+    private static class Reflected
+    {
+        [FixedAddressValueType]
+        public static readonly int Value = Task.Run(Load).Result;
+    }
+
+    private static class Counted
+    {
+        internal static int Value { get; set; }
+    }
+
     private static class Polled
     {
         internal static readonly int Value = Load();
@@ -98,6 +122,7 @@ public sealed class StaticConstructorTests
 
     private static class Endless
     {
+        [FixedAddressValueType]
         internal static readonly int Value = new TaskCompletionSource<int>().Task.Result;
     }
 

@@ -69,11 +69,11 @@ public sealed class InterceptedCallTests
     [MemberData(nameof(Uses))]
     public void Work_of_the_thread_pool_runs_once_in_the_run(string use)
     {
-        List<int> threads = [];
+        List<Thread> threads = [];
 
-        Runs.Passing(_ => UsesOfThePool[use](() => threads.Add(Environment.CurrentManagedThreadId)));
+        Runs.Passing(_ => UsesOfThePool[use](() => threads.Add(Thread.CurrentThread)));
 
-        Assert.Equal([Environment.CurrentManagedThreadId], threads);
+        Assert.Equal([Thread.CurrentThread], threads);
     }
 
     [Fact]

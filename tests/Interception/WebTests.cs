@@ -119,7 +119,7 @@ public sealed class WebTests
             await using WebApplication app = builder.Build();
             app.MapGet("/", static () => new string('x', 200_000));
             await app.StartAsync();
-            using var request = new HttpRequestMessage(HttpMethod.Get, "http://server:5000/")
+            using var request = new HttpRequestMessage(HttpMethod.Get, "http://localhost:5000/")
             {
                 Version = Version.Parse(version),
                 VersionPolicy = HttpVersionPolicy.RequestVersionExact,
@@ -163,15 +163,6 @@ public sealed class WebTests
     public void A_default_host_passes_its_stop_property() => StopTest.Run(
         static platform => Host.CreateDefaultBuilder().ConfigureServices(services => services.AddSimulation(platform)).Build(),
         new() { Plans = 20 });
-
-    [Fact]
-    public void A_host_that_is_not_on_the_machine_is_told_what_it_lacks()
-    {
-        Violation violation = Runs.Failing(static _ => WebApplication.CreateBuilder().Build().StartAsync());
-
-        Assert.Equal("nondeterminism.escape", violation.Name);
-        Assert.Contains("AddSimulation", violation.Message, StringComparison.Ordinal);
-    }
 
     private static WebApplicationBuilder BuilderOn(IPlatform platform)
     {

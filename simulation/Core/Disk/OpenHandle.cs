@@ -33,6 +33,9 @@ internal sealed class OpenHandle
         _entry = Process.Ledger.Add(LedgerKind.FileHandle, path);
     }
 
+    /// <summary>Lets it outlive a stop, because only the process itself still needs it.</summary>
+    internal void HandToProcess() => _entry?.BelongsToProcess = true;
+
     /// <summary>Idempotent, and without effect when the process has ended.</summary>
     internal void Close()
     {

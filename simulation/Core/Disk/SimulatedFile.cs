@@ -82,6 +82,8 @@ internal sealed class SimulatedFile : IFile
         return _disk.Begin(_process, new SetLengthOperation(_disk, _inode, Path, length), _disk.Faults.Write).End;
     }
 
+    public void HandToProcess() => _handle.HandToProcess();
+
     public ValueTask DisposeAsync()
     {
         _handle.Close();

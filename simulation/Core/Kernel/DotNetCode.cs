@@ -22,8 +22,12 @@ internal static class DotNetCode
     public static bool IsSimulated => AppContext.GetData("SimGraph.Checks.Report") is not null;
 
     /// <summary>Also includes the parts of .NET that come as packages, such as Microsoft.Extensions.Hosting.</summary>
-    public static bool Includes(Assembly assembly) => Known.GetValue(
-        assembly,
-        static one => new(one.GetCustomAttribute<AssemblyProductAttribute>()?.Product is "Microsoft® .NET" or "Microsoft ASP.NET Core"))
-        .Value;
+    public static bool Includes(Assembly assembly)
+    {
+        // The detour that assigns a hash code may call this method, which must not happen while the table adds an entry.
+        _ = RuntimeHelpers.GetHashCode(assembly);
+        return Known.GetValue(assembly, static one => new(ProductOf(one) is "Microsoft® .NET" or "Microsoft ASP.NET Core")).Value;
+    }
+
+    private static string? ProductOf(Assembly assembly) => assembly.GetCustomAttribute<AssemblyProductAttribute>()?.Product;
 }

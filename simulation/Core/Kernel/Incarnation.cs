@@ -9,9 +9,6 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>One process: a machine between a boot and the end of its program.</summary>
 public sealed partial class Incarnation
 {
-    /// <summary>The path of <see cref="HttpPoolTask"/>.</summary>
-    internal const string HttpPool = "HttpClient's pool";
-
     private readonly Dictionary<string, ulong> _taskInstances;
     private readonly List<SimulatedTimer> _timers = [];
 
@@ -26,6 +23,9 @@ public sealed partial class Incarnation
         Services = new BackgroundServices(this);
         TimerContext = new EventContext(machine.World, this);
     }
+
+    /// <summary>Occurs just before the process ends, for any reason.</summary>
+    internal event Action? Ending;
 
     /// <summary>The machine that runs the process.</summary>
     public Machine Machine { get; }
@@ -58,8 +58,11 @@ public sealed partial class Incarnation
     /// <summary>The owner of the work that the callbacks of timers start.</summary>
     internal SimulatedTask TimerTask => field ??= CreateTask("timer callback", StopRequest.Token);
 
-    /// <summary>The owner of the connections that <c>HttpClient</c> opens on a patched runtime.</summary>
-    internal SimulatedTask HttpPoolTask => field ??= CreateTask(HttpPool, CancellationToken.None);
+    /// <summary>The owner of the work that the process keeps for its whole life, such as the timer of a static constructor.</summary>
+    internal SimulatedTask OwnTask => field ??= CreateTask("process", CancellationToken.None, belongsToProcess: true);
+
+    /// <summary>Its static fields, sockets and files, if the run is intercepted.</summary>
+    internal object? Intercepted { get; set; }
 
     /// <summary>The work items that the process has queued to the thread pool, and that have not begun.</summary>
     internal int QueuedWork { get; set; }
@@ -70,11 +73,11 @@ public sealed partial class Incarnation
 
     internal TaskCompletionSource<ProcessExit> ExitedSource { get; } = new();
 
-    internal SimulatedTask CreateTask(string path, CancellationToken stopping)
+    internal SimulatedTask CreateTask(string path, CancellationToken stopping, bool belongsToProcess = false)
     {
         _taskInstances.TryGetValue(path, out ulong instance);
         _taskInstances[path] = instance + 1;
-        return new SimulatedTask(this, path, instance, stopping);
+        return new SimulatedTask(this, path, instance, stopping) { BelongsToProcess = belongsToProcess };
     }
 
     internal void Register(SimulatedTimer timer)
@@ -117,6 +120,7 @@ public sealed partial class Incarnation
             return;
         }
 
+        Ending?.Invoke();
         IsAlive = false;
         EndStarvation();
         foreach (SimulatedTimer timer in _timers)

@@ -67,6 +67,7 @@ internal sealed class Ledger
         entry.Name = name;
         (entry.CreatedBy, entry.CreationStack) = creator;
         entry.CreatedAt = _world.Now;
+        entry.BelongsToProcess = _world.Scheduler.Current is { BelongsToProcess: true };
         entry.Previous = _head.Previous;
         entry.Next = _head;
         _head.Previous!.Next = entry;
@@ -85,7 +86,7 @@ internal sealed class Ledger
         entry.Next!.Previous = entry.Previous;
         entry.Previous = null;
         (entry.Body, entry.Task) = (null, null);
-        entry.Timer = null;
+        (entry.Timer, entry.DescribeState) = (null, null);
         entry.Stopping = CancellationToken.None;
         entry.Next = _free;
         _free = entry;

@@ -16,6 +16,12 @@ internal sealed class LedgerEntry
     /// <summary>The timer; null for other kinds.</summary>
     internal SimulatedTimer? Timer { get; set; }
 
+    /// <summary>Whether it may outlive every stop, like a connection in the pool of an <c>HttpClient</c>.</summary>
+    internal bool BelongsToProcess { get; set; }
+
+    /// <summary>Returns the text that follows its name, such as the line at which a thread waits now.</summary>
+    internal Func<string>? DescribeState { get; set; }
+
     /// <summary>The kind of resource.</summary>
     public LedgerKind Kind { get; internal set; }
 
@@ -37,7 +43,7 @@ internal sealed class LedgerEntry
     /// <inheritdoc/>
     public override string ToString()
     {
-        string text = $"{Kind} {Name} (created by {CreatedBy} at {CreatedAt.TotalSeconds:0.000000} s)";
+        string text = $"{Kind} {Name}{DescribeState?.Invoke()} (created by {CreatedBy} at {CreatedAt.TotalSeconds:0.000000} s)";
         return CreationStack is null or "" ? text : $"{text}\n{CreationStack}";
     }
 }

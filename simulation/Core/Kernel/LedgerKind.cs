@@ -20,4 +20,7 @@ internal enum LedgerKind
 
     /// <summary>A message socket.</summary>
     MessageSocket,
+
+    /// <summary>A thread that the code has started, or a task that blocks its thread.</summary>
+    Thread,
 }

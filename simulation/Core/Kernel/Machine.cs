@@ -16,7 +16,6 @@ public sealed class Machine
     private readonly List<ReadyItem> _held = [];
     private ulong[] _ordinals = new ulong[16];
     private Func<IPlatform, CancellationToken, Task>? _program;
-    private readonly bool _clockStopsWhileSuspended;
     private int _boots;
     private long _pausedTicks;
     private long _pausedSince;
@@ -26,11 +25,8 @@ public sealed class Machine
         World = world;
         Index = index;
         Name = name;
-        RequiresStopTokens = options.RequiresStopTokens;
-        ChangesAreAwaited = options.ChangesAreAwaited;
+        Options = options;
         CallsAreAwaited = options.CallsAreAwaited;
-        AllowsCancelledLoops = options.AllowsCancelledLoops;
-        _clockStopsWhileSuspended = options.ClockStopsWhileSuspended;
         Clock = new MachineClock(world, options);
         Random = new SimulatedRandomSource(this);
         Probes = new SimulatedProbes(this);
@@ -79,13 +75,13 @@ public sealed class Machine
     /// </summary>
     public Func<Exception, bool> ExpectsTaskFailure { get; set; } = static _ => false;
 
-    internal bool RequiresStopTokens { get; }
+    internal MachineOptions Options { get; }
 
-    internal bool ChangesAreAwaited { get; }
+    internal bool ChangesAreAwaited => Options.ChangesAreAwaited;
 
     internal bool CallsAreAwaited { get; }
 
-    internal bool AllowsCancelledLoops { get; }
+    internal bool AllowsCancelledLoops => Options.AllowsCancelledLoops;
 
     /// <summary>
     /// Whether nothing may be left at the very moment at which its program returns. The program may promise that. Without tracking, the
@@ -214,7 +210,7 @@ public sealed class Machine
         BeginPause();
         IsSuspended = true;
         process.SuspendTimers();
-        if (_clockStopsWhileSuspended)
+        if (Options.ClockStopsWhileSuspended)
         {
             Clock.Freeze();
         }
@@ -324,7 +320,7 @@ public sealed class Machine
     /// <param name="cancellationToken">The token passed to the call.</param>
     internal void CheckStopToken<TTarget>(string call, TTarget target, CancellationToken cancellationToken)
     {
-        if (RequiresStopTokens && World.Scheduler.Current is { } task
+        if (Options.RequiresStopTokens && World.Scheduler.Current is { } task
             && (!cancellationToken.CanBeCanceled || task.Stopping.IsCancellationRequested))
         {
             World.ReportMissingStopToken(task, $"{call} {target}");
@@ -360,7 +356,7 @@ public sealed class Machine
     {
         _pausedTicks = PausedTicks;
         IsPaused = false;
-        if (IsSuspended && _clockStopsWhileSuspended)
+        if (IsSuspended && Options.ClockStopsWhileSuspended)
         {
             Clock.Unfreeze();
         }

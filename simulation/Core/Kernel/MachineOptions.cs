@@ -3,6 +3,8 @@
 // it: the task that closes it may be stopped first, or hang. Waits for mailboxes and signals are not checked, because closing them ends
 // the wait.
 
+using System.Collections.ObjectModel;
+using System.Globalization;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Simulation.Kernel;
@@ -66,11 +68,31 @@ public sealed record MachineOptions
     /// </summary>
     public bool AllowsCancelledLoops { get; init; }
 
+    /// <summary>What <c>Environment.ProcessorCount</c> returns with SimGraph.Interception, from 1 to 256. Default 2.</summary>
+    public int Processors { get; init; } = 2;
+
+    /// <summary>Its local time zone with SimGraph.Interception. Default UTC.</summary>
+    public TimeZoneInfo TimeZone { get; init; } = TimeZoneInfo.Utc;
+
+    /// <summary>Its culture with SimGraph.Interception. Default the invariant culture.</summary>
+    public CultureInfo Culture { get; init; } = CultureInfo.InvariantCulture;
+
+    /// <summary>
+    /// Its environment variables with SimGraph.Interception, in addition to those that the scenario has set before the boot. The variables
+    /// of the real computer are visible only to the scenario itself. Default none.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> Variables { get; init; } = ReadOnlyDictionary<string, string>.Empty;
+
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()
     {
         ArgumentOutOfRangeException.ThrowIfGreaterThan(Math.Abs(ClockDriftPartsPerMillion), 500_000, nameof(ClockDriftPartsPerMillion));
+        ArgumentOutOfRangeException.ThrowIfLessThan(Processors, 1);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(Processors, 256);
+        ArgumentNullException.ThrowIfNull(TimeZone);
+        ArgumentNullException.ThrowIfNull(Culture);
+        ArgumentNullException.ThrowIfNull(Variables);
         ArgumentNullException.ThrowIfNull(Disk);
         Disk.Validate();
     }

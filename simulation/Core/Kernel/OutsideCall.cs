@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Reflection;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -30,7 +31,7 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
     /// <summary>Finds the call on a captured stack.</summary>
     public static OutsideCall In(StackFrame[] stack)
     {
-        int first = Array.FindIndex(stack, static frame => !IsOfReport(frame));
+        int first = Array.FindIndex(stack, static frame => !IsOfReport(frame) && !IsOfHook(frame));
         int end = Array.FindIndex(stack, IsScheduler);
         StackFrame[] frames = first < 0 ? [] : stack[first..(end < first ? stack.Length : end)];
         int caller = Array.FindIndex(frames, static frame => !IsOfBaseLibrary(frame));
@@ -72,7 +73,7 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
 
     /// <summary>Whether a frame belongs to the reporting mechanism itself.</summary>
     public static bool IsOfReport(StackFrame frame) => frame.GetMethod()?.DeclaringType is { } type
-        && (type.Assembly == typeof(World).Assembly
+        && (IsOfSimulator(type.Assembly)
             || type.Namespace == "System.Diagnostics.Tracing" || type == typeof(SynchronizationContext));
 
     // A lambda or a state machine has the names of the type and the method whose source contains it.
@@ -127,11 +128,17 @@ internal sealed record OutsideCall(string Namespace, string Type, string Method,
         _ => name,
     };
 
+    private static bool IsOfHook(StackFrame frame) =>
+        frame.GetMethod()?.DeclaringType?.FullName is PatchedFiles.HookType or PatchedFiles.BridgeType;
+
     private static bool IsScheduler(StackFrame frame) =>
         frame.GetMethod() is { Name: "Step" or "FireNext" } method && method.DeclaringType == typeof(Scheduler);
 
     private static bool IsOfUser(StackFrame frame) => !IsOfBaseLibrary(frame) && AssemblyOf(frame) is { } assembly
-        && assembly != typeof(World).Assembly && assembly != typeof(Runtime.IPlatform).Assembly;
+        && !IsOfSimulator(assembly) && assembly != typeof(Runtime.IPlatform).Assembly;
+
+    private static bool IsOfSimulator(Assembly assembly) =>
+        assembly == typeof(World).Assembly || (PatchedRuntime.IsLoaded && assembly == PatchedRuntime.PackageAssembly);
 
     private static bool IsOfBaseLibrary(StackFrame frame) => AssemblyOf(frame) is not { } assembly || DotNetCode.Includes(assembly);
 

@@ -27,7 +27,7 @@ internal sealed class SimulatedTaskHost(Incarnation process) : ITaskHost
         public RunningTask(Incarnation process, ScopedTask task, Func<Task> body)
         {
             _body = body;
-            _task = process.CreateTask(task.Path, task.Stopping);
+            _task = process.CreateTask(task.Path, task.Stopping, process.World.Scheduler.Current is { BelongsToProcess: true });
             _entry = process.Ledger.Add(LedgerKind.Task, task.Path);
             (_entry.Body, _entry.Task) = (body, _task);
             _entry.Stopping = task.Stopping;

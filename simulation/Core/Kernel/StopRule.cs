@@ -4,7 +4,7 @@
 // 2. Work that the stop had to await, and that ends within those continuations, is a violation too, but a lesser one. It would hide the
 //    first kind, so the run and its campaign go on, and report it only if they find nothing else. AllowsCancelledLoops accepts it.
 // 3. Other cancelled work may end within those continuations, such as the loser of a Task.WhenAny. A timer that runs no code of the user,
-//    and a connection in the pool of HttpClient, may stay.
+//    a connection in a pool, and what a static constructor has started, may stay.
 //
 // A strict machine promises more: nothing at all is left at the very moment at which its stop returns.
 
@@ -26,7 +26,7 @@ internal sealed class StopRule(Incarnation process)
     /// <summary>Whether a violation only concerns cancelled work that a stop has not awaited.</summary>
     public static bool IsOfCancelledWork(Violation violation) => violation is { Class: ViolationClass.Leak, Detail: CancelledWork };
 
-    public static bool MayStay(LedgerEntry entry) => entry.Timer is { IsAbandoned: true } || entry.CreatedBy == Incarnation.HttpPool;
+    public static bool MayStay(LedgerEntry entry) => entry.Timer is { IsAbandoned: true } || entry.BelongsToProcess;
 
     /// <summary>Notes the methods that nothing awaits when the first stop begins, such as background loops.</summary>
     public void BeginStop() => _background ??= [.. process.AsyncMethods.Waiting().Where(IsUnawaited).Select(static method => method.Task)];

@@ -7,6 +7,9 @@ namespace SimGraph.Simulation.Kernel;
 
 public sealed partial class World
 {
+    private RunResult? _result;
+    private bool _hasReachedBreak;
+
     internal StepWatchdog? Watchdog { get; private set; }
 
     /// <summary>Runs the scenario to its end, a violation or a limit. The scenario runs as a task of the <see cref="Harness"/>.</summary>
@@ -28,11 +31,23 @@ public sealed partial class World
                 (end, assertion) = Options.HostsPrograms ? (RunOnThisThread(scenario), null)
                     : AssertionScopes.Without(() => (RunOnThisThread(scenario), AssertionScopes.Withheld()));
             }
-
-            // The watchdog halts a run even if its long step then ends.
-            Violation ??= Watchdog?.Overdue;
         }
 
+        return _result ?? Finish(end, assertion);
+    }
+
+    /// <summary>Gives the verdict while threads are still blocked. It must come before they unwind, because that runs their code.</summary>
+    internal void FinishBeforeUnwinding(SchedulerEnd end)
+    {
+        Tasks!.Stop();
+        _result = Finish(end, AssertionScopes.Withheld());
+        IsUnwinding = true;
+    }
+
+    private RunResult Finish(SchedulerEnd end, string? assertion)
+    {
+        // The watchdog halts a run even if its long step then ends.
+        Violation ??= Watchdog?.Overdue;
         Conclude(end, assertion);
         bool stopped = end == SchedulerEnd.Aborted || (end == SchedulerEnd.StepLimit && Options.StopAtStep <= Options.StepsMax);
         return Result(stopped && Violation is null);
@@ -66,14 +81,13 @@ public sealed partial class World
                     _mark.Value = this;
                     Harness.ExpectsFailure = ReportScenarioFailure;
                     Harness.Boot((platform, _) => scenario(this, platform));
-                    using IDisposable? intercepted = Interceptor?.Begin();
-                    end = RunScheduler();
+                    end = Interceptor?.Drive(RunScheduler) ?? RunScheduler();
                 },
                 null);
         }
         finally
         {
-            Tasks?.Stop();
+            (IsUnwinding ? null : Tasks)?.Stop();
             Pool?.Dispose();
             EscapeListener.Leave(outerWorld);
             SynchronizationContext.SetSynchronizationContext(outer);
@@ -93,8 +107,13 @@ public sealed partial class World
                 return end;
             }
 
-            // The requested step runs next: step into item.Callback.
-            Debugger.Break();
+            // Each thread that continues the loop gets here.
+            if (!_hasReachedBreak)
+            {
+                // The requested step runs next: step into item.Callback.
+                _hasReachedBreak = true;
+                Debugger.Break();
+            }
         }
 
         return Scheduler.Run(stepsMax, Options.VirtualTimeMax.Ticks);

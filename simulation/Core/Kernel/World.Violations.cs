@@ -1,4 +1,3 @@
-using System.Runtime.ExceptionServices;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel.Tasks;
 using SimGraph.Simulation.Trace;
@@ -8,7 +7,6 @@ namespace SimGraph.Simulation.Kernel;
 public sealed partial class World
 {
     private (Violation Violation, long Cause)? _lesser;
-    private long _turnOfExit = -1;
 
     /// <summary>Returns lines such as <c>n1 n2: follower</c> for the message of a violation. It must change nothing.</summary>
     internal Func<IEnumerable<string>>? DescribeState { get; set; }
@@ -19,12 +17,6 @@ public sealed partial class World
     /// <summary>Reports a violation at the current step and time.</summary>
     internal void Fail(Violation violation)
     {
-        // A real process would not have executed the code that unwinds after its exit.
-        if (_turnOfExit == Scheduler.Turn)
-        {
-            return;
-        }
-
         if (Violation is null && !_ended)
         {
             violation = violation with { Step = Scheduler.Steps, At = Now, Sections = [.. violation.Sections.Select(WithLineFeeds)] };
@@ -37,30 +29,6 @@ public sealed partial class World
         }
 
         Scheduler.Halt();
-    }
-
-    /// <summary>Ends a process that calls <c>Environment.Exit</c> or <c>FailFast</c>. The call must then throw the result.</summary>
-    /// <param name="process">The running process.</param>
-    /// <param name="call">The call with its argument, for reports.</param>
-    /// <param name="isClean">Whether the exit code is 0. Any other exit is a failure of the program.</param>
-    internal ProcessExitException Exit(Incarnation process, string call, bool isClean)
-    {
-        var exit = new ProcessExitException(call);
-        if (process.IsAlive)
-        {
-            ExceptionDispatchInfo.SetCurrentStackTrace(exit);
-            if (isClean && process.Machine != Harness)
-            {
-                process.Machine.ExitHosted(failure: null);
-            }
-            else
-            {
-                process.Machine.Abort(exit);
-            }
-        }
-
-        _turnOfExit = Scheduler.Turn;
-        return new ProcessExitException(call);
     }
 
     /// <summary>Reports a violation at the end of the run, unless another one has ended it.</summary>

@@ -1,6 +1,6 @@
 // One run: machines, network, disks, choices, trace and verdict. A run is a pure function of its scenario and its choices. It owns one
 // thread for the duration of Run. Runs share no state, so any number of worlds can run concurrently on their own threads.
-// On a patched runtime, .NET's own thread pool, timers and clocks are part of the run (CallInterceptor). Otherwise most work for the pool
+// On a patched runtime, .NET's own thread pool, timers and clocks are part of the run (IInterception). Otherwise most work for the pool
 // becomes a step (PoolWork), and the rest of it, and real timers, are detected at once (EscapeListener). Other work that leaves the thread
 // is detected when it runs: the scheduler catches continuations from other threads, and a new thread that inherits the run's
 // ExecutionContext triggers an AsyncLocal's handler.
@@ -51,7 +51,7 @@ public sealed partial class World
         EventContext = new EventContext(this);
         Tasks = options is { TracksTasks: true, HostsPrograms: false } && TrackingGap.Reason is null
             ? new(this, ActiveTaskHook.Instance!) : null;
-        Interceptor = Tasks is not null && PatchedRuntime.IsLoaded ? new(this, Tasks) : null;
+        Interceptor = Tasks is not null && PatchedRuntime.IsLoaded ? PatchedRuntime.Intercept(this) : null;
         Trace.Observer = IsIntercepted ? new HarmfulFaults() : null;
         Sweep = new SweptFaults(this);
         Hold = new FaultHold(this);
@@ -80,6 +80,9 @@ public sealed partial class World
     /// <summary>The machines of the scenario, in the order in which they were added.</summary>
     public IReadOnlyList<Machine> Machines => _machines[1..];
 
+    /// <summary>The <see cref="Harness"/>, and then the machines of the scenario.</summary>
+    internal IReadOnlyList<Machine> AllMachines => _machines;
+
     /// <summary>Virtual time since the run began.</summary>
     public TimeSpan Now => new(Scheduler.NowTicks);
 
@@ -98,10 +101,13 @@ public sealed partial class World
     internal PoolWork? Pool { get; private set; }
 
     /// <summary>Answers the calls of a patched runtime; null on a plain one.</summary>
-    internal CallInterceptor? Interceptor { get; }
+    internal IInterception? Interceptor { get; }
 
     /// <summary>Whether .NET's own thread pool, timers and clocks are part of the run.</summary>
     internal bool IsIntercepted => Interceptor is not null;
+
+    /// <summary>Whether the run has its verdict, and ends the threads that are still blocked. Nothing that they do is recorded.</summary>
+    internal bool IsUnwinding { get; private set; }
 
     /// <summary>The process whose step or timer callback is running; null in other events.</summary>
     internal Incarnation? RunningProcess => Scheduler.Current?.Incarnation ?? (SynchronizationContext.Current as EventContext)?.Process;

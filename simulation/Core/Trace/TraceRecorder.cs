@@ -139,7 +139,7 @@ public sealed class TraceRecorder
 
         Scheduler scheduler = _world.Scheduler;
         long number = ++_number;
-        if (_listener is not null)
+        if (_listener is not null && !_world.IsUnwinding)
         {
             var happened = new TraceRecord(
                 number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,

@@ -50,6 +50,8 @@ internal sealed class Schedule
 
     internal ScheduleClasses Classes { get; }
 
+    internal ScheduleStatics Statics => field ??= new(this);
+
     internal HiddenFailures Hidden { get; } = new();
 
     /// <summary>Call it in the first operation of each schedule.</summary>

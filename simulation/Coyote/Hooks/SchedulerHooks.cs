@@ -16,7 +16,7 @@ internal static class SchedulerHooks
         }
 
         NativeThreads.AddCurrent();
-        PatchedCalls.Install();
+        ScheduleCall.Install();
         schedule.AddOperation();
         ScheduleThread.Current = new ScheduleThread(schedule);
     }

@@ -51,7 +51,7 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
                 + "SimGraph.Coyote in the test project, build it again, and look for the warning FINE006.");
         }
 
-        if (!PatchedCalls.IsAvailable)
+        if (!ScheduleCall.IsAvailable)
         {
             throw new InvalidOperationException(
                 "Coyote needs the patched copy of .NET that the build lists in the deps.json of the test project, and this process runs "

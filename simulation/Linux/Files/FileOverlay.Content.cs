@@ -105,7 +105,7 @@ internal sealed partial class FileOverlay
             return FileOperation.Ends(deferred);
         }
 
-        program.Shared.Writers.CheckWrite(Machine, open.Path);
+        program.Shared.Writers?.CheckWrite(Machine, open.Path);
         return FileOperation.Waits(async () =>
         {
             long written;

@@ -48,7 +48,7 @@ internal sealed partial class FileOverlay
             return ErrorNumber.ReadOnlyFileSystem;
         }
 
-        SparseBytes? content = status.Type == NodeStatus.Regular && !isTooLong ? RealFiles.Read(path) : new SparseBytes();
+        SparseBytes? content = status.Type == NodeStatus.Regular && !isTooLong ? Lower.Read(path) : new SparseBytes();
         if (content is null)
         {
             return ErrorNumber.AccessDenied;

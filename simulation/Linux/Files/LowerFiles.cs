@@ -64,6 +64,9 @@ internal class LowerFiles(Machine machine, SharedKernel kernel)
         return new StoredNode(status, path, real.Type == NodeStatus.Link ? RealFiles.LinkAt(path) : null);
     }
 
+    /// <summary>Returns the content of a real file; null if it cannot be read.</summary>
+    public virtual SparseBytes? Read(string path) => RealFiles.Read(path);
+
     /// <summary>The names in a folder, in ordinal order.</summary>
     public virtual IEnumerable<string> Names(string place)
     {

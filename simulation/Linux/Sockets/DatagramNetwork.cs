@@ -52,7 +52,10 @@ internal sealed class DatagramNetwork(World world)
         }
 
         uint target = MachineAddresses.IsLoopback(datagram.Target) ? MachineAddresses.Of(from) : datagram.Target;
-        foreach (Machine to in world.Machines.Where(to => target == MachineAddresses.Broadcast || target == MachineAddresses.Of(to)))
+        bool Reaches(Machine to) => target == MachineAddresses.Broadcast ? to != world.Harness
+            : MachineAddresses.IsMulticast(target) ? _bound.Exists(socket => socket.Process.Machine == to && socket.Accepts(datagram))
+            : target == MachineAddresses.Of(to);
+        foreach (Machine to in world.AllMachines.Where(Reaches))
         {
             Transmit(LinkOf(from, to), datagram.Bytes.Length, () => Deliver(sender, to, datagram));
         }
@@ -112,7 +115,7 @@ internal sealed class DatagramNetwork(World world)
 
     private void Deliver(UdpSocket sender, Machine to, Datagram datagram)
     {
-        bool isBroadcast = datagram.Target == MachineAddresses.Broadcast;
+        bool isBroadcast = datagram.Target == MachineAddresses.Broadcast || MachineAddresses.IsMulticast(datagram.Target);
         UdpSocket[] receivers =
         [
             .. _bound.Where(socket => socket.Process.IsAlive && socket.Process.Machine == to && socket.Accepts(datagram))

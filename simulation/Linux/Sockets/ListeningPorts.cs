@@ -58,7 +58,11 @@ internal sealed class ListeningPorts
                 return true;
             }
 
-            Sockets[0].Process.Shared.Refusals.Add(((TcpRoute)route!).From, "TCP", Sockets);
+            if (route is TcpRoute refused)
+            {
+                Sockets[0].Process.Shared.Refusals.Add(refused.From, "TCP", Sockets);
+            }
+
             return false;
         }
 
@@ -79,7 +83,7 @@ internal sealed class ListeningPorts
         // An exact address has priority over a wildcard.
         private TcpSocket? SocketFor(object? route)
         {
-            uint target = ((TcpRoute)route!).Target;
+            uint target = (route as TcpRoute)?.Target ?? MachineAddresses.Of(Sockets[0].Process.Machine);
             return Sockets.Find(socket => socket.LocalAddress == target) ?? Sockets.Find(socket => socket.Covers(target));
         }
     }

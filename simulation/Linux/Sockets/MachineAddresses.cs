@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+using System.Net;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 
@@ -23,13 +25,22 @@ internal static class MachineAddresses
 
     public static bool IsLoopback(uint address) => address >> 24 == Loopback >> 24 || address == LoopbackV6;
 
+    public static bool IsMulticast(uint address) => address >> 28 == 0xE;
+
     public static bool IsLocal(Machine machine, uint address) => IsLoopback(address) || address == Of(machine);
 
     /// <summary>Machines that share a disk stand for two processes on one host, so each may bind the address of the other.</summary>
     public static bool CanBind(Machine machine, uint address) => address == 0 || IsLoopback(address)
-        || machine.World.Machines.Any(other => other.Disk == machine.Disk && Of(other) == address);
+        || machine.World.AllMachines.Any(other => other.Disk == machine.Disk && Of(other) == address);
 
-    public static uint Of(Machine machine) => machine.Name == SilentName ? Silent : Network + (uint)machine.Index;
+    /// <summary>The scenario's own machine follows all others. A machine whose name is an address has that one.</summary>
+    public static uint Of(Machine machine) => machine.Name switch
+    {
+        SilentName => Silent,
+        [>= '1' and <= '9', ..] when IPAddress.TryParse(machine.Name, out IPAddress? named) && $"{named}" == machine.Name =>
+            BinaryPrimitives.ReadUInt32BigEndian(named.GetAddressBytes()),
+        _ => Network + (machine.Index == 0 ? 256 : (uint)machine.Index),
+    };
 
     /// <summary>The network interfaces of a machine, in the order of their indexes.</summary>
     public static (string Name, uint Address)[] InterfacesOf(Machine machine) => [("lo", Loopback), ("eth0", Of(machine))];
@@ -70,7 +81,7 @@ internal static class MachineAddresses
             return new NetworkAddress(from.Name, port);
         }
 
-        foreach (Machine machine in from.World.Machines)
+        foreach (Machine machine in from.World.AllMachines)
         {
             if (Of(machine) == address)
             {

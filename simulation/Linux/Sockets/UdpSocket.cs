@@ -11,6 +11,7 @@ internal sealed class UdpSocket : HostedSocket
     private const int OverheadBytes = 832;
 
     private readonly Queue<Datagram> _received = new();
+    private readonly HashSet<uint> _groups = [];
     private int _used;
     private uint _boundAddress;
     private bool _hasEnded;
@@ -101,7 +102,13 @@ internal sealed class UdpSocket : HostedSocket
         return next is null && !CanReceive() ? ErrorNumber.TryAgain : TakeError();
     }
 
+    /// <summary>Joins or leaves a multicast group.</summary>
+    public int Join(uint group, bool joins) => !MachineAddresses.IsMulticast(group) ? ErrorNumber.InvalidArgument
+        : joins ? _groups.Add(group) ? 0 : ErrorNumber.AddressInUse
+        : _groups.Remove(group) ? 0 : ErrorNumber.AddressNotAvailable;
+
     public bool Accepts(Datagram datagram) => LocalPort == datagram.TargetPort && Covers(datagram.Target)
+        && (!MachineAddresses.IsMulticast(datagram.Target) || _groups.Contains(datagram.Target))
         && (!IsConnected || (RemoteAddress == datagram.Source && RemotePort == datagram.SourcePort));
 
     /// <summary>Returns false if the buffer is full.</summary>

@@ -19,9 +19,9 @@ internal sealed class ScenarioLoadContext(string path, AssemblyDependencyResolve
     public string Path { get; } = path;
 
     protected override Assembly? Load(AssemblyName assemblyName) =>
-        !_shared.Contains(assemblyName.Name!) && dependencies.ResolveAssemblyToPath(assemblyName) is { } file
-            ? LoadFromAssemblyPath(file)
-            : null;
+        PatchedRuntime.IsLoaded && assemblyName.Name == PatchedRuntime.Package ? PatchedRuntime.PackageAssembly
+        : !_shared.Contains(assemblyName.Name!) && dependencies.ResolveAssemblyToPath(assemblyName) is { } file ? LoadFromAssemblyPath(file)
+        : null;
 
     protected override nint LoadUnmanagedDll(string unmanagedDllName) =>
         dependencies.ResolveUnmanagedDllToPath(unmanagedDllName) is { } file ? LoadUnmanagedDllFromPath(file) : 0;

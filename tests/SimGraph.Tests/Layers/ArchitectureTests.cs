@@ -48,6 +48,7 @@ public sealed class ArchitectureTests
     // Patched code and native callbacks pass no context, and a warm process keeps counters and caches between its runs.
     private static readonly Dictionary<string, string[]> TypesWithStaticState = new()
     {
+        ["SimGraph.Simulation"] = ["PatchedRuntime", "StaticFields"],
         ["SimGraph.Hosting"] =
         [
             "Caller", "NotedGaps", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls",

@@ -1,10 +1,6 @@
-// A static constructor, or other lazy initialization, draws its numbers only in the first run of a process. So a number depends on the
-// seed, the step, its kind, and its position among those of that step and kind. An additional draw then changes few others.
+// Lazy initialization in .NET draws its numbers only in the first run of a process. So a number depends on the seed, the step, its kind,
+// and its position among those of that step and kind. An additional draw then changes few others.
 
-using System.Diagnostics;
-using System.Reflection;
-using System.Runtime.CompilerServices;
-using System.Runtime.InteropServices;
 using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Simulation.Kernel.Interception;
@@ -14,34 +10,26 @@ namespace SimGraph.Simulation.Kernel.Interception;
 /// <param name="step">Returns the number of its current step.</param>
 internal sealed class InterceptedRandom(ulong seed, Func<long> step)
 {
-    private static readonly FieldInfo? GeneratorOfActivities =
-        RuntimeMembers.FindField(typeof(Activity).Assembly.GetType("System.Diagnostics.RandomNumberGenerator"), "t_random");
+    public const string Generator = "System.Random/XoshiroImpl";
+    public const string SecretGenerator = "System.Security.Cryptography.RandomNumberGeneratorImplementation, System.Security.Cryptography";
 
-    private readonly Dictionary<InterceptedCall, (long Turn, ulong Count)> _draws = [];
+    private readonly (long Turn, ulong Count)[] _draws = new (long, ulong)[4];
 
-    /// <summary>
-    /// Renews this thread's generator for the IDs of activities. It seeds itself with <c>Guid.NewGuid</c>, which would otherwise happen
-    /// during a request of the thread's first run. Call it at the start of a run, and after its end.
-    /// </summary>
-    public static void SeedActivityIds()
+    // Saved traces of Coyote depend on these values.
+    private enum Kind
     {
-        GeneratorOfActivities?.SetValue(null, null);
-        _ = ActivityTraceId.CreateRandom();
+        Guid = 14,
+        Number,
+        Bytes,
+        Secret,
     }
 
-    public ulong Next(InterceptedCall kind)
-    {
-        long turn = step();
-        ulong count = _draws.TryGetValue(kind, out (long Turn, ulong Count) last) && last.Turn == turn ? last.Count + 1 : 0;
-        _draws[kind] = (turn, count);
-        ulong ofStep = StableHash.Mix(StableHash.Combine(StableHash.Mix(seed), (ulong)turn));
-        return StableHash.Mix(StableHash.Combine(ofStep + (ulong)kind, count));
-    }
+    public ulong Next() => Next(Kind.Number);
 
     public Guid NextGuid()
     {
         Span<byte> bytes = stackalloc byte[16];
-        Fill(bytes, InterceptedCall.NewGuid);
+        Fill(bytes, Kind.Guid);
 
         // The version and the variant of a random UUID.
         bytes[6] = (byte)((bytes[6] & 0x0F) | 0x40);
@@ -49,20 +37,20 @@ internal sealed class InterceptedRandom(ulong seed, Func<long> step)
         return new Guid(bytes, bigEndian: true);
     }
 
-    /// <summary>Fills a span of bytes. It cannot be boxed, so the patched method passes the address of its parameter.</summary>
-    public object FillSpanAt(nint address)
+    public void Fill(Span<byte> bytes) => Fill(bytes, Kind.Bytes);
+
+    public unsafe void FillSecret(nint address, int length) => Fill(new Span<byte>((void*)address, length), Kind.Secret);
+
+    private ulong Next(Kind kind)
     {
-        Fill(Unsafe.AddByteOffset(ref Unsafe.NullRef<Span<byte>>(), address), InterceptedCall.FillNumbers);
-        return true;
+        long turn = step();
+        ref (long Turn, ulong Count) last = ref _draws[kind - Kind.Guid];
+        last = (turn, last.Turn == turn ? last.Count + 1 : 1);
+        ulong ofStep = StableHash.Mix(StableHash.Combine(StableHash.Mix(seed), (ulong)turn));
+        return StableHash.Mix(StableHash.Combine(ofStep + (ulong)kind, last.Count - 1));
     }
 
-    public object Fill(nint address, int length)
-    {
-        Fill(MemoryMarshal.CreateSpan(ref Unsafe.AddByteOffset(ref Unsafe.NullRef<byte>(), address), length), InterceptedCall.FillSecret);
-        return true;
-    }
-
-    private void Fill(Span<byte> bytes, InterceptedCall kind)
+    private void Fill(Span<byte> bytes, Kind kind)
     {
         ulong number = 0;
         for (int i = 0; i < bytes.Length; i++)

@@ -3,17 +3,46 @@ namespace SimGraph.Simulation.Kernel.Interception;
 /// <summary>The names on which the patcher, the runs and the commands agree. The patcher compiles this file too.</summary>
 internal static class PatchedFiles
 {
+    /// <summary>The class that the patcher adds to the core library.</summary>
     public const string HookType = "System.SimulationHook";
 
-    /// <summary>The hook of simulated runs. It exists if the project has the package SimGraph.Interception.</summary>
-    public const string HookField = "Call";
+    /// <summary>
+    /// Its thread-static field with the detours of a run. It exists if the project has the package SimGraph.Interception.
+    /// </summary>
+    public const string RunField = "Run";
 
-    /// <summary>The hook of Coyote's schedules. It exists if the project has the package SimGraph.Coyote.</summary>
+    /// <summary>Its thread-static field with the detours of a schedule. It exists if the project has the package SimGraph.Coyote.</summary>
     public const string ScheduleField = "Schedule";
+
+    /// <summary>Follows the name of such a field in that of a constant, which lists the classes of its detours.</summary>
+    public const string ClassesSuffix = "Classes";
+
+    /// <summary>The class that the patcher adds to each assembly that it rewrites.</summary>
+    public const string BridgeType = "<SimGraph>";
+
+    /// <summary>A field of that class. It exists if each simulated process has its own static fields of the assembly.</summary>
+    public const string StaticsMark = "HasStaticsPerProcess";
 
     /// <summary>The folder in a project's output. It has one subfolder for each runtime identifier, such as <c>linux-x64</c>.</summary>
     public const string Folder = "simgraph-runtime";
 
     /// <summary>The file in such a subfolder that lists its files for the option <c>--additional-deps</c> of <c>dotnet exec</c>.</summary>
     public const string Dependencies = "runtime.deps.json";
+
+    /// <summary>
+    /// The file in the folder that lists the assemblies of the output. A line begins with + if the assembly is rewritten.
+    /// </summary>
+    public const string Assemblies = "assemblies.txt";
+
+    /// <summary>The name of the field of the bridge that is true once code outside all runs has assigned a static field.</summary>
+    public static string AssignmentMarkOf(string type, string field) => $"{type.Replace('/', '+')}::{field}";
+
+    /// <summary>Whether a class only has the compiler's constants and cached delegates, which all processes can share.</summary>
+    public static bool IsOfCompiler(string className) =>
+        className.StartsWith("<>", StringComparison.Ordinal) || className.StartsWith("<PrivateImpl", StringComparison.Ordinal)
+        || className == BridgeType;
+
+    /// <summary>Identifies a static field within its class (FNV-1a).</summary>
+    public static long HashOf(string field) =>
+        (long)field.Aggregate(0xCBF29CE484222325, static (hash, next) => (hash ^ next) * 0x100000001B3);
 }

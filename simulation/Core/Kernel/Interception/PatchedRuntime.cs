@@ -1,12 +1,11 @@
 // The package SimGraph.Interception puts a patched copy of .NET's core into the output of a test project, and lists it in deps.json. Its
-// patched methods first call the delegate in one thread-static field, which is set only while a run has the thread.
+// patched methods first call their detours, through a table in a thread-static field. That field is set only while a run has the thread.
 
 using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using Hook = System.Func<int, object?, object?, object?, object?>;
-
-#pragma warning disable RS0030 // This class examines the real process.
+using System.Runtime.CompilerServices;
+using System.Runtime.Loader;
 
 namespace SimGraph.Simulation.Kernel.Interception;
 
@@ -15,45 +14,114 @@ internal static class PatchedRuntime
 {
     public const string Package = "SimGraph.Interception";
 
-    private static readonly FieldInfo? HookField =
-        RuntimeMembers.FindField(RuntimeMembers.FindType(PatchedFiles.HookType), PatchedFiles.HookField);
+    private const string HookName = $"{PatchedFiles.HookType}, System.Private.CoreLib";
+
+    private static readonly Type? Hook = RuntimeMembers.FindType(PatchedFiles.HookType);
+
+    // A command has not loaded the package, so it is taken from the output of the user's project.
+    private static readonly Lazy<Assembly> LoadedPackage = new(static () =>
+        AssemblyLoadContext.GetLoadContext(typeof(World).Assembly)!.LoadFromAssemblyPath(Path.Join(OutputFolder, $"{Package}.dll")));
+
+    private static readonly Lazy<Func<World, IInterception>> Factory =
+        new(static () => MethodOfPackage("Create").CreateDelegate<Func<World, IInterception>>());
 
     /// <summary>Whether this process runs on a patched copy, even one that serves only Coyote tests.</summary>
-    public static bool IsCopy => RuntimeMembers.FindType(PatchedFiles.HookType) is not null;
+    public static bool IsCopy => Hook is not null;
 
     /// <summary>Whether the copy asks simulated runs.</summary>
-    public static bool IsLoaded => HookField is not null;
+    public static bool IsLoaded { get; } = RuntimeMembers.FindField(Hook, PatchedFiles.RunField) is not null;
 
     /// <summary>The output folder of the project that has the copy, with a separator at its end.</summary>
     public static string OutputFolder { get; } = IsLoaded ? Path.GetFullPath(Path.Join(typeof(object).Assembly.Location, "../../../")) : "";
 
-    /// <summary>Why no run may use the patched copy; null if it fits the installed .NET.</summary>
-    public static string? Problem { get; } = IsLoaded ? Prepare() : null;
+    /// <summary>The assemblies of that project, relative to its output folder.</summary>
+    public static (string File, bool IsRewritten)[] Assemblies { get; } = !IsLoaded ? []
+        : [.. File.ReadLines(Path.Join(OutputFolder, PatchedFiles.Folder, PatchedFiles.Assemblies))
+        .Select(static line => (line[1..], line[0] == '+'))];
 
-    /// <summary>Sets the hook of this thread until the result is disposed; null lets .NET behave as usual.</summary>
-    public static Scope Use(Hook? hook)
+    /// <summary>Why no run may use the patched copy; null if it fits the installed .NET and the output.</summary>
+    public static string? Problem { get; } = IsLoaded ? FindProblem() : null;
+
+    public static Assembly PackageAssembly => LoadedPackage.Value;
+
+    /// <summary>The run that has this thread; null while .NET behaves as usual.</summary>
+    [field: ThreadStatic]
+    public static IInterception? Current { get; private set; }
+
+    public static IInterception Intercept(World world)
     {
-        var scope = new Scope(HookField?.GetValue(null));
-        HookField?.SetValue(null, hook);
+        using Scope real = Use(null);
+        return Factory.Value(world);
+    }
+
+    /// <summary>Returns a static method through which the simulator, which does not reference the package, calls it.</summary>
+    public static MethodInfo MethodOfPackage(string name) =>
+        RuntimeMembers.Method(PackageAssembly.GetType("SimGraph.Simulation.Interception.InterceptedRun", throwOnError: true)!, name);
+
+    /// <summary>Gives this thread to a run until the result is disposed; null lets .NET behave as usual.</summary>
+    public static Scope Use(IInterception? run)
+    {
+        var scope = new Scope(Current);
+        Set(run);
         return scope;
     }
 
-    private static string? Prepare()
-    {
-        // Its first call measures the speed of the clock, which would take virtual time in one run of the process only.
-        _ = Thread.GetCurrentProcessorId();
+    /// <summary>Returns the addresses of an assembly's detours, in the order in which the patcher has numbered them.</summary>
+    /// <param name="assembly">The assembly.</param>
+    /// <param name="table">The field that takes the result.</param>
+    public static nint[]? DetoursIn(Assembly assembly, string table) =>
+        RuntimeMembers.FindField(Hook, table + PatchedFiles.ClassesSuffix)?.GetRawConstantValue() is not string classes ? null :
+        [
+            .. from name in classes.Split(' ')
+               from method in assembly.GetType(name, throwOnError: true)!.GetMethods(RuntimeMembers.Any | BindingFlags.DeclaredOnly)
+                   .OrderBy(static method => method.MetadataToken)
+               where method.IsDefined(typeof(DetourAttribute))
+               select method.MethodHandle.GetFunctionPointer(),
+        ];
 
-        // A patch keeps the version ID of the module.
-        Module core = typeof(object).Module;
-        using var installed = new PEReader(File.OpenRead(Path.Join(DotNetCode.Folder, Path.GetFileName(core.Assembly.Location))));
-        MetadataReader metadata = installed.GetMetadataReader();
-        return metadata.GetGuid(metadata.GetModuleDefinition().Mvid) == core.ModuleVersionId ? null
-            : $"{Package} has patched a copy of .NET {Environment.Version}, but the installed .NET in {DotNetCode.Folder} is another "
-                + "build. Run `dotnet build` again";
+    /// <summary>Reads a list of names that the build has put into the runtimeconfig.json.</summary>
+    public static HashSet<string> NamesIn(string option) => new(
+        $"{AppContext.GetData(option)}".Split([',', ';'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries),
+        StringComparer.OrdinalIgnoreCase);
+
+    private static void Set(IInterception? run)
+    {
+        if (Current != run)
+        {
+            Current = run;
+            DetoursOfThread(null) = run?.Detours;
+        }
     }
 
-    internal readonly struct Scope(object? outer) : IDisposable
+    [UnsafeAccessor(UnsafeAccessorKind.StaticField, Name = PatchedFiles.RunField)]
+    private static extern ref nint[]? DetoursOfThread([UnsafeAccessorType(HookName)] object? hook);
+
+    private static string? FindProblem()
     {
-        public void Dispose() => HookField?.SetValue(null, outer);
+        // A patch keeps the version ID of the module.
+        Module core = typeof(object).Module;
+        string installed = Path.Join(DotNetCode.Folder, Path.GetFileName(core.Assembly.Location));
+        if (!Holds(installed, metadata => metadata.GetGuid(metadata.GetModuleDefinition().Mvid) == core.ModuleVersionId))
+        {
+            return $"{Package} has patched a copy of .NET {Environment.Version}, but the installed .NET in {DotNetCode.Folder} is another "
+                + "build. Run `dotnet build` again";
+        }
+
+        static bool HasBridge(MetadataReader metadata) => metadata.TypeDefinitions.Reverse()
+            .Any(type => metadata.StringComparer.Equals(metadata.GetTypeDefinition(type).Name, PatchedFiles.BridgeType));
+        return Assemblies.Where(static one => one.IsRewritten).Select(static one => Path.Join(OutputFolder, one.File))
+            .FirstOrDefault(static path => File.Exists(path) && !Holds(path, HasBridge)) is { } original
+            ? $"{Package} has not rewritten {original}. Run `dotnet build` again, and look for the warning SIMGRAPH001" : null;
+    }
+
+    private static bool Holds(string assembly, Func<MetadataReader, bool> condition)
+    {
+        using var image = new PEReader(File.OpenRead(assembly));
+        return condition(image.GetMetadataReader());
+    }
+
+    internal readonly struct Scope(IInterception? outer) : IDisposable
+    {
+        public void Dispose() => Set(outer);
     }
 }

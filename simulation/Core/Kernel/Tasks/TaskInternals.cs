@@ -104,9 +104,13 @@ internal static class TaskInternals
         _ => true,
     };
 
-    /// <summary>Whether a task has had continuations, and all of them have been removed again.</summary>
-    public static bool HasLostItsContinuations(Task task) =>
-        ContinuationField.GetValue(task) is List<object?> continuations && continuations.TrueForAll(static one => one is null);
+    /// <summary>Whether a task, or the combinator that waits for it, has had continuations, which have all been removed again.</summary>
+    public static bool HasLostItsContinuations(Task task) => ContinuationField.GetValue(task) switch
+    {
+        List<object?> continuations => continuations.TrueForAll(static one => one is null),
+        Task next => StateMachineOf(next) is null && !RuntimeAsyncFrame.IsTask(next.GetType()) && HasLostItsContinuations(next),
+        _ => false,
+    };
 
     /// <summary>Whether a work item only completes a task that combines others, as for <c>Task.WhenAny</c> and <c>WaitAsync</c>.</summary>
     public static bool CompletesCombinator(object workItem) => workItem.GetType().Name == "CompletionActionInvoker";

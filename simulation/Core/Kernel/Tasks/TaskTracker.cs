@@ -48,6 +48,15 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         _outer = hook.Enter(this);
     }
 
+    /// <summary>Also tracks the tasks of another thread of the run, until that thread calls <see cref="Leave"/>.</summary>
+    public void Join() => hook.Enter(this);
+
+    public void Leave()
+    {
+        Collect();
+        hook.Leave(outer: null);
+    }
+
     public void Stop()
     {
         Collect();

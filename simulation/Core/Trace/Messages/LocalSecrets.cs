@@ -74,15 +74,13 @@ internal sealed class LocalSecrets
         _ = value is string text && Secrets.Labels($"{name}") && Arguments.TryAdd((name!, text), true);
 
     /// <summary>Notes a file that the run opens.</summary>
-    public object? AddFile(string? path)
+    public void AddFile(string? path)
     {
         if (path is not null && SettingsPaths.MayHaveSettings(path))
         {
             OpenedFiles.TryAdd(path, true);
             _values = null;
         }
-
-        return null;
     }
 
     public void AddSettings(IEnumerable<KeyValuePair<string, string?>> settings) => _settings.Add(settings);

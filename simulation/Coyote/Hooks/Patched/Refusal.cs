@@ -22,7 +22,7 @@ internal static class Refusal
     }
 
     /// <summary>Ends the schedule in place of the process.</summary>
-    internal static object OfExit(object? codeOrMessage)
+    internal static void OfExit(object? codeOrMessage)
     {
         Specification.Assert(false, "The test ends its process with Environment.Exit or FailFast: {0}", codeOrMessage);
         throw new ThreadInterruptedException();

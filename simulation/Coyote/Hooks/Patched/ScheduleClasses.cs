@@ -5,6 +5,7 @@
 
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
@@ -56,7 +57,7 @@ internal sealed class ScheduleClasses(Schedule schedule)
 
         try
         {
-            RuntimeHelpers.RunClassConstructor(handle);
+            StaticFields.RunShared(() => RuntimeHelpers.RunClassConstructor(handle));
             return null;
         }
         finally
@@ -71,6 +72,14 @@ internal sealed class ScheduleClasses(Schedule schedule)
         }
     }
 
+    /// <summary>Lets a thread wait while another runs the static constructor of a class.</summary>
+    internal void Await(ScheduleThread thread, nint type, Func<bool> isReady)
+    {
+        _awaited[thread] = type;
+        schedule.Waits.Until(isReady, Timeout.Infinite);
+        _awaited.Remove(thread);
+    }
+
     private static RuntimeTypeHandle HandleOf(nint type) => RuntimeTypeHandle.FromIntPtr(type);
 
     private static string? NameOf(nint type) => Type.GetTypeFromHandle(HandleOf(type))?.Name;
@@ -83,13 +92,11 @@ internal sealed class ScheduleClasses(Schedule schedule)
             if (owner == thread)
             {
                 // The same thread: .NET handles the recursion. A cycle through other threads: skip the call, which would block.
-                return next == type ? null : PatchedCalls.Done;
+                return next == type ? null : ScheduleCall.Done;
             }
         }
 
-        _awaited[thread] = type;
-        schedule.Waits.Until(() => !_threadByClass.ContainsKey(type), Timeout.Infinite);
-        _awaited.Remove(thread);
+        Await(thread, type, () => !_threadByClass.ContainsKey(type));
         return null;
     }
 }

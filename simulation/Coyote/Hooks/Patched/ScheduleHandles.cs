@@ -64,7 +64,7 @@ internal sealed class ScheduleHandles(Schedule schedule)
     private static object Release(Mutex mutex)
     {
         mutex.ReleaseMutex();
-        return PatchedCalls.Done;
+        return ScheduleCall.Done;
     }
 
     private sealed class Waiter(WaitHandle[] handles, bool needsAll)

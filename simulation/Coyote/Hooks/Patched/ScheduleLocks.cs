@@ -109,7 +109,7 @@ internal sealed class ScheduleLocks(Schedule schedule)
         }
     }
 
-    internal object? Pulse(object? gate, bool wakesAll)
+    internal void Pulse(object? gate, bool wakesAll)
     {
         foreach (Waiter waiter in _waiters)
         {
@@ -122,8 +122,6 @@ internal sealed class ScheduleLocks(Schedule schedule)
                 }
             }
         }
-
-        return null;
     }
 
     private static int ExitAll(object gate)

@@ -10,7 +10,7 @@ internal sealed class ScheduleThreads(Schedule schedule)
 {
     private readonly List<StartedThread> _started = [];
 
-    internal object Queue(object item)
+    internal void Queue(object item)
     {
         // Coyote's strategies give one priority to a task and its continuations. The task of an async method is a continuation.
         bool isNewTask = item is Task && !item.GetType().GenericTypeArguments.Any(typeof(IAsyncStateMachine).IsAssignableFrom);
@@ -18,7 +18,6 @@ internal sealed class ScheduleThreads(Schedule schedule)
         // The item brings its own context.
         using AsyncFlowControl flow = ExecutionContext.SuppressFlow();
         CoyoteInternals.StartOperation(schedule.Runtime, () => Execute(item), isContinuation: !isNewTask);
-        return PatchedCalls.Done;
     }
 
     internal object? Start(ScheduleThread caller, Thread thread)
@@ -41,7 +40,7 @@ internal sealed class ScheduleThreads(Schedule schedule)
             SchedulingPoint.Interleave();
         }
 
-        return PatchedCalls.Done;
+        return ScheduleCall.Done;
     }
 
     internal object? Join(Thread thread, int milliseconds) =>

@@ -2,9 +2,7 @@
 // real thread can stall, and then a timeout overtakes its work. So half of the schedules let a few timers fire early, as long as all
 // stalls together stay short. The timers of IPlatform.Clock never do, because tests rely on them to wait until all is quiet.
 
-using System.Diagnostics;
 using SimGraph.Coyote.Platform;
-using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
@@ -95,18 +93,11 @@ internal sealed class ScheduleTime
     }
 
     /// <summary>Answers a reading of a clock. A loop that polls one would never end, so after many readings each takes some time.</summary>
-    internal object Read(ScheduleThread thread, InterceptedCall call)
+    internal (DateTime Utc, long Ticks) Read(ScheduleThread thread)
     {
         thread.HasReadClock = true;
         _polledTicks += Math.Max(0, ++_readings - FreeReadings) * TimeSpan.TicksPerMicrosecond;
-        long ticks = TicksAtStart + _clock.GetTimestamp() + _polledTicks;
-        return call switch
-        {
-            InterceptedCall.GetUtcNow => _clock.GetUtcNow().UtcDateTime.AddTicks(_polledTicks),
-            InterceptedCall.GetTimestamp => ticks * (Stopwatch.Frequency / TimeSpan.TicksPerSecond),
-            InterceptedCall.GetTickCount => (object)(int)(ticks / TimeSpan.TicksPerMillisecond),
-            _ => ticks / TimeSpan.TicksPerMillisecond,
-        };
+        return (_clock.GetUtcNow().UtcDateTime.AddTicks(_polledTicks), TicksAtStart + _clock.GetTimestamp() + _polledTicks);
     }
 
     // Short distances are the likeliest, but long ones occur too.

@@ -58,20 +58,18 @@ internal sealed class ScheduleWaits(Schedule schedule)
             Until(static () => false, static () => false, milliseconds, schedule.Time.LongestStall);
         }
 
-        return PatchedCalls.Done;
+        return ScheduleCall.Done;
     }
 
     /// <summary>One round of a spin. Those before .NET blocks take no step, because their number depends on the machine.</summary>
     /// <param name="thread">The calling thread.</param>
     /// <param name="mayLast">Whether the spin is known to last until another thread acts.</param>
-    internal object? Spin(ScheduleThread thread, bool mayLast)
+    internal void Spin(ScheduleThread thread, bool mayLast)
     {
         if (mayLast || thread.IsCalledByUser || ++thread.SpinsOfDotNet > SpinsOfDotNetMax)
         {
             Yield(thread);
         }
-
-        return null;
     }
 
     internal void Yield(ScheduleThread thread)

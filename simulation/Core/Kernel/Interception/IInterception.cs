@@ -1,0 +1,13 @@
+namespace SimGraph.Simulation.Kernel.Interception;
+
+/// <summary>
+/// What the package SimGraph.Interception adds to one run: the threads, timers, sockets, files and static fields of .NET.
+/// </summary>
+internal interface IInterception
+{
+    /// <summary>The addresses of its detours.</summary>
+    nint[] Detours { get; }
+
+    /// <summary>Runs the loop of the scheduler. If a step blocks, another thread continues the loop.</summary>
+    SchedulerEnd Drive(Func<SchedulerEnd> loop);
+}

@@ -1,0 +1,137 @@
+// A framework turns the exception of a handler, a hub, a gRPC method or a background service into a status or a line of its log. It
+// still fails the run, unless the client has caused it or a fault explains it. Nothing explains a mistake, such as a null reference.
+//
+// A hosted run follows each fault through the system calls. Here the run must have had a fault, and the exception must report a failed
+// call, or replace one. That is a call which has failed since the work began: its own, that of a task which has woken it, or that of
+// another host, which may have answered with an error.
+
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+using SimGraph.Hosting.Guest.Runtime.Verdicts;
+using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
+using SimGraph.Hosting.Model.Description;
+using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Hosting.Model.Programs;
+using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Runtime;
+using SimGraph.Runtime.Network;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Interception.Hosts;
+
+/// <summary>Judges the exceptions that the frameworks of a run's hosts catch.</summary>
+internal sealed class CaughtExceptions
+{
+    private static readonly string[] Connections = ["socket", "stream", "connection", "channel", "pipe", "session"];
+
+    private readonly World _world;
+    private readonly HarmfulFaults _faults;
+
+    // The turn of each host's latest failed call.
+    private readonly Dictionary<Incarnation, long> _hosts = [];
+    private readonly ConditionalWeakTable<Exception, StrongBox<bool>> _followsFailedCall = [];
+
+    private CaughtExceptions(World world)
+    {
+        (_world, _faults) = (world, (HarmfulFaults)world.Trace.Observer!);
+        world.Tasks!.Thrown = OnThrown;
+    }
+
+    public static CaughtExceptions Of(Incarnation process) => process.World.Tasks!.Thrown?.Target as CaughtExceptions ?? new(process.World);
+
+    public RequestEvents WatchRequests(Incarnation process)
+    {
+        _hosts.TryAdd(process, -1);
+        return new RequestEvents(escaped => Judge(process, escaped));
+    }
+
+    /// <summary>Call it before the host starts.</summary>
+    public void WatchHost(Incarnation process, IServiceProvider services)
+    {
+        _hosts.TryAdd(process, -1);
+        process.Services.EndHost = services.GetRequiredService<IOptions<HostOptions>>().Value.BackgroundServiceExceptionBehavior
+            == BackgroundServiceExceptionBehavior.StopHost;
+
+        // The registration ends with the host.
+        CancellationToken stopping = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+        process.Services.HostStops.Add(stopping);
+        stopping.Register(() => _faults.HasFaults = true);
+    }
+
+    // A failed connection is disposed under its users, and so is everything in a host that stops.
+    private static bool UsesDisposed(Incarnation process, Exception exception) => exception is ObjectDisposedException
+        && !Array.Exists(Connections, word => exception.Message.Contains(word, StringComparison.OrdinalIgnoreCase))
+        && !process.StopRequest.IsCancellationRequested && !process.Services.IsHostStopping;
+
+    // Within a request, a framework also turns exceptions into answers, such as that of an invalid token.
+    private static EscapedException? OfSwallowed(Exception exception, SimulatedTask? work) => work is not { IsRequest: true }
+        && SwallowedExceptions.MayCount(exception) && !Members.Is(exception, WebHooks.HubException.Type)
+        && SwallowedExceptions.SourceOf(exception) is { } source ? new(HostedChecks.HandlerException, source, exception) : null;
+
+    // A request without a response has no status. The torn record that a power loss has left is no failed call.
+    private bool IsFailedCall(Incarnation process, Exception exception) => FailedCalls.ReportsTimeout(exception)
+        || FailedCalls.ReportsServerError(exception) || exception is NetworkException or HttpRequestException { StatusCode: null }
+        || (FailedCalls.ReportsTransport(exception) && (exception is not IOException || _faults.MayHaveBroken(process.Machine)));
+
+    // Only the stack shows which method has caught an exception, and it is complete when the step is over.
+    private void OnThrown(Incarnation process, Exception exception)
+    {
+        bool isHost = _hosts.ContainsKey(process);
+        bool isCancellation = exception is OperationCanceledException { InnerException: not TimeoutException };
+        if (isCancellation && !(isHost && process.Services.HasOwnCancellation))
+        {
+            return;
+        }
+
+        SimulatedTask? work = _world.Scheduler.Current;
+        if (_faults.HasFaults && !isCancellation && IsFailedCall(process, exception))
+        {
+            work?.FailedCallTurn = _world.Scheduler.Turn;
+            if (isHost)
+            {
+                _hosts[process] = _world.Scheduler.Turn;
+            }
+        }
+
+        _followsFailedCall.TryAdd(exception, new(
+            work?.FailedCallTurn >= work?.FirstTurn || _hosts.Any(host => host.Key != process && host.Value >= work?.FirstTurn)));
+        _world.Scheduler.AtEndOfStep += () =>
+        {
+            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+            EscapedException? escaped = isHost ? EscapedException.OfRethrown(exception, isCancellation) : null;
+            escaped ??= OfSwallowed(exception, work);
+            if (escaped is { Check: not HostedChecks.ServerExit } && (!isCancellation || escaped.Check == HostedChecks.BackgroundException))
+            {
+                Judge(process, escaped);
+            }
+        };
+    }
+
+    private void Judge(Incarnation process, EscapedException escaped)
+    {
+        bool endsHost = escaped.Check == HostedChecks.BackgroundException && process.Services.EndHost;
+        if (endsHost)
+        {
+            // This report has the name of the service.
+            process.Services.Check();
+        }
+
+        if (process.IsAlive && (endsHost || !(escaped.IsCausedByClient || IsExplained(process, escaped.Exception))))
+        {
+            _world.ReportCaught(process.Machine, escaped.Source, escaped.Exception);
+        }
+    }
+
+    private bool IsExplained(Incarnation process, Exception exception) => _faults.HasFaults && !ProgrammingErrors.AreIn(exception)
+        && !UsesDisposed(process, exception)
+        && !Misuse.Flatten(exception).Any(static one =>
+            one is InvariantViolationException || Assertions.IsFailure(one) || ProgrammingErrors.IsAnswerOfFileSystem(one))
+        && Misuse.Flatten(exception).Any(one => IsFailedCall(process, one) || FollowsFailedCall(one));
+
+    private bool FollowsFailedCall(Exception exception) =>
+        _followsFailedCall.TryGetValue(exception, out StrongBox<bool>? follows) && follows.Value;
+}

@@ -1,0 +1,181 @@
+// SQLite itself is real. Each connection of a run is opened with that run's own virtual file system (VFS), which uses the simulated disks.
+// Databases in memory with a shared cache are also told apart by their VFS, so no run sees those of another.
+//
+// Hosted programs get a copy of the library whose calls of libc are redirected. That needs ELF, so it cannot serve Windows or macOS.
+
+using System.Runtime.InteropServices;
+using SimGraph.Simulation.Interception.Threads;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Interception.Native;
+
+/// <summary>The SQLite connections of one run. They are closed when their process crashes, or when the run is over.</summary>
+internal sealed unsafe class SqliteConnections : IDisposable
+{
+    private const int OpenReadWriteCreate = 0x6, OpenMemory = 0x80, OpenSharedCache = 0x2_0000, OpenPrivateCache = 0x4_0000;
+    private const int OpenNoMutex = 0x8000, OpenFullMutex = 0x1_0000;
+    private const int Utf8 = 1, Transient = -1, WorkOfConnection = 100;
+    private const string Outside = "open the connection in the run";
+
+    private readonly Dictionary<nint, (SimulatedProcess Process, bool IsInMemory)> _open = [];
+    private readonly HashSet<SimulatedProcess> _processes = [];
+    private readonly Dictionary<RunThread, nint> _latest = [];
+    private SqliteFileSystem? _files;
+    private nint _library;
+
+    private static InterceptedRun Run => InterceptedRun.Current;
+
+    /// <summary>Checks a call of SQLite, and returns whether <see cref="Open"/> must answer it.</summary>
+    public bool Simulates(RuntimeTypeHandle caller, string library, string function, nint first)
+    {
+        // An exception in a callback of SQLite would abort the real process. So the thread may end its call, and no other one goes on.
+        RunThread self = Run.Baton.Self;
+        _ = _files?.Ended == self ? null : Run.Process.Program;
+        _library = _library != 0 ? _library
+            : InterceptedRun.Really(() => NativeLibrary.Load(library, Type.GetTypeFromHandle(caller)!.Assembly, null));
+        ReadOnlySpan<char> name = function.AsSpan("sqlite3_".Length);
+        nint connection = name is "step" or "reset" ? Call("sqlite3_db_handle", first)
+            : name.StartsWith("prepare") || name.StartsWith("close") || name.StartsWith("wal_checkpoint")
+                || name is "exec" or "blob_open" or "backup_init" or "deserialize" or "file_control" ? first : 0;
+        if (connection != 0)
+        {
+            Enter(self, connection);
+        }
+
+        if (name.StartsWith("close"))
+        {
+            _open.Remove(connection);
+        }
+
+        return name is "open" or "open_v2" || ((name.StartsWith("open") || name is "load_extension" or "vfs_register" or "shutdown")
+            ? throw Run.Refuse($"calls {function}, which could reach real files") : false);
+    }
+
+    /// <summary>Answers <c>sqlite3_open</c> and <c>sqlite3_open_v2</c>.</summary>
+    public int Open(object?[] arguments)
+    {
+        string name = NativeDetours.TextOf(arguments[0]) ?? string.Empty;
+        int flags = arguments.Length > 2 ? (int)NativeDetours.AddressOf(arguments[2]) : OpenReadWriteCreate;
+        if ((arguments.Length > 3 && NativeDetours.TextOf(arguments[3]) is [_, ..])
+            || (name.StartsWith("file:", StringComparison.Ordinal) && name.Contains("vfs=", StringComparison.Ordinal)))
+        {
+            throw Run.Refuse("opens a SQLite database with a VFS of its own", "use the default VFS");
+        }
+
+        // A shared cache has real locks, which a thread would hold while it waits for the disk.
+        bool isInMemory = (flags & OpenMemory) != 0 || name.Contains(":memory:", StringComparison.Ordinal)
+            || name.Contains("mode=memory", StringComparison.Ordinal);
+        (name, flags) = isInMemory ? (name, flags)
+            : (name.Replace("cache=shared", "cache=private", StringComparison.Ordinal), (flags & ~OpenSharedCache) | OpenPrivateCache);
+        flags = (flags & ~OpenFullMutex) | OpenNoMutex;
+        _files ??= new SqliteFileSystem(Export("sqlite3_vfs_register"), Export("sqlite3_vfs_unregister"));
+        Run.World.ExtraWork += WorkOfConnection;
+        nint connection = 0;
+        int status;
+        fixed (byte* text = System.Text.Encoding.UTF8.GetBytes($"{name}\0"))
+        {
+            status = ((delegate* unmanaged<byte*, nint*, int, nint, int>)Export("sqlite3_open_v2"))(text, &connection, flags, _files.Name);
+        }
+
+        arguments[1] = connection;
+        Add(connection, isInMemory, seedsRandom: status == 0);
+        return status;
+    }
+
+    public void Dispose()
+    {
+        _open.Keys.ToList().ForEach(Close);
+        _processes.ToList().ForEach(static process => process.Part<NativeHandles>().Invalidate());
+        _files?.Dispose();
+    }
+
+    [UnmanagedCallersOnly]
+    private static void Random(nint context, int count, nint* values)
+    {
+        SqliteConnections self = Run.Part<SqliteConnections>();
+        if (count == 0)
+        {
+            ((delegate* unmanaged<nint, long, void>)self.Export("sqlite3_result_int64"))(context, (long)Run.Random.Next());
+            return;
+        }
+
+        byte[] bytes = new byte[Math.Clamp((int)self.Call("sqlite3_value_int", values[0]), 1, 1 << 28)];
+        Run.Random.Fill(bytes);
+        fixed (byte* start = bytes)
+        {
+            ((delegate* unmanaged<nint, byte*, int, nint, void>)self.Export("sqlite3_result_blob"))(context, start, bytes.Length,
+                Transient);
+        }
+    }
+
+    // This takes the place of the connection's real mutex, which a thread would hold while it waits for the disk.
+    private void Enter(RunThread self, nint connection)
+    {
+        bool IsFree() => !_files!.Blocked.Any(other => _latest.GetValueOrDefault(other) == connection);
+        if (!_open.ContainsKey(connection))
+        {
+            throw Run.Refuse("uses a SQLite connection that was opened outside the run", Outside);
+        }
+
+        if (!IsFree())
+        {
+            Run.Waits.Wait("a connection of SQLite", Timeout.InfiniteTimeSpan, IsFree, IsFree, isInterruptible: false);
+        }
+
+        _latest[self] = connection;
+    }
+
+    private void Add(nint connection, bool isInMemory, bool seedsRandom)
+    {
+        SimulatedProcess process = Run.Process;
+        _open[connection] = (process, isInMemory);
+        if (_processes.Add(process))
+        {
+            process.Incarnation.Ending += () => End(process);
+        }
+
+        // SQLite has one generator for the whole real process.
+        var define = (delegate* unmanaged<nint, byte*, int, int, nint, delegate* unmanaged<nint, int, nint*, void>, nint, nint, int>)Export(
+            "sqlite3_create_function");
+        fixed (byte* number = "random\0"u8, bytes = "randomblob\0"u8)
+        {
+            _ = seedsRandom
+                && define(connection, number, 0, Utf8, 0, &Random, 0, 0) + define(connection, bytes, 1, Utf8, 0, &Random, 0, 0) == 0;
+        }
+    }
+
+    // A thread of the process may be blocked inside a connection to a file. Its locks end with the process anyway.
+    private void End(SimulatedProcess process)
+    {
+        using var real = new RealScope();
+        if (!_files!.Blocked.Any(thread => thread.Process == process.Incarnation))
+        {
+            _open.Where(one => one.Value == (process, true)).Select(static one => one.Key).ToList().ForEach(Close);
+            process.Part<NativeHandles>().Invalidate();
+        }
+    }
+
+    private void Close(nint connection)
+    {
+        _open.Remove(connection);
+
+        // The code of its process must not hear of the rollback.
+        Call("sqlite3_rollback_hook", connection);
+        Call("sqlite3_trace_v2", connection);
+
+        // Even an attempt to close it disconnects its virtual tables, which finalize their own statements.
+        if ((int)Call("sqlite3_close", connection) != 0)
+        {
+            while (Call("sqlite3_next_stmt", connection) is not 0 and nint statement)
+            {
+                Call("sqlite3_finalize", statement);
+            }
+
+            Call("sqlite3_close_v2", connection);
+        }
+    }
+
+    private nint Export(string function) => NativeLibrary.GetExport(_library, function);
+
+    private nint Call(string function, nint first) => ((delegate* unmanaged<nint, nint, nint, nint, nint>)Export(function))(first, 0, 0, 0);
+}

@@ -1,0 +1,167 @@
+using System.Collections;
+using System.Diagnostics;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Runtime.ExceptionServices;
+using System.Runtime.InteropServices;
+using System.Runtime.Loader;
+using SimGraph.Simulation.Interception.Hosts;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.Simulation.Interception.Processes;
+
+/// <summary>Gives each process its own name, processors, variables, assemblies, signals and exit.</summary>
+internal static class EnvironmentDetours
+{
+    private const string EnvironmentType = "System.Environment";
+    private const string SignalType = "System.Runtime.InteropServices.PosixSignalRegistration";
+
+    private static readonly ConditionalWeakTable<AssemblyLoadContext, Assembly[]> AssembliesOfContexts = [];
+
+    private static InterceptedRun Run => InterceptedRun.Current;
+
+    [Replaces(EnvironmentType, "get_MachineName")]
+    [Replaces("System.Net.Dns, System.Net.NameResolution", "GetHostName")]
+    private static string GetName() => Run.Process.Machine.Name;
+
+    [Replaces(EnvironmentType, "get_ProcessorCount")]
+    [Replaces("System.Linq.Parallel.Scheduling, System.Linq.Parallel", "GetDefaultDegreeOfParallelism")]
+    private static int GetProcessorCount() => Run.Process.Machine.Options.Processors;
+
+    [Replaces(EnvironmentType, "get_CpuUsage")]
+    private static Environment.ProcessCpuUsage GetCpuUsage() => default;
+
+    [Detour(EnvironmentType, "GetEnvironmentVariable")]
+    private static bool GetVariable(string? name, out string? result)
+    {
+        result = name is null ? null : Run.Process.Part<Variables>().GetValueOrDefault(name);
+        return name is not null;
+    }
+
+    [Replaces(EnvironmentType, "GetEnvironmentVariables")]
+    private static IDictionary GetVariables() => new Hashtable(Run.Process.Part<Variables>());
+
+    [Replaces(EnvironmentType, "SetEnvironmentVariable")]
+    private static void SetVariable(string name, string? value)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        Run.Process.Part<Variables>().Set(name, value);
+        if (Run.Process.Machine == Run.World.Harness)
+        {
+            Run.Part<ExportedVariables>()[name] = value;
+        }
+    }
+
+    // The native call would be refused too, but under a lock that every other start of a real process needs.
+    [Detour("System.Diagnostics.Process, System.Diagnostics.Process", "StartCore")]
+    private static void StartProcess() => throw Run.Refuse("starts a real process");
+
+    [Replaces(EnvironmentType, "Exit")]
+    private static void Exit(int code) => End($"Environment.Exit({code})", isClean: code == 0);
+
+    // A failed Debug.Assert ends here too.
+    [Replaces(EnvironmentType, "FailFast")]
+    private static void FailFast(string? message) => End($"Environment.FailFast(\"{message}\")", isClean: false);
+
+    // A handler would keep its run in memory, and be called for other tests. A listener would get the events of the real process.
+    [Detour("System.AppDomain", "add_ProcessExit")]
+    [Detour("System.AppDomain", "add_DomainUnload")]
+    [Detour("System.AppDomain", "add_UnhandledException")]
+    [Detour("System.AppDomain", "add_FirstChanceException")]
+    [Detour("System.AppDomain", "add_AssemblyLoad")]
+    [Detour("System.Runtime.Loader.AssemblyLoadContext", "add_Unloading")]
+    [Detour("System.Threading.Tasks.TaskScheduler", "add_UnobservedTaskException")]
+    [Detour("System.Diagnostics.Tracing.EventListener", ".ctor")]
+    [Detour("System.Diagnostics.Tracing.EventListener", "EnableEvents")]
+    [Detour("System.Console, System.Console", "add_CancelKeyPress")]
+    private static bool Subscribe() => !StaticFields.IsInSharedInitializer;
+
+    // To stop a machine sends SIGTERM, on which a host stops.
+    [Replaces(SignalType, "Register")]
+    private static PosixSignalRegistration Register(PosixSignal signal, Action<PosixSignalContext> handler)
+    {
+        var registration = (PosixSignalRegistration)RuntimeHelpers.GetUninitializedObject(typeof(PosixSignalRegistration));
+        CancellationToken stop = signal == PosixSignal.SIGTERM ? Run.Process.Incarnation.StopRequest.Token : default;
+        Run.Part<Signals>()[registration] = stop.UnsafeRegister(_ => handler(new PosixSignalContext(signal)), null);
+        return registration;
+    }
+
+    [Detour(SignalType, "Dispose")]
+    private static void Unregister(PosixSignalRegistration registration) =>
+        Run.Part<Signals>().GetValueOrDefault(registration).Unregister();
+
+    [Replaces("System.Reflection.Assembly", "GetEntryAssembly")]
+    private static Assembly? GetEntryAssembly() => Run.Process.Part<EntryAssembly>().Value;
+
+    // The real list depends on what earlier runs have loaded. This one has the core library, and all that the project has in its output.
+    [Replaces("System.AppDomain", "GetAssemblies")]
+    private static Assembly[] GetAssemblies()
+    {
+        AssemblyLoadContext context = AssemblyLoadContext.GetLoadContext(GetEntryAssembly() ?? typeof(World).Assembly)!;
+        using var real = new RealScope();
+        return [.. AssembliesOfContexts.GetOrAdd(context, static context =>
+        [
+            typeof(object).Assembly,
+            .. PatchedRuntime.Assemblies.Select(static one => Path.GetFileNameWithoutExtension(one.File)).Distinct()
+                .Select(name => ApplicationName.TryLoad(context, new AssemblyName(name))).OfType<Assembly>(),
+        ])];
+    }
+
+    // The thread never continues, so no finally block runs.
+    private static void End(string call, bool isClean)
+    {
+        Incarnation process = Run.Process.Incarnation;
+        if (Run.Process.IsRunning && isClean && process.Machine != Run.World.Harness)
+        {
+            process.Machine.ExitHosted(failure: null);
+        }
+        else if (Run.Process.IsRunning)
+        {
+            process.Machine.Abort(ExceptionDispatchInfo.SetCurrentStackTrace(new ProcessExitException(call)));
+        }
+
+        throw Run.Waits.WaitForever();
+    }
+
+    private sealed class Signals : Dictionary<PosixSignalRegistration, CancellationTokenRegistration>;
+
+    private sealed class ExportedVariables : Dictionary<string, string?>;
+
+    private sealed class Variables : Dictionary<string, string>
+    {
+        public Variables()
+        {
+            Machine machine = Run.Process.Machine;
+            IDictionary inherited = machine == Run.World.Harness ? InterceptedRun.Really(Environment.GetEnvironmentVariables)
+                : Run.Part<ExportedVariables>();
+            foreach (DictionaryEntry variable in inherited)
+            {
+                Set((string)variable.Key, (string?)variable.Value);
+            }
+
+            machine.Options.Variables.ToList().ForEach(variable => Set(variable.Key, variable.Value));
+            Run.World.Trace.Secrets?.AddSettings(
+                machine == Run.World.Harness ? [] : this.Select(static one => KeyValuePair.Create(one.Key, (string?)one.Value)));
+        }
+
+        public void Set(string name, string? value)
+        {
+            Remove(name);
+            _ = value is not null && TryAdd(name, value);
+        }
+    }
+
+    // The real one is a test runner, or the command simgraph. A host looks for its controllers there.
+    private sealed class EntryAssembly
+    {
+        public Assembly? Value { get; } = InterceptedRun.Really(static () => new StackTrace().GetFrames()
+            .Select(static frame => frame.GetMethod()?.DeclaringType).TakeWhile(static type => type != typeof(Scheduler))
+            .FirstOrDefault(static type => CallSites.IsOwn(type) && type!.Assembly.EntryPoint is not null) is { } caller
+            ? ApplicationName.ProgramOf(caller.Assembly) : Assembly.GetEntryAssembly());
+    }
+}
+
+/// <summary>The failure of a process that has called <c>Environment.Exit</c> with an error, or <c>FailFast</c>.</summary>
+#pragma warning disable CA1032, CA1064 // No code should create or catch it.
+internal sealed class ProcessExitException(string call) : Exception($"{call} has ended the process");

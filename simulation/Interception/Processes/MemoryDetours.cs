@@ -1,0 +1,110 @@
+// The moment of a garbage collection is not part of a run, so nothing may show it. A finalizer would also run outside the run, and for a
+// process that has crashed.
+
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using SimGraph.Simulation.Interception.Native;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+
+#pragma warning disable CA1816 // The objects are those of the run.
+
+namespace SimGraph.Simulation.Interception.Processes;
+
+/// <summary>Hides the garbage collector from a run.</summary>
+internal static class MemoryDetours
+{
+    private const long Installed = 8L << 30, Used = 64 << 20;
+
+    private static readonly Type MemoryData = RuntimeMembers.Type("System.GCMemoryInfoData");
+
+    private static InterceptedRun Run => InterceptedRun.Current;
+
+    [Replaces(PatchedFiles.HookType, "Create")]
+    [Detour("System.Threading.TimerHolder", ".ctor")]
+    private static void Hold(object created)
+    {
+        GC.SuppressFinalize(created);
+        if (created is SafeHandle handle && !StaticFields.IsInSharedInitializer)
+        {
+            Run.Process.Part<NativeHandles>().Add(handle);
+        }
+    }
+
+    // These create objects without a constructor.
+    [Detour("System.Object", "MemberwiseClone")]
+    private static bool Clone(object original, out object? result)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        result = original is Array ? null : WithoutFinalizer(InterceptedRun.Copy(original));
+        return result is not null;
+    }
+
+    [Replaces("System.Runtime.CompilerServices.RuntimeHelpers", "GetUninitializedObject")]
+    private static object Allocate(Type type)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        return WithoutFinalizer(RuntimeHelpers.GetUninitializedObject(type));
+    }
+
+    [Detour("System.Threading.ThreadLocal`1", "Initialize")]
+    private static void CreateLocal(object local) => Run.Part<ThreadLocals>().Add(local);
+
+    [Detour("System.WeakReference", "Create")]
+    [Detour("System.WeakReference`1", "Create")]
+    private static void HoldWeakly(object reference, object? target) => Run.Part<WeaklyHeld>().Add(target);
+
+    [Replaces("System.Runtime.GCSettings", "set_LatencyMode")]
+    [Replaces("System.GC", "Collect")]
+    [Replaces("System.GC", "WaitForPendingFinalizers")]
+    [Replaces("System.GC", "ReRegisterForFinalize")]
+    [Replaces("System.GC", "AddMemoryPressure")]
+    [Replaces("System.GC", "RemoveMemoryPressure")]
+    private static void Ignore()
+    {
+    }
+
+    [Replaces("System.GC", "GetTotalMemory")]
+    [Replaces("System.GC", "GetTotalAllocatedBytes")]
+    [Replaces("System.Environment", "get_WorkingSet")]
+    private static long GetUsed() => Used;
+
+    [Replaces("System.GC", "CollectionCount")]
+    private static int CountCollections() => 0;
+
+    [Replaces("System.GC", "GetTotalPauseDuration")]
+    private static TimeSpan GetPauses() => TimeSpan.Zero;
+
+    [Replaces("System.GC", "GetGCMemoryInfo")]
+    private static GCMemoryInfo Describe()
+    {
+        object data = Activator.CreateInstance(MemoryData, nonPublic: true)!;
+        RuntimeMembers.Field(MemoryData, "_totalAvailableMemoryBytes").SetValue(data, Installed);
+        RuntimeMembers.Field(MemoryData, "_highMemoryLoadThresholdBytes").SetValue(data, Installed / 10 * 9);
+        return Unsafe.As<object, GCMemoryInfo>(ref data);
+    }
+
+    private static object WithoutFinalizer(object created)
+    {
+        GC.SuppressFinalize(created);
+        return created;
+    }
+
+    // The thread of the test outlives the run, and its values would keep the whole run in memory.
+    private sealed class ThreadLocals : List<object>, IDisposable
+    {
+        public void Dispose() => ForEach(static local =>
+        {
+            Type type = local.GetType().Name == typeof(ThreadLocal<>).Name ? local.GetType() : local.GetType().BaseType!;
+            if (RuntimeMembers.FindField(type, "ts_slotArray")?.GetValue(null) is Array slots
+                && ~(int)RuntimeMembers.Field(type, "_idComplement").GetValue(local)! is >= 0 and int id && id < slots.Length
+                && RuntimeMembers.Read(slots.GetValue(id), "Value") is { } slot)
+            {
+                RuntimeMembers.Field(slot.GetType(), "_slotArray").SetValue(slot, null);
+                Array.Clear(slots, id, 1);
+            }
+        });
+    }
+
+    private sealed class WeaklyHeld : List<object?>;
+}

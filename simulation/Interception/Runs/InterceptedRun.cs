@@ -1,0 +1,159 @@
+// On a patched runtime, all that a program can reach belongs to the run that has its thread. Every API of .NET ends in a few internal
+// methods, so code in packages and in the shared framework needs no change: the detours of those methods ask this object.
+//
+// What no detour answers ends in a native call, which is refused unless it is known to be harmless. So nothing real changes.
+
+using System.Diagnostics.CodeAnalysis;
+using System.Runtime.CompilerServices;
+using System.Runtime.InteropServices;
+using SimGraph.Hosting.Linux;
+using SimGraph.Hosting.Model.Servers.Amqp;
+using SimGraph.Hosting.Model.Servers.MongoDb;
+using SimGraph.Hosting.Model.Servers.MySql;
+using SimGraph.Hosting.Model.Servers.PostgreSql;
+using SimGraph.Hosting.Model.Servers.Redis;
+using SimGraph.Simulation.Interception.Threads;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Tasks;
+using SimGraph.Simulation.Trace.Messages;
+
+namespace SimGraph.Simulation.Interception;
+
+/// <summary>The threads, timers, sockets, files and static fields of one run. Each part is created when the run first needs it.</summary>
+internal sealed class InterceptedRun : IInterception
+{
+    // No real descriptor is this high. So a finalizer that uses a simulated handle has no effect on the real computer.
+    private const int FirstHandle = 0x4000_0000, HandleStep = 4;
+
+    private static readonly nint[] AllDetours = Prepare();
+
+    private readonly List<(SafeHandle Handle, object Value)?> _handles = [];
+    private readonly Dictionary<nint, object> _parts = [];
+    private Incarnation? _harness;
+
+    private InterceptedRun(World world)
+    {
+        World = world;
+        Baton = new Baton(this);
+        Waits = new ThreadWaits(this);
+        Pool = new PoolSteps(world, world.Tasks!);
+        Continuations = new InlineContinuations(world, world.Tasks!);
+        Random = new InterceptedRandom(world.Options.Seed, () => world.Scheduler.Turn);
+    }
+
+    public static InterceptedRun Current => (InterceptedRun)PatchedRuntime.Current!;
+
+    public nint[] Detours => AllDetours;
+
+    public World World { get; }
+
+    public Baton Baton { get; }
+
+    public ThreadWaits Waits { get; }
+
+    public LockEntries Entries { get; } = new();
+
+    public PoolSteps Pool { get; }
+
+    public InlineContinuations Continuations { get; }
+
+    public InterceptedRandom Random { get; }
+
+    public SharedKernel Kernel => field ??= new(World, static () => { }) { Writers = null };
+
+    /// <summary>The process whose code is running. A call outside every process belongs to the scenario.</summary>
+    public SimulatedProcess Process
+    {
+        get
+        {
+            Incarnation running = World.RunningProcess ?? _harness!;
+            return (SimulatedProcess)(running.Intercepted ??= new SimulatedProcess(this, running));
+        }
+    }
+
+    /// <summary>The task of the running code, even in the callback of a timer.</summary>
+    public SimulatedTask Task => World.Scheduler.Current ?? Process.Incarnation.TimerTask;
+
+    public static IInterception Create(World world) => new InterceptedRun(world);
+
+    public static IProtocol[] Protocols() =>
+        [new PostgresProtocol(), new RedisProtocol(), new AmqpProtocol(), new MySqlProtocol(), new MongoProtocol()];
+
+    /// <summary>Calls .NET as code outside all runs does.</summary>
+    public static T Really<T>(Func<T> call)
+    {
+        using var real = new RealScope();
+        return call();
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = nameof(MemberwiseClone))]
+    public static extern object Copy(object original);
+
+    public SchedulerEnd Drive(Func<SchedulerEnd> loop)
+    {
+        _harness = World.Harness.Process;
+        Processes.CultureDetours.ForgetCultureOfTest();
+        int exitCode = Environment.ExitCode;
+        try
+        {
+            using PatchedRuntime.Scope simulated = PatchedRuntime.Use(this);
+            return Baton.Drive(loop);
+        }
+        finally
+        {
+            // The runtime itself implements this property, so it has no detour.
+            Environment.ExitCode = Environment.ExitCode == 0 ? 0 : exitCode;
+            IEnumerable<object?> owned = _parts.Values.Concat(_handles.Select(static one => one?.Value));
+            owned.OfType<IDisposable>().ToList().ForEach(static one => one.Dispose());
+        }
+    }
+
+    /// <summary>Returns the part of the run that has this type. If it is disposable, it is disposed when the run is over.</summary>
+    public T Part<T>()
+        where T : class, new()
+    {
+        nint type = typeof(T).TypeHandle.Value;
+        return (T)(_parts.TryGetValue(type, out object? known) ? known : _parts[type] = new T());
+    }
+
+    /// <summary>Fails the run with the line of the caller, and never returns.</summary>
+    /// <param name="action">What the call would do, such as "starts a real process".</param>
+    /// <param name="instead">The advice.</param>
+    [DoesNotReturn]
+    public Exception Refuse(string action, string instead = EscapeAdvice.RunsUnchanged)
+    {
+        string message = Really(() => OutsideCall.Find() is var call
+            ? $"{call.Name} {action}: {call.Place ?? World.DescribeRunner()} ({instead}). Stack:\n{call.Stack}" : string.Empty);
+        World.Fail(ViolationClass.Nondeterminism, Escapes.Name, message);
+        throw Waits.WaitForever();
+    }
+
+    /// <summary>Creates a handle that owns nothing real, and stands for a simulated socket or file.</summary>
+    public T AddHandle<T>(object value, Func<nint, T> create)
+        where T : SafeHandle
+    {
+        T handle = create(FirstHandle + (HandleStep * _handles.Count));
+        _handles.Add((handle, value));
+        return handle;
+    }
+
+    /// <summary>Returns what a handle stands for; null if it is real, closed, or of another run.</summary>
+    public object? Find(SafeHandle handle) => EntryOf(handle.DangerousGetHandle()) is var (known, value) && known == handle ? value : null;
+
+    public SafeHandle? HandleOf(nint number) => EntryOf(number)?.Handle;
+
+    public void Remove(SafeHandle handle) => _handles[(int)(handle.DangerousGetHandle() - FirstHandle) / HandleStep] = null;
+
+    public static bool IsSimulated(SafeHandle handle) => handle.DangerousGetHandle() is >= FirstHandle and < int.MaxValue;
+
+    private static nint[] Prepare()
+    {
+        // Its static constructors draw GUIDs, which would shift the later ones of that step in the first run only.
+        System.ComponentModel.TypeDescriptor.GetProperties(typeof(Version));
+        return PatchedRuntime.DetoursIn(typeof(InterceptedRun).Assembly, PatchedFiles.RunField)!;
+    }
+
+    private (SafeHandle Handle, object Value)? EntryOf(nint number) =>
+        number >= FirstHandle && (number - FirstHandle) / HandleStep is var index && index < _handles.Count ? _handles[(int)index] : null;
+}

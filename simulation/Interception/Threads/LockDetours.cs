@@ -1,0 +1,190 @@
+// The locks are the real ones, and a free one costs nothing. These detours only keep a thread from blocking in the operating system while
+// it has the baton. A lock that a thread outside the run holds is really waited for. Every other lock of .NET ends in these methods.
+
+using System.Reflection;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.Simulation.Interception.Threads;
+
+/// <summary>Lets the threads of a run wait for monitors and <see cref="Lock"/> objects.</summary>
+internal static class LockDetours
+{
+    private const string MonitorType = "System.Threading.Monitor";
+
+    private static readonly MethodInfo SlowPath = RuntimeMembers.Method(typeof(Lock), "TryEnterSlow");
+
+    private static InterceptedRun Run => InterceptedRun.Current;
+
+    // A loop that only takes one lock again and again waits for another thread, which a real computer would run beside it.
+    [Detour(MonitorType, "Enter")]
+    private static void Count(object? gate)
+    {
+        if (Run.Entries.IsEndless(gate, Run.World.Scheduler.Turn) && !Monitor.IsEntered(gate!))
+        {
+            Run.Waits.Pause();
+        }
+    }
+
+    // Since .NET 11, a contended monitor is a Lock.
+    [Detour(MonitorType, "Enter_Slowpath", Where = "10")]
+    private static bool Enter(object gate) => TryEnter(gate, Timeout.Infinite, out _);
+
+    [Detour(MonitorType, "TryEnter_Slowpath", Where = "10")]
+    private static bool TryEnter(object gate, int milliseconds, out bool result)
+    {
+        bool? isTaken = milliseconds is 0 or < Timeout.Infinite ? null
+            : Take(milliseconds, () => Monitor.TryEnter(gate), () => Monitor.IsEntered(gate), () => Monitor.Exit(gate));
+        result = isTaken is true;
+        return isTaken is not null;
+    }
+
+    // Only .NET can create its result, which identifies the thread.
+    [Detour("System.Threading.Lock", "TryEnterSlow")]
+    private static bool EnterLock(Lock gate, int milliseconds, ValueType thread, out ValueType? result)
+    {
+        result = null;
+        if (milliseconds == 0 || gate.IsHeldByCurrentThread)
+        {
+            return false;
+        }
+
+        bool? isTaken = Take(milliseconds, gate.TryEnter, () => gate.IsHeldByCurrentThread, gate.Exit);
+        if (isTaken is true)
+        {
+            gate.Exit();
+        }
+
+        using var real = new RealScope();
+#pragma warning disable CS9216 // Reflection takes it as an object.
+        result = (ValueType?)SlowPath.Invoke(
+            gate, BindingFlags.DoNotWrapExceptions, null, [isTaken is false ? 0 : milliseconds, thread], null);
+#pragma warning restore CS9216
+        return true;
+    }
+
+    [Detour(MonitorType, "Wait")]
+    private static bool Wait(object? gate, int milliseconds, out bool result)
+    {
+        // .NET rejects the bad calls.
+        result = false;
+        if (gate is null || milliseconds < Timeout.Infinite || !Monitor.IsEntered(gate))
+        {
+            return false;
+        }
+
+        InterceptedRun run = Run;
+        List<(object Gate, RunThread Thread)> waiters = run.Part<PulseWaiters>();
+        RunThread self = run.Baton.Self;
+        bool IsOwn((object Gate, RunThread Thread) waiter) => waiter.Thread == self;
+        waiters.Add((gate, self));
+        int entries = 0;
+        for (; Monitor.IsEntered(gate); entries++)
+        {
+            Monitor.Exit(gate);
+        }
+
+        try
+        {
+            result = run.Waits.Wait("a signal", TimeSpan.FromMilliseconds(milliseconds), () => !waiters.Exists(IsOwn));
+            return true;
+        }
+        finally
+        {
+            waiters.RemoveAll(IsOwn);
+            for (; entries > 0; entries--)
+            {
+                Monitor.Enter(gate);
+            }
+        }
+    }
+
+    [Detour(MonitorType, "Pulse")]
+    private static void Pulse(object? gate) => _ = WakeOne(gate);
+
+    [Detour(MonitorType, "PulseAll")]
+    private static void PulseAll(object? gate)
+    {
+        while (WakeOne(gate))
+        {
+        }
+    }
+
+    private static bool WakeOne(object? gate)
+    {
+        List<(object Gate, RunThread Thread)> waiters = Run.Part<PulseWaiters>();
+        int index = waiters.FindIndex(one => one.Gate == gate && one.Thread.Process is { IsAlive: true });
+        if (index < 0 || !Monitor.IsEntered(gate!))
+        {
+            return false;
+        }
+
+        Run.Waits.Wake(waiters[index].Thread);
+        waiters.RemoveAt(index);
+        return true;
+    }
+
+    // Returns false after the timeout, and null if a thread outside the run holds the lock.
+    private static bool? Take(int milliseconds, Func<bool> tryEnter, Func<bool> isHeld, Action exit)
+    {
+        InterceptedRun run = Run;
+        (RunThread self, RunThread? holder) = (run.Baton.Self, null);
+        bool Attempt()
+        {
+            self.LockHolder = holder = null;
+            while (!tryEnter())
+            {
+                holder = run.Baton.Live.Reverse().FirstOrDefault(other => other != self && run.Baton.Ask(other, isHeld));
+                if (holder is not { Process.IsAlive: false })
+                {
+                    self.LockHolder = milliseconds == Timeout.Infinite ? holder : null;
+                    FailOnCycle(self);
+                    return holder is null;
+                }
+
+                // A crash releases the locks of its process.
+                run.Baton.Ask(holder, () => ExitAll(isHeld, exit));
+            }
+
+            holder = null;
+            return true;
+        }
+
+        bool isOver = run.Waits.Wait(
+            "a lock", TimeSpan.FromMilliseconds(milliseconds), Attempt,
+            () => holder!.HasEnded || holder.Process is { IsAlive: false } || (holder.Thread == Thread.CurrentThread && !isHeld()),
+            isInterruptible: false);
+        self.LockHolder = null;
+        return !isOver ? false : isHeld() ? true : null;
+    }
+
+    private static bool ExitAll(Func<bool> isHeld, Action exit)
+    {
+        while (isHeld())
+        {
+            exit();
+        }
+
+        return true;
+    }
+
+    // Timers keep a run alive, so it would not become idle.
+    private static void FailOnCycle(RunThread self)
+    {
+        List<RunThread> cycle = [self];
+        while (cycle[^1].LockHolder is { Waiter: not null } next && !cycle.Contains(next))
+        {
+            cycle.Add(next);
+        }
+
+        if (cycle[^1].LockHolder == self)
+        {
+            self.WaitsFor = "a lock";
+            string waits = string.Join(", and another ", cycle.Select(Run.Waits.Describe));
+            Run.Process.Machine.Fail(ViolationClass.Liveness, "liveness.deadlock", $"threads wait for each other's locks: one {waits}");
+        }
+    }
+
+    // In the order of their waits.
+    private sealed class PulseWaiters : List<(object Gate, RunThread Thread)>;
+}

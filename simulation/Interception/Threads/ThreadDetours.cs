@@ -1,0 +1,177 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
+
+namespace SimGraph.Simulation.Interception.Threads;
+
+/// <summary>Starts, joins, interrupts and puts to sleep the threads of a run.</summary>
+internal static class ThreadDetours
+{
+    private const string ThreadType = "System.Threading.Thread";
+
+    // The spins within one step after which a thread lets others run.
+    private const int SpinsMax = 1000;
+
+    private static readonly FieldInfo SettingsField = RuntimeMembers.Field(typeof(Thread), "_startHelper");
+    private static readonly FieldInfo StartField = RuntimeMembers.Field(SettingsField.FieldType, "_start");
+    private static readonly FieldInfo ContextField = RuntimeMembers.Field(SettingsField.FieldType, "_executionContext");
+
+    private static InterceptedRun Run => InterceptedRun.Current;
+
+    // The thread is the real one. Its delegate is replaced by one that first waits for the baton.
+    [Detour(ThreadType, "StartCore")]
+    private static void Start(Thread thread)
+    {
+        // Without settings, .NET rejects a second start.
+        if (SettingsField.GetValue(thread) is not { } settings || StartField.GetValue(settings) is not Delegate body)
+        {
+            return;
+        }
+
+        var context = (ExecutionContext?)ContextField.GetValue(settings);
+        ContextField.SetValue(settings, null);
+        if (body.Method.Module == typeof(object).Module && body.Method is not { IsPublic: true, DeclaringType.IsVisible: true })
+        {
+            // It serves the whole real process, like the thread that fires timers.
+            return;
+        }
+
+        InterceptedRun run = Run;
+        Incarnation process = run.Process.IsRunning ? run.Process.Incarnation : throw run.Waits.WaitForever();
+        RunThread started = run.Part<StartedThreads>()[thread.ManagedThreadId] = run.Baton.Adopt(thread);
+        string name = thread.Name ?? (body.Method.DeclaringType is null ? body.Method.Name : CallSites.NameOf(body.Method));
+        LedgerEntry entry = run.Waits.Enter(started, name);
+
+        // .NET keeps a background thread for its logger or its web server until the process ends.
+        entry.BelongsToProcess |= thread.IsBackground && DotNetCode.Includes(body.Method.Module.Assembly) && body.Method.Name != "Invoke";
+        SimulatedTask task = process.CreateTask("thread", CancellationToken.None, entry.BelongsToProcess);
+        StartField.SetValue(settings, (ParameterizedThreadStart)(argument => run.Baton.Execute(started, context, () =>
+        {
+            RunBody(task, body, argument);
+            process.Ledger.Remove(entry);
+        })));
+        task.Post(run.Baton.Resume, started);
+    }
+
+    [Detour(ThreadType, "Sleep")]
+    private static bool Sleep(int milliseconds)
+    {
+        if (milliseconds == 0)
+        {
+            Run.Waits.Pause();
+        }
+        else if (milliseconds >= Timeout.Infinite)
+        {
+            Run.Waits.Sleep(TimeSpan.FromMilliseconds(milliseconds));
+        }
+
+        return milliseconds >= Timeout.Infinite;
+    }
+
+    [Replaces(ThreadType, "Yield")]
+    private static bool Yield() => Sleep(0);
+
+    // Only the runtime's own locks call it, and only a thread outside the run can hold those.
+    [Replaces(ThreadType, "UninterruptibleSleep0")]
+    private static void YieldReally() => InterceptedRun.Really(Thread.Yield);
+
+    [Detour(ThreadType, "SpinWait")]
+    private static bool Spin(int iterations) => Run.Part<Spins>().CountIn(Run.World.Scheduler.Turn) > SpinsMax && Sleep(0);
+
+    // .NET's own waits spin up to 140 times before they block, with a negative threshold. Its queues spin so against other runs too.
+    [Replaces("System.Threading.SpinWait", "SpinOnceCore")]
+    private static void SpinOnce(ref SpinWait spinner, int sleepThreshold)
+    {
+        const int RealFrom = 150, SleepsFrom = 190, OfDotNetMax = 200, OfProgramMax = 10;
+        int count = CountOf(ref spinner)++;
+        if (count >= (sleepThreshold < 0 ? OfDotNetMax : OfProgramMax))
+        {
+            Run.Waits.Pause();
+        }
+        else if (count >= RealFrom)
+        {
+            using var real = new RealScope();
+            Thread.Sleep(count >= SleepsFrom ? 1 : 0);
+        }
+    }
+
+    [Detour(ThreadType, "Join")]
+    private static bool Join(Thread thread, int milliseconds, out bool result)
+    {
+        RunThread? joined = milliseconds >= Timeout.Infinite ? Find(thread) : null;
+        bool HasEnded() => joined!.HasEnded;
+        result = joined is not null && Run.Waits.Wait("the end of a thread", TimeSpan.FromMilliseconds(milliseconds), HasEnded, HasEnded);
+        return joined is not null;
+    }
+
+    [Replaces(ThreadType, "Interrupt")]
+    private static void Interrupt(Thread thread)
+    {
+        RunThread target =
+            Find(thread) ?? (thread == Thread.CurrentThread ? Run.Baton.Self : throw Run.Refuse("interrupts a thread outside the run"));
+        target.IsInterrupted = true;
+        Run.Waits.Wake(target);
+    }
+
+    [Replaces(PatchedFiles.HookType, "ShiftThreadId")]
+    private static int ShiftId(int real) => Run.Part<ThreadNumbers>().NumberOf(real) - real;
+
+    [Replaces(ThreadType, "GetCurrentProcessorId")]
+    private static int GetProcessorId() => 0;
+
+    // After the verdict, no catch block may keep a thread alive. The runtime asks these methods for each block that an exception passes.
+    [Detour("System.Runtime.EH", "ShouldTypedClauseCatchThisException")]
+    private static bool Catches(object exception, nint caughtType, out bool result)
+    {
+        result = caughtType == typeof(RunEndedException).TypeHandle.Value;
+        return Run.World.IsUnwinding;
+    }
+
+    [Detour("System.Runtime.ExceptionServices.InternalCalls", "RhpCallFilterFunclet")]
+    private static bool Filters(out bool result)
+    {
+        result = false;
+        return Run.World.IsUnwinding;
+    }
+
+    private static RunThread? Find(Thread thread) => Run.Part<StartedThreads>().GetValueOrDefault(thread.ManagedThreadId);
+
+    private static void RunBody(SimulatedTask task, Delegate body, object? argument)
+    {
+        SynchronizationContext.SetSynchronizationContext(task);
+        try
+        {
+            (body as ThreadStart)?.Invoke();
+            (body as ParameterizedThreadStart)?.Invoke(argument);
+        }
+#pragma warning disable CA1031 // As in .NET, it ends the process.
+        catch (Exception exception)
+#pragma warning restore CA1031
+        {
+            task.Incarnation.Machine.Abort(exception);
+        }
+
+        Run.World.Scheduler.RunEndOfStep();
+    }
+
+    [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_count")]
+    private static extern ref int CountOf(ref SpinWait spinner);
+
+    // By their real IDs. The entries keep the threads reachable, so the runtime gives those IDs to no other.
+    private sealed class StartedThreads : Dictionary<int, RunThread>;
+
+    private sealed class ThreadNumbers
+    {
+        private readonly Dictionary<int, int> _numbers = [];
+
+        public int NumberOf(int real) => _numbers.TryGetValue(real, out int number) ? number : _numbers[real] = _numbers.Count + 1;
+    }
+
+    private sealed class Spins
+    {
+        private (long Turn, int Count) _latest;
+
+        public int CountIn(long turn) => (_latest = (turn, _latest.Turn == turn ? _latest.Count + 1 : 1)).Count;
+    }
+}

@@ -1,0 +1,175 @@
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Interception.Threads;
+
+/// <summary>Lets the threads of a run wait in virtual time.</summary>
+internal sealed class ThreadWaits(InterceptedRun run)
+{
+    private const int PauseDoublingsMax = 10;
+
+    private static readonly Func<bool> Never = static () => false;
+
+    private readonly List<(RunThread Thread, Func<bool> IsWoken)> _polled = [];
+
+    /// <summary>Counts the signals of wait handles, so that a waiter need not ask the system after each step.</summary>
+    public long Signals { get; private set; }
+
+    private Baton Baton => run.Baton;
+
+    private Scheduler Scheduler => run.World.Scheduler;
+
+    public void NoteSignal() => Signals++;
+
+    /// <summary>Blocks the calling thread until an attempt succeeds. Returns false if the time is over first.</summary>
+    /// <param name="subject">What it waits for, such as "a lock".</param>
+    /// <param name="timeout">Negative for none.</param>
+    /// <param name="attempt">Runs on the calling thread: at first, and whenever it has been woken.</param>
+    /// <param name="isWoken">
+    /// Is asked after each step and event, on any thread. Without it, only <see cref="Wake"/> wakes the thread.
+    /// </param>
+    /// <param name="isInterruptible">Whether <c>Thread.Interrupt</c> ends the wait.</param>
+    public bool Wait(string subject, TimeSpan timeout, Func<bool> attempt, Func<bool>? isWoken = null, bool isInterruptible = true)
+    {
+        RunThread self = Baton.Self;
+        Check(self, isInterruptible);
+        bool isDone = attempt(), hasExpired = timeout == TimeSpan.Zero;
+        if (isDone || hasExpired)
+        {
+            return isDone;
+        }
+
+        Incarnation process = run.Process.Incarnation;
+        LedgerEntry? entry = self.IsOfProgram ? null : Enter(self, "of the pool");
+        using SimulatedTimer? timer = timeout < TimeSpan.Zero ? null
+            : new(process, _ => Expire(), state: null) { IsHousekeeping = static () => true };
+        timer?.Change(timeout, Timeout.InfiniteTimeSpan);
+        (self.WaitsFor, self.Pauses) = (subject, 0);
+        try
+        {
+            while (!isDone && !hasExpired)
+            {
+                Park(self, process, isWoken);
+                Check(self, isInterruptible);
+                isDone = attempt();
+            }
+
+            return isDone;
+        }
+        finally
+        {
+            self.WaitsFor = null;
+            if (entry is not null)
+            {
+                process.Ledger.Remove(entry);
+            }
+        }
+
+        void Expire()
+        {
+            hasExpired = true;
+            Wake(self);
+        }
+    }
+
+    public void Sleep(TimeSpan time) => Wait("the end of a sleep", time, Never);
+
+    /// <summary>Lets others run during a busy wait. The pauses grow from 1 µs to 1 ms, so that time passes.</summary>
+    public void Pause()
+    {
+        int pauses = Baton.Self.Pauses;
+        Wait("another thread, in a busy loop", TimeSpan.FromMicroseconds(1 << Math.Min(pauses, PauseDoublingsMax)), Never,
+            isInterruptible: false);
+        Baton.Self.Pauses = pauses + 1;
+    }
+
+    /// <summary>Stops the calling thread for the rest of the run. It never returns, but a caller may <c>throw</c> its result.</summary>
+    [System.Diagnostics.CodeAnalysis.DoesNotReturn]
+    public Exception WaitForever()
+    {
+        Wait("the end of the run", Timeout.InfiniteTimeSpan, Never, isInterruptible: false);
+        throw new RunEndedException();
+    }
+
+    /// <summary>Blocks until an operation of the simulator has ended.</summary>
+    public T Await<T>(string subject, ValueTask<T> operation)
+    {
+        if (!operation.IsCompleted)
+        {
+            (Task<T> task, RunThread self) = (operation.AsTask(), Baton.Self);
+            task.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(() => Wake(self));
+            Wait(subject, Timeout.InfiniteTimeSpan, () => task.IsCompleted, isInterruptible: false);
+            operation = new(task);
+        }
+
+#pragma warning disable VSTHRD002 // It has ended.
+        return operation.GetAwaiter().GetResult();
+#pragma warning restore VSTHRD002
+    }
+
+    public void Wake(RunThread thread)
+    {
+        if (thread.Waiter is { } task)
+        {
+            thread.Waiter = null;
+            (task.HasEnded ? task.Incarnation.TimerTask : task).Post(Baton.Resume, thread);
+        }
+    }
+
+    /// <summary>Wakes the threads whose conditions hold.</summary>
+    public void Poll()
+    {
+        for (int i = 0; i < _polled.Count && !run.World.IsUnwinding; i++)
+        {
+            (RunThread thread, Func<bool> isWoken) = _polled[i];
+            if (thread.Waiter is not { Incarnation.IsAlive: true } || isWoken())
+            {
+                _polled.RemoveAt(i--);
+                Wake(thread);
+            }
+        }
+    }
+
+    /// <summary>Enters a thread into the ledger of the running process, with the line at which it waits whenever that is shown.</summary>
+    public LedgerEntry Enter(RunThread thread, string name)
+    {
+        LedgerEntry entry = run.Process.Incarnation.Ledger.Add(LedgerKind.Thread, name);
+        entry.DescribeState = () => $", which {Describe(thread)}";
+        return entry;
+    }
+
+    /// <summary>Returns a text such as "waits for a lock at Store.cs:12".</summary>
+    public string Describe(RunThread thread) => thread.WaitsFor is not { } subject || thread.HasEnded ? "can run"
+        : $"waits for {subject}{(Baton.Ask(thread, static () => OutsideCall.Find().Place) is { } place ? $" at {place}" : string.Empty)}";
+
+    private void Check(RunThread self, bool isInterruptible)
+    {
+        if (run.World.IsUnwinding)
+        {
+            throw new RunEndedException();
+        }
+
+        if (isInterruptible && self.IsInterrupted)
+        {
+            self.IsInterrupted = false;
+            throw new ThreadInterruptedException();
+        }
+    }
+
+    private void Park(RunThread self, Incarnation process, Func<bool>? isWoken)
+    {
+        SimulatedTask? current = Scheduler.Current;
+        Scheduler.RunEndOfStep();
+        (self.Waiter, self.Process) = (current ?? process.TimerTask, process);
+        if (isWoken is not null)
+        {
+            _polled.Add((self, isWoken));
+            Scheduler.AfterTurn ??= Poll;
+        }
+
+        Poll();
+        Scheduler.Current = null;
+        Baton.Park();
+        (Scheduler.Current, self.Process) = (current, null);
+        _polled.RemoveAll(one => one.Thread == self);
+    }
+}

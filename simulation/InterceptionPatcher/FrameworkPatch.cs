@@ -1,0 +1,75 @@
+using System.Reflection.Metadata;
+using System.Reflection.PortableExecutable;
+using Mono.Cecil.Cil;
+using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Rewriting;
+using static Mono.Cecil.Cil.Instruction;
+using MethodDefinition = Mono.Cecil.MethodDefinition;
+using ModuleDefinition = Mono.Cecil.ModuleDefinition;
+
+namespace SimGraph.InterceptionPatcher;
+
+/// <summary>The changes to the assemblies of .NET.</summary>
+/// <param name="stubs">The detours of each package. A thread asks the last ones first.</param>
+/// <param name="servesRuns">Whether the project has the package SimGraph.Interception, and not only SimGraph.Coyote.</param>
+internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
+{
+    public string Stamp => string.Join('\n', stubs.Select(static one => one.Stamp));
+
+    /// <summary>Writes the patched assemblies of a framework to another folder, and returns their names.</summary>
+    /// <exception cref="MissingMemberException">This version of .NET lacks a method that must be patched.</exception>
+    public string[] Apply(string source, string target)
+    {
+        using var installed = new FrameworkFolder(source);
+        using var copy = new FrameworkFolder(target);
+        string[] guarded = !servesRuns ? []
+            : [.. installed.Assemblies.Where(file =>
+            AssemblyRewriter.WithState.Contains(file[..^4]) || NeedsGuards(Path.Join(source, file)))];
+        Dictionary<string, ModuleDefinition> modules =
+            stubs.SelectMany(static one => one.Files).Union(guarded).ToDictionary(static file => file, installed.Read);
+        ModuleDefinition core = modules[Detour.CoreFile];
+        var hooks = HookBridge.InCore(core);
+        FixHashSeeds(core);
+        if (stubs.SelectMany(one => one.Insert(modules)).ToArray() is [_, ..] missing)
+        {
+            throw new MissingMemberException(string.Join(", ", missing));
+        }
+
+        foreach (string file in guarded)
+        {
+            if (file == Detour.CoreFile)
+            {
+                new NativeGuards(hooks).Insert();
+            }
+            else
+            {
+                AssemblyRewriter.Rewrite(modules[file], isOfDotNet: true, isOfTests: false);
+            }
+        }
+
+        modules.ToList().ForEach(one => copy.Replace(one.Value, one.Key));
+        return [.. modules.Keys];
+    }
+
+    private static bool NeedsGuards(string path)
+    {
+        using var image = new PEReader(File.OpenRead(path));
+        MetadataReader? metadata = image.HasMetadata ? image.GetMetadataReader() : null;
+        return metadata?.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).GetImport()).Any(import =>
+            !import.Module.IsNil && NativeGuards.IsNeeded(
+                Path.GetFileNameWithoutExtension(path),
+                metadata.GetString(metadata.GetModuleReference(import.Module).Name),
+                metadata.GetString(import.Name))) is true;
+    }
+
+    // Gives strings and HashCode the same hashes in every process. Otherwise a seed would not repeat its run if a package loops over a
+    // hashed collection. Tables outlive runs, so this applies to the whole process.
+    private static void FixHashSeeds(ModuleDefinition core)
+    {
+        const int Seed = 0x5EED;
+        static void Return(MethodDefinition method, Instruction value) =>
+            CodeInsertion.InsertFirst(method, _ => [value, Create(OpCodes.Ret)]);
+        Return(core.Find("System.Marvin", "GenerateSeed"), Create(OpCodes.Ldc_I8, (long)Seed));
+        Return(core.Find("System.HashCode", "GenerateGlobalSeed"), Create(OpCodes.Ldc_I4, Seed));
+    }
+}

@@ -1,0 +1,30 @@
+namespace SimGraph.InterceptionPatcher.Rewriting;
+
+/// <summary>
+/// What rewritten code asks. Each is a method of the patched core library that returns its default, unless a detour answers.
+/// </summary>
+internal enum Hook
+{
+    /// <summary><c>ref byte (RuntimeTypeHandle type, string field, long hash)</c>: the memory of a static field.</summary>
+    FindField,
+
+    /// <summary><c>bool (RuntimeTypeHandle type)</c>: whether a static constructor has been run in another way.</summary>
+    DivertInitializer,
+
+    /// <summary><c>bool ()</c>: whether a run or a schedule has this thread.</summary>
+    IsInRun,
+
+    /// <summary><c>void (object created)</c>: an object may have a finalizer.</summary>
+    Create,
+
+    /// <summary><c>int (int id)</c>: the number to add to the ID of a thread.</summary>
+    ShiftThreadId,
+
+    /// <summary>
+    /// <c>bool (RuntimeTypeHandle caller, string library, string function, object first)</c>: whether a native call is simulated.
+    /// </summary>
+    CallNative,
+
+    /// <summary><c>object (string function, object[] arguments, RuntimeTypeHandle result)</c>: simulates that call.</summary>
+    AnswerNative,
+}

@@ -1,0 +1,144 @@
+using System.IO.MemoryMappedFiles;
+using Microsoft.Data.Sqlite;
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+/// <summary>What a process finds after its machine has lost power.</summary>
+public sealed class DurabilityTests
+{
+    private static int _boots;
+
+    [Theory]
+    [InlineData(true, "kept")]
+    [InlineData(false, "")]
+    public void A_file_keeps_only_what_was_flushed(bool flushes, string expected) => AcrossPowerLoss(
+        () =>
+        {
+            using FileStream file = File.Create("/data");
+            file.Flush(flushToDisk: true);
+            file.Write("kept"u8);
+            file.Flush(flushes);
+        },
+        () => Assert.Equal(expected, File.ReadAllText("/data")));
+
+    [Fact]
+    public void A_mapped_file_keeps_what_was_flushed() => AcrossPowerLoss(
+        static () =>
+        {
+            using var file = MemoryMappedFile.CreateFromFile("/data", FileMode.Create, mapName: null, capacity: 100);
+            using MemoryMappedViewAccessor view = file.CreateViewAccessor();
+            view.Write(5, (byte)7);
+            view.Flush();
+        },
+        static () => Assert.Equal(7, File.ReadAllBytes("/data")[5]));
+
+    [Theory]
+    [InlineData("WAL", "FULL", 1)]
+    [InlineData("WAL", "OFF", 0)]
+    [InlineData("TRUNCATE", "FULL", 1)]
+    [InlineData("TRUNCATE", "OFF", 0)]
+    public void SQLite_keeps_a_commit_only_if_it_flushes(string journal, string flushes, long rows) => AcrossPowerLoss(
+        () =>
+        {
+            using SqliteConnection db = Databases.Open("/rows.db");
+            db.Execute($"PRAGMA journal_mode={journal}");
+            db.Execute($"CREATE TABLE t(x); PRAGMA synchronous={flushes}; INSERT INTO t VALUES (1)");
+        },
+        () =>
+        {
+            using SqliteConnection db = Databases.Open("/rows.db");
+            Assert.Equal(rows, db.Execute("SELECT COUNT(*) FROM t"));
+        });
+
+    [Fact]
+    public void A_crash_ends_the_transaction_of_its_process() => Runs.Passing(static async (world, _) =>
+    {
+        const string Shared = "rows;Mode=Memory;Cache=Shared";
+        await using SqliteConnection own = Databases.Open(Shared);
+        own.Execute("CREATE TABLE t(x)");
+        Machine machine = world.AddMachine("server", new MachineOptions());
+        var written = new TaskCompletionSource();
+        machine.Boot(async (_, stop) =>
+        {
+            await using SqliteConnection db = Databases.Open(Shared);
+            await using var command = new SqliteCommand("INSERT INTO t VALUES (1)", db);
+            command.Transaction = (SqliteTransaction)await db.BeginTransactionAsync(stop);
+            await command.ExecuteNonQueryAsync(stop);
+            written.SetResult();
+            await Task.Delay(Timeout.Infinite, stop);
+        });
+        await written.Task;
+        machine.Crash();
+        Assert.Equal(0L, own.Execute("SELECT COUNT(*) FROM t"));
+    });
+
+    [Fact]
+    public void A_crash_at_any_moment_of_a_commit_keeps_it_whole() => SimulationTest.Run(
+        static async (world, _) =>
+        {
+            Machine machine = world.AddMachine("server", new MachineOptions());
+            machine.Boot(static (_, _) =>
+            {
+                using SqliteConnection db = Databases.Open("/rows.db");
+                Assert.Equal(0L, db.Execute("CREATE TABLE IF NOT EXISTS t(x); SELECT COUNT(*) % 2 FROM t"));
+                while (true)
+                {
+                    using SqliteTransaction transaction = db.BeginTransaction();
+                    using var command = new SqliteCommand("INSERT INTO t VALUES (1); INSERT INTO t VALUES (2)", db, transaction);
+                    command.ExecuteNonQuery();
+                    transaction.Commit();
+                    Thread.Sleep(1);
+                }
+            });
+            for (int crashes = 0; crashes < 5; crashes++)
+            {
+                await Task.Delay(7);
+                machine.Crash();
+                machine.Restart();
+            }
+
+            machine.Crash();
+        },
+        options: new() { Seeds = 10 });
+
+    [Fact]
+    public void The_pool_of_SQLite_may_outlive_a_stop() => Runs.Passing(static async _ =>
+    {
+        await using var db = new SqliteConnection("Data Source=/rows.db");
+        await db.OpenAsync();
+        Assert.Equal(1L, db.Execute("SELECT 1"));
+    });
+
+    [Fact]
+    public void A_static_field_begins_again_also_for_reflection()
+    {
+        const System.Reflection.BindingFlags Static = System.Reflection.BindingFlags.NonPublic | System.Reflection.BindingFlags.Static;
+        static void Boot() =>
+            Assert.Equal((1, (object)1), (++_boots, typeof(DurabilityTests).GetField(nameof(_boots), Static)!.GetValue(null)));
+
+        AcrossPowerLoss(Boot, Boot);
+        Assert.Equal(0, _boots);
+    }
+
+    private static void AcrossPowerLoss(Action before, Action after) => Runs.Passing(async (world, _) =>
+    {
+        Machine machine = world.AddMachine("server", new MachineOptions());
+        machine.Disk.Faults = new() { PowerLoss = PowerLossPolicy.LosesAll };
+        foreach (Action program in (Action[])[before, after])
+        {
+            var done = new TaskCompletionSource();
+            machine.Boot((_, stop) =>
+            {
+                program();
+                done.SetResult();
+                return Task.Delay(Timeout.Infinite, stop);
+            });
+            await done.Task;
+            machine.PowerLoss();
+        }
+    });
+}
