@@ -1,0 +1,94 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Net.WebSockets;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+
+namespace SimGraph.Tests.Interception.Conformance;
+
+/// <summary>Programs that use sockets on the loopback address.</summary>
+internal static class NetworkPrograms
+{
+    private static IPEndPoint AnyPort => new(IPAddress.Loopback, 0);
+
+    public static async Task TcpAsync(Transcript notes)
+    {
+        static Socket Create() => new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        using Socket listener = Create(), client = Create(), early = Create(), second = Create();
+        byte[] bytes = new byte[10];
+        listener.Bind(AnyPort);
+        await notes.TryAsync(() => early.ConnectAsync(listener.LocalEndPoint!));
+        listener.Listen();
+        notes.Try(() => second.Bind(listener.LocalEndPoint!));
+        notes.Try(() => client.Send(bytes));
+        await client.ConnectAsync(listener.LocalEndPoint!);
+        using Socket server = await listener.AcceptAsync();
+        notes.Note((server.RemoteEndPoint!.Equals(client.LocalEndPoint), server.Poll(0, SelectMode.SelectRead), server.Available));
+        server.ReceiveTimeout = 1;
+        notes.Try(() => server.Receive(bytes));
+        server.Blocking = false;
+        notes.Try(() => server.Receive(bytes));
+        using var cancellation = new CancellationTokenSource();
+        Task pending = server.ReceiveAsync(bytes, cancellation.Token).AsTask();
+        await cancellation.CancelAsync();
+        await notes.TryAsync(() => pending);
+        await client.SendAsync(bytes.AsMemory(0, 1));
+        client.Shutdown(SocketShutdown.Send);
+        notes.Note((await server.ReceiveAsync(bytes, SocketFlags.Peek), await server.ReceiveAsync(bytes),
+            await server.ReceiveAsync(bytes)));
+        notes.Try(() => client.Send(bytes));
+        await second.ConnectAsync(listener.LocalEndPoint!);
+        (await listener.AcceptAsync()).Close(timeout: 0);
+        await notes.TryAsync(() => second.ReceiveAsync(bytes));
+        pending = listener.AcceptAsync();
+        listener.Close();
+        await notes.TryAsync(() => pending);
+        notes.Try(listener.Listen);
+    }
+
+    public static async Task UdpAsync(Transcript notes)
+    {
+        using UdpClient receiver = new(AnyPort), sender = new(AnyPort);
+        var address = (IPEndPoint)receiver.Client.LocalEndPoint!;
+        notes.Try(() => new UdpClient(address).Dispose());
+        notes.Try(() => sender.Send(new byte[70_000], address));
+        notes.Try(() => sender.Send([1]));
+        notes.Note((await sender.SendAsync(new byte[3], address), await sender.SendAsync(Array.Empty<byte>(), address)));
+        UdpReceiveResult first = await receiver.ReceiveAsync(), second = await receiver.ReceiveAsync();
+        notes.Note((first.Buffer.Length, second.Buffer.Length, first.RemoteEndPoint.Equals(sender.Client.LocalEndPoint)));
+        receiver.Client.ReceiveTimeout = 1;
+        notes.Try(() => receiver.Client.Receive(new byte[1]));
+    }
+
+    public static async Task HttpAsync(Transcript notes)
+    {
+        WebApplicationBuilder builder = WebApplication.CreateSlimBuilder();
+        builder.Logging.ClearProviders();
+        builder.WebHost.UseUrls("http://127.0.0.1:0");
+        await using WebApplication app = builder.Build();
+        app.UseWebSockets();
+        app.MapPost("/echo", static (HttpContext context) => context.Request.Body.CopyToAsync(context.Response.Body));
+        app.MapGet("/moved", static () => Results.Redirect("/missing"));
+        app.MapGet("/abort", static (HttpContext context) => context.Abort());
+        app.MapGet("/socket", static async (HttpContext context) =>
+        {
+            using WebSocket socket = await context.WebSockets.AcceptWebSocketAsync();
+            await socket.CloseAsync(WebSocketCloseStatus.PolicyViolation, "no", CancellationToken.None);
+        });
+        await app.StartAsync();
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new(app.Urls.Single()) };
+        using var body = new ByteArrayContent(new byte[20_000]);
+        using HttpResponseMessage echo = await client.PostAsync(new Uri("/echo", UriKind.Relative), body);
+        notes.Note((echo.StatusCode, echo.Headers.TransferEncodingChunked, (await echo.Content.ReadAsByteArrayAsync()).Length));
+        using HttpResponseMessage moved = await client.GetAsync(new Uri("/moved", UriKind.Relative));
+        notes.Note((moved.StatusCode, moved.RequestMessage!.RequestUri!.AbsolutePath));
+        using var peer = new ClientWebSocket();
+        await peer.ConnectAsync(new Uri($"ws://{client.BaseAddress.Authority}/socket"), client, CancellationToken.None);
+        notes.Note((await peer.ReceiveAsync(new byte[1], CancellationToken.None)).CloseStatus);
+        await peer.CloseOutputAsync(WebSocketCloseStatus.NormalClosure, null, CancellationToken.None);
+        await notes.TryAsync(() => client.GetAsync(new Uri("/abort", UriKind.Relative)));
+        await app.StopAsync();
+    }
+}
