@@ -106,6 +106,22 @@ public sealed class DurabilityTests
         options: new() { Seeds = 10 });
 
     [Fact]
+    public void A_process_can_crash_inside_a_function_that_SQLite_calls() => Runs.Passing(static async (world, _) =>
+    {
+        Machine machine = world.AddMachine("server", new MachineOptions());
+        bool isInside = false;
+        machine.Boot((_, _) =>
+        {
+            using SqliteConnection db = Databases.Open(":memory:");
+            db.CreateFunction("wait", () => SpinWait.SpinUntil(() => !(isInside = true), Timeout.Infinite));
+            return Task.FromResult(db.Execute("SELECT wait()"));
+        });
+        await Task.Delay(50);
+        machine.Crash();
+        Assert.True(isInside);
+    });
+
+    [Fact]
     public void The_pool_of_SQLite_may_outlive_a_stop() => Runs.Passing(static async _ =>
     {
         await using var db = new SqliteConnection("Data Source=/rows.db");

@@ -25,20 +25,28 @@ internal sealed unsafe class SqliteConnections : IDisposable
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
+    /// <summary>The threads that wait inside SQLite: for the disk, or in a function of the program.</summary>
+    private IEnumerable<RunThread> Inside => _files!.Blocked.Concat(_latest.Keys.Where(static thread => thread.IsInCallback));
+
     /// <summary>Checks a call of SQLite, and returns whether <see cref="Open"/> must answer it.</summary>
     public bool Simulates(RuntimeTypeHandle caller, string library, string function, nint first)
     {
-        // An exception in a callback of SQLite would abort the real process. So the thread may end its call, and no other one goes on.
+        // An exception in a callback of SQLite would abort the real process. So a thread inside SQLite may finish its call.
         RunThread self = Run.Baton.Self;
-        _ = _files?.Ended == self ? null : Run.Process.Program;
+        _ = _files?.Ended == self || self.IsInCallback ? null : Run.Process.Program;
         _library = _library != 0 ? _library
             : InterceptedRun.Really(() => NativeLibrary.Load(library, Type.GetTypeFromHandle(caller)!.Assembly, null));
         ReadOnlySpan<char> name = function.AsSpan("sqlite3_".Length);
+
+        // A function of the program begins by asking for its data, and ends with its result.
+        self.IsInCallback = name is "user_data" || (self.IsInCallback && !name.StartsWith("result_"));
         nint connection = name is "step" or "reset" ? Call("sqlite3_db_handle", first)
             : name.StartsWith("prepare") || name.StartsWith("close") || name.StartsWith("wal_checkpoint")
                 || name is "exec" or "blob_open" or "backup_init" or "deserialize" or "file_control" ? first : 0;
         if (connection != 0)
         {
+            // The step of an aggregate function has no result.
+            self.IsInCallback &= _latest.GetValueOrDefault(self) != connection;
             Enter(self, connection);
         }
 
@@ -111,7 +119,7 @@ internal sealed unsafe class SqliteConnections : IDisposable
     // This takes the place of the connection's real mutex, which a thread would hold while it waits for the disk.
     private void Enter(RunThread self, nint connection)
     {
-        bool IsFree() => !_files!.Blocked.Any(other => _latest.GetValueOrDefault(other) == connection);
+        bool IsFree() => !Inside.Any(other => other != self && _latest.GetValueOrDefault(other) == connection);
         if (!_open.ContainsKey(connection))
         {
             throw Run.Refuse("uses a SQLite connection that was opened outside the run", Outside);
@@ -148,7 +156,7 @@ internal sealed unsafe class SqliteConnections : IDisposable
     private void End(SimulatedProcess process)
     {
         using var real = new RealScope();
-        if (!_files!.Blocked.Any(thread => thread.Process == process.Incarnation))
+        if (!Inside.Any(thread => thread.Process == process.Incarnation))
         {
             _open.Where(one => one.Value == (process, true)).Select(static one => one.Key).ToList().ForEach(Close);
             process.Part<NativeHandles>().Invalidate();
@@ -159,7 +167,7 @@ internal sealed unsafe class SqliteConnections : IDisposable
     {
         _open.Remove(connection);
 
-        // The code of its process must not hear of the rollback.
+        // The code of its process must not be called for the rollback.
         Call("sqlite3_rollback_hook", connection);
         Call("sqlite3_trace_v2", connection);
 

@@ -27,6 +27,9 @@ internal sealed class RunThread(Thread thread)
     /// <summary>The thread that holds the lock for which it waits without a time limit.</summary>
     public RunThread? LockHolder { get; set; }
 
+    /// <summary>Whether native code has called it, such as SQLite for a function. An exception must not pass that code.</summary>
+    public bool IsInCallback { get; set; }
+
     public bool IsInterrupted { get; set; }
 
     /// <summary>Its pauses in a busy wait since it has last waited for anything else.</summary>

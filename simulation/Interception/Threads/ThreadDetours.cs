@@ -125,7 +125,7 @@ internal static class ThreadDetours
     private static bool Catches(object exception, nint caughtType, out bool result)
     {
         result = caughtType == typeof(RunEndedException).TypeHandle.Value;
-        return Run.World.IsUnwinding;
+        return Run.World.IsUnwinding && !Run.Baton.Self.IsInCallback;
     }
 
     [Detour("System.Runtime.ExceptionServices.InternalCalls", "RhpCallFilterFunclet")]
