@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.IO.MemoryMappedFiles;
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
@@ -72,6 +73,24 @@ public sealed class RealResourceTests : IDisposable
 
         AssertRefused("changes the real file", () => file.WriteByte(1));
         Assert.Equal(0, new FileInfo(Victim).Length);
+    }
+
+    [Fact]
+    public void The_buffers_and_views_of_such_a_file_cannot_be_written()
+    {
+        File.WriteAllText(Victim, "before");
+        using (var file = new FileStream(Victim, FileMode.Open))
+        using (var writer = new StreamWriter(file))
+        using (var mapped = MemoryMappedFile.CreateFromFile(file, null, 0, default, HandleInheritability.None, leaveOpen: true))
+        using (MemoryMappedViewAccessor view = mapped.CreateViewAccessor())
+        {
+            AssertRefused("changes the real file", () => file.WriteByte(1));
+            AssertRefused("changes the real file", () => writer.Write('x'));
+            AssertRefused("mapped outside the run", () => view.Write(0, 1));
+            AssertRefused("mapped outside the run", () => mapped.CreateViewStream().Dispose());
+        }
+
+        Assert.Equal("before", File.ReadAllText(Victim));
     }
 
     [Fact]
