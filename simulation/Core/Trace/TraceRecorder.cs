@@ -7,6 +7,7 @@
 using System.Text;
 using Microsoft.Extensions.Logging;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Simulation.Trace;
@@ -144,6 +145,9 @@ public sealed class TraceRecorder
             var happened = new TraceRecord(
                 number, scheduler.CurrentCause, _world.Now, scheduler.Steps, machine?.Name ?? "world", scheduler.Current?.Path, kind, first,
                 second, text) { Payload = payload, IsFromServer = isFromServer, Stack = stack, Level = level };
+
+            // The listener is outside the run, and may write a real file.
+            using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
             _listener(Secrets?.Values.Hide(happened) ?? happened);
         }
 
