@@ -65,11 +65,9 @@ internal sealed unsafe class SqliteFileSystem : IDisposable
 
     public void Dispose()
     {
+        // The structure is not freed, because a connection with an open blob or backup outlives its close, and still points to it.
         _ = _unregister(_vfs);
         Marshal.FreeCoTaskMem(Name);
-
-        // A connection with an open blob or backup outlives its close, and still points to the structure.
-        GC.KeepAlive(_databases);
     }
 
     private static nint Allocate(params ReadOnlySpan<nint> fields)
