@@ -36,6 +36,7 @@ internal abstract class DiskOperationWithAnswer<T>(SimulatedDisk disk, string pa
         }
         catch (DiskException failure)
         {
+            Disk.NoteFailure(Process!, failure);
             _answer.SetException(failure);
         }
     }

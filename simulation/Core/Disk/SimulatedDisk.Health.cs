@@ -1,3 +1,5 @@
+using SimGraph.Runtime.Disk;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Disk;
@@ -16,6 +18,17 @@ public sealed partial class SimulatedDisk
 
     /// <summary>Whether a call is in flight.</summary>
     internal bool IsBusy => _inFlight.All.Count > 0;
+
+    /// <summary>Called when a call of a process fails with an I/O error, or for lack of space.</summary>
+    internal Action<Incarnation>? CallFailed { get; set; }
+
+    internal void NoteFailure(Incarnation process, DiskException failure)
+    {
+        if (failure.Error is DiskError.Full or DiskError.InputOutput)
+        {
+            CallFailed?.Invoke(process);
+        }
+    }
 
     /// <summary>Whether no fault can strike a call that starts now, so that skipping the call skips no fault.</summary>
     /// <param name="error">The fault that fails this kind of call.</param>

@@ -35,6 +35,8 @@ internal static class FaultKinds
     public static bool IsDiskError(MachineFaultKind kind) =>
         kind is DiskFull or ReadError or WriteError or FailedFlush or FailingDevice or StorageOutage or StatError;
 
+    public static bool IsOfDisk(MachineFaultKind kind) => IsDiskError(kind) || kind == DiskStall;
+
     /// <summary>Whether the fault is over as soon as it has been injected.</summary>
     public static bool IsInstant(MachineFaultKind kind) => kind is ResetConnections or LoseInFlight;
 }

@@ -28,9 +28,6 @@ public sealed class MachineFaults(
     /// </summary>
     public IReadOnlyList<MachineFaultKind>? SweptKinds { get; init; }
 
-    /// <summary>Changes each fault before it is played.</summary>
-    internal Func<Fault, Fault> Adjust { get; init; } = static fault => fault;
-
     /// <summary>A scenario whose checkers must know of faults has its own player.</summary>
     internal MachineFaultPlayer Player
     {
@@ -76,7 +73,7 @@ public sealed class MachineFaults(
             bool keepsDisk = kind == MachineFaultKind.Wipe && !run.MayLoseDisk(machine);
             Machine peer = run.Machines[Math.Abs(other % run.Machines.Count)];
             Fault fault = Player.Translate(keepsDisk ? MachineFaultKind.Crash : kind, machine, duration, other, peer);
-            await Player.PlayAsync(Adjust(fault with { Task = task }), cancellationToken);
+            await Player.PlayAsync(fault with { Task = task }, cancellationToken);
         }
         finally
         {

@@ -9,44 +9,47 @@ namespace SimGraph.Simulation.Faults;
 /// <summary>Random machine faults, for scenarios without their own plan.</summary>
 public static class RandomFaults
 {
-    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
-
     /// <summary>
-    /// For the given time, the machines repeatedly crash, lose power, stop, pause, are cut off or get their messages late, and
-    /// restart from their disks. Faults strike at random moments, and at events such as a flush. Then everything heals: the network has no
-    /// more faults, and all the machines are running. If the scenario is a function, a failure is shrunk to the faults that it needs.
+    /// For the given time, the machines repeatedly crash, lose power, stop, pause, are cut off or get their messages late, and restart from
+    /// their disks. The disk of a machine that has written files also fills up, stalls or fails, and a program that then ends is restarted.
+    /// Faults strike at random moments, and at events such as a flush. Most last up to 3 seconds, and some up to half of the time. Then
+    /// everything heals, and all the machines are running. If the scenario is a function, a failure is shrunk to the faults that it needs.
     /// </summary>
     /// <param name="world">The run's world.</param>
     /// <param name="harness">The scenario's own platform.</param>
     /// <param name="duration">How long faults are injected, in virtual time.</param>
     /// <param name="machines">The machines, which must already be booted.</param>
-    public static async Task RunAsync(World world, IPlatform harness, TimeSpan duration, params IReadOnlyList<Machine> machines)
+    public static Task RunAsync(World world, IPlatform harness, TimeSpan duration, params IReadOnlyList<Machine> machines) =>
+        RunAsync(world, harness, duration, machines, new RandomFaultOptions());
+
+    /// <summary>Injects random faults of chosen kinds and lengths, and then heals everything.</summary>
+    /// <param name="world">The run's world.</param>
+    /// <param name="harness">The scenario's own platform.</param>
+    /// <param name="duration">How long faults are injected, in virtual time.</param>
+    /// <param name="machines">The machines, which must already be booted.</param>
+    /// <param name="options">The kinds of faults, and the longest outage.</param>
+    public static async Task RunAsync(
+        World world, IPlatform harness, TimeSpan duration, IReadOnlyList<Machine> machines, RandomFaultOptions options)
     {
         ArgumentNullException.ThrowIfNull(world);
         ArgumentNullException.ThrowIfNull(harness);
         ArgumentNullException.ThrowIfNull(machines);
+        ArgumentNullException.ThrowIfNull(options);
         RandomFaultSource source = world.Options.RandomFaults ?? new(Profiles.Swarm, given: null);
-        RandomFaultPlan plan = source.Take(world, duration, machines.Count);
+        RandomFaultPlan plan = source.Take(world, duration, machines.Count, options);
+        var player = new RandomFaultPlayer(world, harness.Clock, machines, options.LongestOutage);
         await using (var faults = new TaskScope(harness.Tasks, "faults"))
         {
-            new MachineFaults(world, harness, plan.Faults, StopTimeout, new Restarted(machines), faults)
+            new MachineFaults(world, harness, plan.Faults, RandomFaultPlayer.StopTimeout, new Restarted(machines), faults)
             {
                 Triggers = plan.Triggers,
-                SweptKinds = RandomMachineFaults.Kinds,
-                Adjust = fault => fault is { Kind: MachineFaultKind.Clog, Duration: { } time }
-                    ? fault with { Others = world.Machines, Amount = Math.Max(1, (int)time.TotalMilliseconds) } : fault,
+                SweptKinds = [.. RandomMachineFaults.Kinds.Intersect(options.Kinds)],
+                Player = player,
             }.Start();
             await harness.Clock.DelayAsync(duration, CancellationToken.None);
         }
 
-        world.HealAll();
-        foreach (Machine machine in machines)
-        {
-            if (!machine.IsOn)
-            {
-                machine.Restart();
-            }
-        }
+        player.HealAll();
     }
 
     private sealed record Restarted(IReadOnlyList<Machine> Machines) : IFaultyMachines

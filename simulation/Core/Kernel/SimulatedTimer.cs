@@ -107,7 +107,14 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
 
         _process.World.Scheduler.Fold((ulong)_process.World.Scheduler.NowTicks);
         SynchronizationContext.SetSynchronizationContext(_process.TimerContext);
-        _callback(_state);
+        try
+        {
+            _callback(_state);
+        }
+        catch (Exception exception) when (_process.IsAlive && _process.IsExcused(exception))
+        {
+            _process.Machine.Abort(exception);
+        }
     }
 
     private static void CheckTime(TimeSpan time, string name)

@@ -38,7 +38,7 @@ internal sealed class UncaughtMistakes(World world)
         }
     }
 
-    private static Exception? MistakeIn(Exception? exception) =>
+    internal static Exception? MistakeIn(Exception? exception) =>
         exception is null or NullReferenceException or IndexOutOfRangeException or InvalidCastException or DivideByZeroException
             ? exception : MistakeIn(exception.InnerException);
 

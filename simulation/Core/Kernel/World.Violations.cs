@@ -56,7 +56,7 @@ public sealed partial class World
     internal void ReportUnobserved(SimulatedTask owner, Exception exception)
     {
         Machine machine = owner.Incarnation.Machine;
-        if (!machine.ExpectsTaskFailure(exception))
+        if (!machine.ExpectsTaskFailure(exception) && !owner.Incarnation.IsExcused(exception))
         {
             Fail(Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));
         }
@@ -65,7 +65,8 @@ public sealed partial class World
     /// <summary>Reports an exception that a framework has caught, unless the scenario expects it.</summary>
     internal void ReportCaught(Machine machine, string source, Exception exception)
     {
-        if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception)))
+        if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception))
+            && machine.Process?.IsExcused(exception) is not true)
         {
             Fail(Violation.OfUnhandled(exception, machine.Name, $"{source} on {machine.Name} failed"));
         }
@@ -97,6 +98,12 @@ public sealed partial class World
             return;
         }
 
+        if (task.Incarnation.IsAlive && task.Incarnation.IsExcused(exception))
+        {
+            machine.Abort(exception);
+            return;
+        }
+
         // A callback has thrown, not the task itself, so the task is not part of the signature.
         Fail(Violation.OfUnhandled(exception, machine.Name, $"{task.Path} on {machine.Name} threw"));
     }
@@ -112,7 +119,7 @@ public sealed partial class World
         {
             ReportScenarioFailure(exception);
         }
-        else if (!machine.ExpectsTaskFailure(exception))
+        else if (!machine.ExpectsTaskFailure(exception) && !process.IsExcused(exception))
         {
             Fail(Violation.OfUnhandled(exception, machine.Name, $"task {task} on {machine.Name} failed") with { Task = task.Path });
         }

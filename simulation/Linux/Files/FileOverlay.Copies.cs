@@ -69,6 +69,7 @@ internal sealed partial class FileOverlay
         }
         catch (DiskException failure)
         {
+            Machine.Disk.NoteFailure(Machine.Process!, failure);
             return Report(failure);
         }
     }

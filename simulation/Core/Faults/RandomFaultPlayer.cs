@@ -1,0 +1,83 @@
+// A program may end on an error of its disk, since it often cannot know what has been written. So from its first failed call, the
+// exceptions of a process are no violations, and if it ends, it restarts as under a supervisor. The next process has no such excuse: it
+// must cope with what the failed call has left in the files.
+
+using SimGraph.Simulation.Disk;
+using SimGraph.Simulation.Kernel;
+
+namespace SimGraph.Simulation.Faults;
+
+/// <summary>Plays the faults of <see cref="RandomFaults"/>, and restarts the programs that end because of a disk error.</summary>
+internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOnlyList<Machine> machines, TimeSpan? longestOutage)
+    : MachineFaultPlayer(world, clock, () => machines, StopTimeout, static machine => machine.Restart())
+{
+    public static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
+
+    private static readonly TimeSpan RestartDelay = TimeSpan.FromSeconds(1);
+
+    private bool _hasHealed;
+
+    public override Fault Translate(MachineFaultKind kind, Machine machine, TimeSpan duration, int amount = 0, Machine? other = null)
+    {
+        // Sweeps have durations of their own.
+        duration = duration > longestOutage ? longestOutage.Value : duration;
+        Fault fault = base.Translate(kind, machine, duration, amount, other);
+        return kind switch
+        {
+            MachineFaultKind.Clog => fault with { Others = World.Machines, Amount = Math.Max(1, (int)duration.TotalMilliseconds) },
+            MachineFaultKind.Partition when World.Machines.Where(peer => peer != machine).ToArray() is [_, ..] peers =>
+                fault with { Others = [peers[Math.Abs(amount % peers.Length)]], IsDetached = false },
+
+            // The machine gets no other fault meanwhile. A stop on a stalled disk could not keep its time limit.
+            _ when FaultKinds.IsOfDisk(kind) => fault with { IsDetached = false },
+            _ => fault,
+        };
+    }
+
+    public override Task PlayAsync(Fault fault, CancellationToken cancellationToken) =>
+        FaultKinds.IsOfDisk(fault.Kind) && fault.Targets[0].Disk.Changes == 0 ? Task.CompletedTask
+            : base.PlayAsync(fault, cancellationToken);
+
+    /// <summary>Ends all faults, and boots the machines that are off.</summary>
+    public void HealAll()
+    {
+        _hasHealed = true;
+        World.HealAll();
+        foreach (Machine machine in Machines)
+        {
+            BootIfOff(machine);
+        }
+    }
+
+    protected override Action Begin(Fault fault, Machine machine)
+    {
+        Action end = base.Begin(fault, machine);
+        if (!FaultKinds.IsDiskError(fault.Kind))
+        {
+            return end;
+        }
+
+        SimulatedDisk disk = machine.Disk;
+        disk.CallFailed += Supervise;
+        return end + (() => disk.CallFailed -= Supervise);
+    }
+
+    private void Supervise(Incarnation process)
+    {
+        if (!process.MayFail)
+        {
+            process.MayFail = true;
+            process.Ending += () => _ = new Alarm(World, _hasHealed ? TimeSpan.Zero : RestartDelay, () => RestartAfter(process));
+        }
+    }
+
+    // Whoever has killed or stopped a process decides when its machine starts again.
+    private void RestartAfter(Incarnation process)
+    {
+        if (process.Machine.Boots == process.Number && !process.StopRequest.IsCancellationRequested
+            && process.Exit is { Kind: ProcessExitKind.Failed or ProcessExitKind.Returned })
+        {
+            process.Machine.Restart();
+        }
+    }
+}
