@@ -50,8 +50,14 @@ internal sealed class Baton(InterceptedRun run)
     /// <summary>Lets other threads run until a step calls <see cref="Resume"/> with this one.</summary>
     public void Park()
     {
-        _ = Self;
+        RunThread self = Self;
+        if (World.Scheduler.Invariants is { } invariants && self.Locks.IsAnyHeld)
+        {
+            invariants.NoteParkedWithLock(self);
+        }
+
         SwitchTo(TakeSpare());
+        World.Scheduler.Invariants?.NoteResumed(self);
     }
 
     /// <summary>Is the callback of the step that wakes a thread.</summary>

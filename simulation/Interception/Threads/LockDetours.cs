@@ -20,6 +20,7 @@ internal static class LockDetours
     [Detour(MonitorType, "Enter")]
     private static void Count(object? gate)
     {
+        HeldLocks.Note(gate);
         if (Run.Entries.IsEndless(gate, Run.World.Scheduler.Turn) && !Monitor.IsEntered(gate!))
         {
             Run.Waits.Pause();

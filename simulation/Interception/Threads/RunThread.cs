@@ -32,6 +32,8 @@ internal sealed class RunThread(Thread thread)
 
     public bool IsInterrupted { get; set; }
 
+    public HeldLocks Locks => field ??= new();
+
     /// <summary>Its pauses in a busy wait since it has last waited for anything else.</summary>
     public int Pauses { get; set; }
 }

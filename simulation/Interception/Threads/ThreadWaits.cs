@@ -38,6 +38,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
             return isDone;
         }
 
+        Scheduler.Invariants?.ThrowIfChecking();
         Incarnation process = run.Process.Incarnation;
         LedgerEntry? entry = self.IsOfProgram ? null : Enter(self, "of the pool");
         using SimulatedTimer? timer = timeout < TimeSpan.Zero ? null
