@@ -1,5 +1,5 @@
 using Mono.Cecil;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Model;
 

@@ -8,6 +8,7 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Builds;
 

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Model.Programs;
 

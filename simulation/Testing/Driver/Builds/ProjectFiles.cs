@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Driver.Builds;
 

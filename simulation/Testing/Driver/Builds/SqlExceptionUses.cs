@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Requests.Substitution;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Driver.Builds;
 

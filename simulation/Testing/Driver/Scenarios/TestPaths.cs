@@ -8,6 +8,7 @@ using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Testing.Driver.Failures;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Driver.Scenarios;
 

@@ -15,6 +15,7 @@ using SimGraph.Hosting.Testing.Guest.Calls;
 using SimGraph.Hosting.Testing.Guest.Faults;
 using SimGraph.Hosting.Testing.Guest.Session;
 using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Guest.Applications;
 

@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Testing.Guest.Session;
 using SimGraph.Hosting.Testing.Model;

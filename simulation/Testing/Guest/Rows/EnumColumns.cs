@@ -3,8 +3,8 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Mono.Cecil;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Guest.Rows;
 

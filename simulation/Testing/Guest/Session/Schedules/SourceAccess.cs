@@ -2,8 +2,8 @@ using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
 

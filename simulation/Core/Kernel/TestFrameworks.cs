@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Model.Programs;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Recognizes the code that runs tests and checks their results, as opposed to the code under test.</summary>
 internal static class TestFrameworks

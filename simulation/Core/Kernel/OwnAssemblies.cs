@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Reflection.PortableExecutable;
 using System.Text.Json;
 
-namespace SimGraph.Hosting.Model.Programs;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>
 /// Recognizes the user's own code: the assemblies that a deps.json file in their folder lists as projects. Symbols decide only for an
