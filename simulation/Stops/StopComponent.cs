@@ -16,6 +16,9 @@ internal abstract class StopComponent
     /// <summary>The task with which the component reports its end and a fatal error, if it has one.</summary>
     public virtual Task Completion => Task.CompletedTask;
 
+    /// <summary>The user's object. A static field that refers to it does not make its work that of the process.</summary>
+    public virtual object? Instance => null;
+
     /// <summary>The name of its stop in reports.</summary>
     public virtual string StopName => "a stop";
 

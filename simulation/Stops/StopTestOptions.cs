@@ -1,4 +1,5 @@
 using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Stops;
 
 namespace SimGraph.Simulation.Testing;
@@ -68,11 +69,17 @@ public sealed record StopTestOptions<T>
     /// </summary>
     public bool AllowsCancelledLoops { get; init; }
 
+    /// <summary>
+    /// The names of known findings that do not fail the test, as its message shows them. A <c>*</c> stands for any text. Default: none.
+    /// </summary>
+    public IReadOnlyList<string> Accept { get; init; } = [];
+
     /// <exception cref="ArgumentException">A value is out of its range.</exception>
     internal void Validate()
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(Machine);
         ArgumentNullException.ThrowIfNull(Peers);
+        RunFindings.Validate(Accept);
         ArgumentOutOfRangeException.ThrowIfLessThan(Plans, 1);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(RunTime, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(RunTime, TimeMax);

@@ -16,7 +16,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
     private readonly Dictionary<string, long> _counters = new(StringComparer.Ordinal);
     private readonly Dictionary<string, FaultCount> _faults = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ProbeCount> _probes = new(StringComparer.Ordinal);
-    private readonly Dictionary<(ViolationClass Class, string Signature, string? Strategy), ViolationGroup> _groups = [];
+    private readonly Dictionary<(ViolationClass Class, string Signature, string? Leak, string? Strategy), ViolationGroup> _groups = [];
+    private readonly FindingTally _findings = new();
     private readonly RaceTally<RunCase> _races = new();
     private readonly List<ulong> _unfinished = [];
     private ulong _hash;
@@ -24,6 +25,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
     private long _sweeps;
     private long _runsTwice;
     private long _work;
+    private long? _workMax = options.Work;
     private long _steps;
     private long _repeatedSteps;
     private long _eventsFired;
@@ -33,7 +35,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
     public bool Ended { get; private set; }
 
     /// <summary>True when the runs so far have used the budget of work; later seeds do not count.</summary>
-    public bool IsSpent => _work >= options.Work;
+    public bool IsSpent => _work >= _workMax;
 
     public CampaignReport Report(TimeSpan wallTime, TimeSpan cpuTime, bool interrupted) => new()
     {
@@ -60,6 +62,7 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
         RunsForProbes = scenario.RunsForProbes,
         Violations = GroupsOf(areAccepted: false),
         Accepted = GroupsOf(areAccepted: true),
+        Findings = _findings.WorstFirst,
         Samples = _samples,
         Races = _races.Groups,
         Interrupted = interrupted,
@@ -113,10 +116,10 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
             .ThenBy(static group => group.First.Name, StringComparer.Ordinal),
     ];
 
-    // Cancelled work that a stop has not awaited may occur in every run. It must not hide a worse failure of a later one. But a
-    // campaign without any limit ends only at a violation.
-    private bool IsLesser(Violation violation) =>
-        StopRule.IsOfCancelledWork(violation) && options is not { Seeds: null, Time: null, CpuTime: null, Work: null };
+    // Cancelled work that a stop has not awaited, or the leak of a package, may occur in every run. It must not hide a worse failure of a
+    // later one. But a campaign without any limit ends only at a violation.
+    private bool IsLesser(Violation violation) => RunFindings.RankOf(violation) > (int)ViolationClass.Harness
+        && options is not { Seeds: null, Time: null, CpuTime: null, Work: null };
 
     private void CountResult(RunResult result)
     {
@@ -144,8 +147,8 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
 
     private void CountViolation(RunDigest run, Violation violation)
     {
-        (ViolationClass Class, string Signature, string? Strategy) key =
-            (violation.Class, ViolationSignature.Of(violation), run.Case.Strategy);
+        (ViolationClass Class, string Signature, string? Leak, string? Strategy) key =
+            (violation.Class, ViolationSignature.Of(violation), violation.Leak, run.Case.Strategy);
         RunSize size = run.Result is { } result ? RunSize.Of(result) : new RunSize(Faults: 0, violation.Step);
         bool canRunAgain = run.Result is not null && violation.Name != StepWatchdog.ViolationName
             && !(run.Case.IsPlain && violation is { Class: ViolationClass.Liveness, Step: > StepsOfLongHang });
@@ -168,6 +171,18 @@ internal sealed class CampaignFold(IScenario scenario, ExplorerOptions options, 
                 CanRunAgain = canRunAgain,
                 ArtifactPath = options.Accepts(violation) || !canRunAgain ? null : artifacts.SaveAtOnce(run),
             };
-        Ended = !options.KeepGoing && !options.Accepts(violation) && !IsLesser(violation);
+        _findings.Count(run.Case.Seed, [violation, .. run.Result?.Further ?? []]);
+        if (options.KeepGoing || options.Accepts(violation))
+        {
+            return;
+        }
+
+        // After these, further runs prove nothing, or may take very long.
+        bool isFinal = !canRunAgain || violation.Class is ViolationClass.Nondeterminism or ViolationClass.Harness;
+        Ended = !IsLesser(violation) && (isFinal || options.WorkAfterViolation is null);
+        if (!IsLesser(violation) && options.WorkAfterViolation is { } more)
+        {
+            _workMax = Math.Min(_workMax ?? long.MaxValue, _work + more);
+        }
     }
 }

@@ -76,6 +76,9 @@ public sealed record CampaignReport
     /// <summary>The groups that <see cref="ExplorerOptions.Accepts"/> has kept out of <see cref="Violations"/>.</summary>
     internal IReadOnlyList<ViolationGroup> Accepted { get; init; } = [];
 
+    /// <summary>The distinct findings of all runs, the worst first. They include those beside the violation of a run.</summary>
+    internal IReadOnlyList<CountedFinding> Findings { get; init; } = [];
+
     /// <summary>The first runs that another process can repeat.</summary>
     internal IReadOnlyList<RunSample> Samples { get; init; } = [];
 

@@ -50,6 +50,9 @@ public sealed record ExplorerOptions
     /// <summary>The <see cref="RunDigest.Work"/> after which no further run counts; null for no limit.</summary>
     internal long? Work { get; init; }
 
+    /// <summary>The work for which the campaign looks for other findings after its first violation; null to end at once.</summary>
+    internal long? WorkAfterViolation { get; init; }
+
     /// <summary>Measures <see cref="Time"/>.</summary>
     internal TimeProvider Clock { get; init; } = TimeProvider.System;
 

@@ -11,15 +11,13 @@ internal static class CallSites
     private const int FramesMax = 12;
 
     /// <summary>Returns one line per frame, innermost first, from the caller's caller to the async method that has resumed.</summary>
-    public static string Capture() => string.Join('\n', new StackTrace(2, fNeedFileInfo: true).GetFrames()
-        .TakeWhile(static frame => frame.GetMethod() is not { Name: nameof(Scheduler.Run) } run || run.DeclaringType != typeof(Scheduler))
-        .TakeWhile(static frame => frame.GetMethod()?.DeclaringType?.Name != "AsyncStateMachineBox`1")
-        .Where(static frame => !IsStubOfAsyncMethod(frame))
-        .Where(static frame => frame.GetMethod()?.DeclaringType is { Namespace: not "SimGraph.Runtime.Pooling" } type && IsOwn(type))
-        .Take(FramesMax)
+    public static string Capture() => string.Join('\n', OwnFramesOf(new StackTrace(2, fNeedFileInfo: true)).Take(FramesMax)
         .Select(static frame => string.Create(
             CultureInfo.InvariantCulture,
-            $"    {NameOf(frame.GetMethod()!)} ({Path.GetFileName(frame.GetFileName())}:{frame.GetFileLineNumber()})")));
+            $"    {NameOf(frame.GetMethod()!)} ({SourceLines.NameOf(frame.GetFileName())}:{frame.GetFileLineNumber()})")));
+
+    /// <summary>Returns the method with which the current step has begun. It is never inlined, so it is the same in every process.</summary>
+    public static MethodBase? Outermost() => OwnFramesOf(new StackTrace()).LastOrDefault()?.GetMethod();
 
     /// <summary>Whether a type is the user's or that of a package: neither .NET nor the simulator.</summary>
     public static bool IsOwn(Type? type) => type?.FullName is { } name && !DotNetCode.Includes(type.Assembly)
@@ -42,6 +40,12 @@ internal static class CallSites
         type = type.IsConstructedGenericType ? type.GetGenericTypeDefinition() : type;
         return $"{type.FullName}.{UpToClosingBracket(name.TrimStart('<'))}";
     }
+
+    private static IEnumerable<StackFrame> OwnFramesOf(StackTrace stack) => stack.GetFrames()
+        .TakeWhile(static frame => frame.GetMethod() is not { Name: nameof(Scheduler.Run) } run || run.DeclaringType != typeof(Scheduler))
+        .TakeWhile(static frame => frame.GetMethod()?.DeclaringType?.Name != "AsyncStateMachineBox`1")
+        .Where(static frame => !IsStubOfAsyncMethod(frame))
+        .Where(static frame => frame.GetMethod()?.DeclaringType is { Namespace: not "SimGraph.Runtime.Pooling" } type && IsOwn(type));
 
     private static bool IsStubOfAsyncMethod(StackFrame frame) =>
         frame.GetFileLineNumber() == 0 && frame.GetMethod()?.IsDefined(typeof(AsyncStateMachineAttribute)) is true;

@@ -1,5 +1,3 @@
-using SimGraph.Simulation.Kernel.Tasks;
-
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Applies the <see cref="StopRule"/> when the program of a process has returned.</summary>
@@ -15,17 +13,22 @@ internal static class GracefulExit
     /// <param name="exit">Ends the process: at once, or when its cancelled work has had its last steps.</param>
     public static void Check(Incarnation process, Action exit)
     {
-        if (process.Machine.IsStrict || (process.QueuedWork == 0 && !HasLeftovers(process)))
+        if (process.Machine.IsStrict)
         {
-            Conclude(process, unawaited: null, exit);
+            Conclude(process, check: null, exit);
             return;
         }
 
-        StopRule rule = process.StopRule;
-        rule.BeginStop();
-        bool isAnyUnawaited = process.AsyncMethods.Waiting().Any(rule.MustAwait) || EntriesOf(process).Any(StopRule.MustAwait);
-        string? unawaited = isAnyUnawaited ? MessageOf(process) : null;
-        ConcludeAfter(StopRule.Instant);
+        process.StopRule.BeginStop();
+        var check = new StopCheck(process, Outlived, left => MessageOf(process, Join(Shortened(left))));
+        if (check.Begin(couldWait: true) || process.QueuedWork > 0)
+        {
+            ConcludeAfter(StopRule.Instant);
+        }
+        else
+        {
+            Conclude(process, check, exit);
+        }
 
         void ConcludeAfter(TimeSpan delay) => _ = new Alarm(process.World, delay, () =>
         {
@@ -35,36 +38,38 @@ internal static class GracefulExit
             }
             else if (process.IsAlive)
             {
-                Conclude(process, unawaited, exit);
+                Conclude(process, check, exit);
             }
         });
     }
 
     /// <summary>Lists the resources in the ledger, and then the async methods that wait, innermost first.</summary>
-    public static string DescribeAlive(Incarnation process)
-    {
-        // A method gets its task when it first waits, so a callee is older than its caller.
-        IReadOnlyList<WaitingMethod> methods = process.AsyncMethods.Waiting();
-        string?[] alive = [.. Shortened(EntriesOf(process)), .. Shortened(methods)];
-        return string.Join(Array.Exists(alive, static text => text!.Contains('\n', StringComparison.Ordinal)) ? "\n" : "; ", alive);
-    }
+    /// <remarks>A method gets its task when it first waits, so a callee is older than its caller.</remarks>
+    public static string DescribeAlive(Incarnation process) =>
+        Join([.. Shortened(EntriesOf(process)), .. Shortened(process.AsyncMethods.Waiting())]);
 
-    private static void Conclude(Incarnation process, string? unawaited, Action exit)
+    /// <summary>Fails the run if a process that is about to end has lost an exception.</summary>
+    public static void CheckExceptions(Incarnation process)
     {
-        (World world, Machine machine) = (process.World, process.Machine);
         process.Services.Check();
         foreach ((Exception exception, SimulatedTask owner) in process.AsyncMethods.Unobserved())
         {
-            world.ReportUnobserved(owner, exception);
+            process.World.ReportUnobserved(owner, exception);
         }
+    }
 
-        if (HasLeftovers(process))
+    private static void Conclude(Incarnation process, StopCheck? check, Action exit)
+    {
+        (World world, Machine machine) = (process.World, process.Machine);
+        CheckExceptions(process);
+        if (check is not null)
         {
-            machine.Fail(machine == world.Harness ? ViolationClass.Harness : ViolationClass.Leak, Outlived, MessageOf(process));
+            check.Conclude();
         }
-        else if (unawaited is not null)
+        else if (HasLeftovers(process))
         {
-            process.StopRule.ReportCancelledWork(Outlived, unawaited);
+            string message = MessageOf(process, DescribeAlive(process));
+            machine.Fail(machine == world.Harness ? ViolationClass.Harness : ViolationClass.Leak, Outlived, message);
         }
 
         exit();
@@ -77,11 +82,14 @@ internal static class GracefulExit
     private static IReadOnlyList<LedgerEntry> EntriesOf(Incarnation process) => process.Machine.CallsAreAwaited
         ? process.Ledger.Snapshot() : [.. process.Ledger.Snapshot().Where(static entry => !StopRule.MayStay(entry))];
 
-    private static string MessageOf(Incarnation process) => $"{process.Machine.Name} stopped, but still alive: {DescribeAlive(process)}";
+    private static string MessageOf(Incarnation process, string alive) => $"{process.Machine.Name} stopped, but still alive: {alive}";
+
+    private static string Join(IEnumerable<string?> alive) =>
+        string.Join(alive.Any(static text => text!.Contains('\n', StringComparison.Ordinal)) ? "\n" : "; ", alive);
 
     private static IEnumerable<string?> Shortened(IReadOnlyList<object> items)
     {
-        IEnumerable<string?> listed = items.Take(ListedMax).Select(static item => item.ToString());
+        IEnumerable<string?> listed = items.Take(ListedMax).Select(static item => item.ToString()).Distinct();
         return items.Count > ListedMax ? listed.Append($"and {items.Count - ListedMax} more") : listed;
     }
 }

@@ -1,7 +1,10 @@
+using System.Reflection;
+using System.Text.RegularExpressions;
+
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>One live resource in a <see cref="Ledger"/>.</summary>
-internal sealed class LedgerEntry
+internal sealed partial class LedgerEntry
 {
     internal LedgerEntry? Previous { get; set; }
 
@@ -21,6 +24,16 @@ internal sealed class LedgerEntry
 
     /// <summary>Returns the text that follows its name, such as the line at which a thread waits now.</summary>
     internal Func<string>? DescribeState { get; set; }
+
+    /// <summary>For a thread, returns its outermost method that is not of .NET, and the objects through which code may keep it.</summary>
+    internal Func<(MethodBase? Code, object?[] Parts)>? FindThread { get; set; }
+
+    /// <summary>Names a connection, a listener or a file without what differs between runs, such as ports that the system chooses.</summary>
+    internal string StableName => Kind == LedgerKind.FileHandle ? $"file *{ViolationSignature.WithoutNumbers(Path.GetExtension(Name))}"
+        : ChosenPort.Replace(DescribeState?.Invoke().Trim() ?? $"{Kind} {Name}", "N");
+
+    [GeneratedRegex(@"\b(?:3[2-9]|[4-6][0-9])[0-9]{3}\b")]
+    private static partial Regex ChosenPort { get; }
 
     /// <summary>The kind of resource.</summary>
     public LedgerKind Kind { get; internal set; }

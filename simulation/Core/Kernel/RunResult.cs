@@ -21,7 +21,7 @@ public sealed record RunResult
     /// <summary>Virtual time that passed.</summary>
     public required TimeSpan VirtualTime { get; init; }
 
-    /// <summary>The first violation; null if the run passed.</summary>
+    /// <summary>The violation; null if the run passed. A leak does not end a run, so it may have several: then this is the worst.</summary>
     public required Violation? Violation { get; init; }
 
     /// <summary>True when the run was stopped early by <see cref="WorldOptions.StopAtStep"/>.</summary>
@@ -38,6 +38,9 @@ public sealed record RunResult
 
     /// <summary>The intermediate hashes of the run.</summary>
     public required IReadOnlyList<HashCheckpoint> Checkpoints { get; init; }
+
+    /// <summary>The violations other than <see cref="Violation"/>.</summary>
+    internal IReadOnlyList<Violation> Further { get; init; } = [];
 
     /// <summary>What the workload of a hosted run has reported, such as the results of tests.</summary>
     internal object? Workload { get; init; }

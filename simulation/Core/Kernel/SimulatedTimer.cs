@@ -22,9 +22,13 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
         _process = process;
         _callback = callback;
         _state = state;
+        Source = (this, callback, state);
     }
 
     internal int OwnerIndex { get; set; }
+
+    /// <summary>The timer as the program knows it, with its callback and the argument of that.</summary>
+    internal (object Timer, Delegate Callback, object? State) Source { get; init; }
 
     /// <summary>Whether .NET has set the timer for itself, so that it calls no code of the user; null for other timers.</summary>
     internal Func<bool>? IsHousekeeping { get; init; }

@@ -62,6 +62,9 @@ internal static class SourceLines
         return offset < 0 ? null : Of(moveNext, offset);
     }
 
+    /// <summary>Returns the name of a source file. A package may have been built on another operating system.</summary>
+    public static string? NameOf(string? path) => path?[(path.LastIndexOfAny(['/', '\\']) + 1)..];
+
     private static Line? Read(MetadataReader symbols, MethodBase method, int offset)
     {
         SequencePoint[] points = PointsOf(symbols, MetadataTokens.MethodDefinitionHandle(method.MetadataToken));
@@ -79,6 +82,6 @@ internal static class SourceLines
     /// <summary>A line of a source file.</summary>
     internal sealed record Line(string File, int Number)
     {
-        public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{Path.GetFileName(File)}:{Number}");
+        public override string ToString() => string.Create(CultureInfo.InvariantCulture, $"{NameOf(File)}:{Number}");
     }
 }

@@ -44,6 +44,12 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
     /// <summary>What distinguishes this defect from others that fail the same check. See <see cref="ViolationSignature"/>.</summary>
     internal string? Detail { get; init; }
 
+    /// <summary>The name of the work or the resource that has outlived a stop. It is not recorded.</summary>
+    internal string? Leak { get; init; }
+
+    /// <summary>Whether that is the work of a package. It is not recorded.</summary>
+    internal bool IsOfPackage { get; init; }
+
     /// <summary>The conflicting operations of a history that is not linearizable, if the run had a trace listener.</summary>
     internal HistoryConflict? Conflict { get; init; }
 

@@ -14,7 +14,8 @@ internal static partial class ViolationSignature
     [GeneratedRegex("[0-9]+")]
     private static partial Regex Number { get; }
 
-    public static bool AreSame(Violation first, Violation second) => first.Class == second.Class && Of(first) == Of(second);
+    public static bool AreSame(Violation first, Violation second) =>
+        first.Class == second.Class && Of(first) == Of(second) && (first.Leak ?? second.Leak) == (second.Leak ?? first.Leak);
 
     public static string Of(Violation violation) => Join(violation.Name, DetailOf(violation));
 

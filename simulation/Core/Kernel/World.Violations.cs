@@ -1,38 +1,12 @@
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel.Tasks;
-using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Simulation.Kernel;
 
 public sealed partial class World
 {
-    private (Violation Violation, long Cause)? _lesser;
-
     /// <summary>Returns lines such as <c>n1 n2: follower</c> for the message of a violation. It must change nothing.</summary>
     internal Func<IEnumerable<string>>? DescribeState { get; set; }
-
-    /// <summary>Reports a violation and ends the run. Only the first violation is kept.</summary>
-    public void Fail(ViolationClass violationClass, string name, string message) => Fail(new Violation(violationClass, name, message));
-
-    /// <summary>Reports a violation at the current step and time.</summary>
-    internal void Fail(Violation violation)
-    {
-        if (Violation is null && !_ended)
-        {
-            violation = violation with { Step = Scheduler.Steps, At = Now, Sections = [.. violation.Sections.Select(WithLineFeeds)] };
-
-            Violation = violation.Class is ViolationClass.Liveness or ViolationClass.Leak ? WithWaits(violation)
-                : violation.With(SectionKind.State, DescribeState?.Invoke() ?? []);
-            string? text = Trace.IsRecording
-                ? $"{violation.Name}: {violation.Without(SectionKind.Context, SectionKind.State).Message}" : null;
-            Trace.Emit(TraceKind.Violation, null, (long)violation.Class, 0, text);
-        }
-
-        Scheduler.Halt();
-    }
-
-    /// <summary>Reports a violation at the end of the run, unless another one has ended it.</summary>
-    internal void FailAtEnd(Violation violation) => _lesser ??= (violation, Scheduler.CurrentCause);
 
     /// <summary>Judges a continuation of a task that has ended. Returns false if another task has taken its method over.</summary>
     internal bool ReportsOrphan(SimulatedTask task, object? continuation)
@@ -58,7 +32,8 @@ public sealed partial class World
         Machine machine = owner.Incarnation.Machine;
         if (!machine.ExpectsTaskFailure(exception) && !owner.Incarnation.IsExcused(exception))
         {
-            Fail(Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));
+            FailUnlessAccepted(
+                Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));
         }
     }
 
@@ -68,7 +43,7 @@ public sealed partial class World
         if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception))
             && machine.Process?.IsExcused(exception) is not true)
         {
-            Fail(Violation.OfUnhandled(exception, machine.Name, $"{source} on {machine.Name} failed"));
+            FailUnlessAccepted(Violation.OfUnhandled(exception, machine.Name, $"{source} on {machine.Name} failed"));
         }
     }
 
@@ -121,7 +96,8 @@ public sealed partial class World
         }
         else if (!machine.ExpectsTaskFailure(exception) && !process.IsExcused(exception))
         {
-            Fail(Violation.OfUnhandled(exception, machine.Name, $"task {task} on {machine.Name} failed") with { Task = task.Path });
+            FailUnlessAccepted(
+                Violation.OfUnhandled(exception, machine.Name, $"task {task} on {machine.Name} failed") with { Task = task.Path });
         }
         else if (Trace.IsRecording)
         {

@@ -38,7 +38,7 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
     public (FindingRank, bool, bool) Order => (Rank, Basis is null, Basis is { IsWitnessed: false });
 
     /// <summary>Each identifies it within its subject, across runs and edits. A baseline gets the first, and accepts any.</summary>
-    public IReadOnlyList<string> Signatures { get; init; } = [$"{Violation.Class} {ViolationSignature.Of(Violation)}"];
+    public IReadOnlyList<string> Signatures { get; init; } = SignaturesOf(Violation);
 
     /// <summary>The routes that have shown it, if it is about a request.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
@@ -79,6 +79,10 @@ internal sealed record Finding(Violation Violation, FindingRank Rank)
         var violation = new Violation(ViolationClass.Safety, "DataRace", string.Join('\n', race.Lines()));
         return new Finding(violation, FindingRank.Warning) { Signatures = [$"{violation.Name} {race.Subject}"] };
     }
+
+    // A line without the name of a leak accepts every leak of its subject.
+    private static string[] SignaturesOf(Violation violation) => $"{violation.Class} {ViolationSignature.Of(violation)}" is var general
+        && violation.Leak is { } leak ? [$"{general} of {leak}", general] : [general];
 
     /// <summary>The whole report. The first line is the heading.</summary>
     public IReadOnlyList<string> Lines()

@@ -27,13 +27,26 @@ internal sealed class RunCapture(IScenario scenario, string title)
     /// <summary>Returns a request that also sends its events here.</summary>
     public ScenarioRequest Attach(ScenarioRequest request) => request with { TraceListener = request.TraceListener + Add };
 
-    public RecordedRun ToRun(Violation? violation, RunCommands commands, RunResult? result = null) => new(title, _events ?? [], violation)
+    public RecordedRun ToRun(Violation? violation, RunCommands commands, RunResult? result = null) => new(title, UpTo(violation), violation)
     {
         Need = IsWithoutFaults(result) ? FaultNeed.NoneInjected : FaultNeed.Unknown,
         Repeat = commands.Repeat,
         Break = commands.Break,
         Protocols = IProtocolSource.Of(scenario),
     };
+
+    // A run continues after a leak, and reports it at its end. What has happened since then cannot have caused it.
+    private List<TraceRecord> UpTo(Violation? violation)
+    {
+        if (violation is not { Class: ViolationClass.Leak } || _events?.FindLast(static one => one.Kind == TraceKind.Violation) is not { } last
+            || (last.Step, last.At) == (violation.Step, violation.At))
+        {
+            return _events ?? [];
+        }
+
+        List<TraceRecord> before = [.. _events.TakeWhile(one => one.Step <= violation.Step && one.At <= violation.At && one != last)];
+        return [.. before, last with { Number = before.Count + 1, Step = violation.Step, At = violation.At }];
+    }
 
     private bool IsWithoutFaults(RunResult? result) =>
         result is not null && !InjectedFaults.AreCountedIn(result) && _events is not null && InjectedFaults.In(_events) is [];

@@ -34,7 +34,7 @@ internal sealed partial record CoyoteTrace
     public const string FileEnding = ".trace";
 
     /// <summary>The folder, in the output of a test project, with the rewritten copies of its assemblies.</summary>
-    public const string CopiesFolder = "coyote-rewritten";
+    public const string CopiesFolder = Kernel.Interception.PatchedFiles.CoyoteFolder;
 
     private const string Head = "simgraph-fine-lane 1";
     private const int TraceLine = 6;

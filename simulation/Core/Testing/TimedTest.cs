@@ -11,7 +11,7 @@ using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Testing;
 
-/// <summary>Runs the campaign of a test within its budget, and reports the first failure.</summary>
+/// <summary>Runs the campaign of a test within its budget, and reports its findings: the worst in full, and the others briefly.</summary>
 internal sealed class TimedTest(IScenario scenario, SimulationTestOptions options, TestName test)
 {
     /// <summary>The default budget, in <see cref="RunDigest.Work"/>. The scenarios of the guide need about five seconds for it.</summary>
@@ -27,16 +27,19 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         {
             Seeds = time is null ? options.Seeds : null,
             Work = time is null && options.Seeds is null ? WorkOfSeeds : null,
+            WorkAfterViolation = WorkOfSeeds / 4,
             Sweeps = Sweep.PlannerFor(scenario, options.Profile),
         };
         var identity = ScenarioIdentity.Of(scenario);
         CampaignReport report = new Explorer(scenario, limits).Run(CancellationToken.None);
+        report = report with { Violations = [.. report.Violations.OrderBy(static group => RunFindings.RankOf(group.First)).Take(1)] };
         report = options.RepeatsInNewProcess ? TestProcess.Compare(report, scenario, identity)
             : report with { NotCompared = $"{nameof(options.RepeatsInNewProcess)} is false" };
         Judge(report, time ?? report.WallTime);
         string caveat = HistoryCounters.CaveatOf(report.Counters) is { } open ? $", but {open}" : string.Empty;
         string passed = (scenario as IDescribedTest)?.DescribePass(report)
             ?? (report.Runs == 1 ? $"1 seed passed{caveat}." : $"{report.Runs} seeds passed{caveat}.");
+        passed += RunFindings.Describe(report.Counters);
         return report.ProcessGap is { } gap ? $"{passed} Not checked: {gap}" : passed;
     }
 
@@ -68,7 +71,10 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
 
         if (report.Violations.Count > 0)
         {
-            throw Explain(report.Violations[0], report.ProcessGap);
+            ViolationGroup worst = report.Violations[0];
+            string others = FindingList.Of(
+                report.Findings, worst.First, name => scenario is IDescribedTest ? $"Accept = [{name}]" : $"world.Accept({name});");
+            throw Explain(worst, report.ProcessGap, others);
         }
 
         if (report.Shortcoming is { } shortcoming)
@@ -94,7 +100,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         return $"{report.Runs} runs in {Seconds(report.WallTime)}: {shortcoming}.\n\n{coverage}{(needsTime ? longer : string.Empty)}";
     }
 
-    private SimulationFailedException Explain(ViolationGroup group, string? gap = null)
+    private SimulationFailedException Explain(ViolationGroup group, string? gap = null, string others = "")
     {
         var analysis = new FailureAnalysis(scenario, options.Profile, path => RepeatCommand.OfRecording(path, test))
         {
@@ -115,7 +121,7 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
             : shown.Smallest is { } smallest ? RegressionTest.PlanOf(smallest).Trim() : null;
         string plan = steps is null ? string.Empty : $"\n\nThe plan:\n  {steps.Replace("\n", "\n  ", StringComparison.Ordinal)}";
         shown = gap is null ? shown : shown.With("not checked", gap);
-        return new SimulationFailedException($"{shown.ToReport()}{plan}", shown.Run.Violation, group.FirstSeed);
+        return new SimulationFailedException($"{shown.ToReport()}{plan}{others}", shown.Run.Violation, group.FirstSeed);
     }
 
     private static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");

@@ -30,7 +30,7 @@ internal sealed class StackCapture(Func<MethodBase, bool> isOwn)
         // A local function is called <Outer>g__Name|0_1, and its state machine has that name in brackets.
         string generated = method.Name == "MoveNext" ? method.DeclaringType!.Name : method.Name;
         string local = generated.Split(">g__") is [_, .., var rest] ? $".{rest.Split('|')[0]}" : string.Empty;
-        return new SourceFrame(CallSites.NameOf(method) + local, Path.GetFileName(file), line);
+        return new SourceFrame(CallSites.NameOf(method) + local, SourceLines.NameOf(file), line);
     }
 
     /// <summary>Returns one frame on each line, innermost first; null if there is none.</summary>

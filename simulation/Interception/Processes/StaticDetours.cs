@@ -19,6 +19,9 @@ internal static class StaticDetours
     [Replaces(PatchedFiles.HookType, "DivertInitializer")]
     private static bool Divert(RuntimeTypeHandle type) => StaticFields.Diverts(type);
 
+    [Replaces(PatchedFiles.HookType, "NoteCall")]
+    private static void NoteCall(object? task, RuntimeTypeHandle caller, string place) => Fields.Calls.Add(task, caller, place);
+
     [Replaces(PatchedFiles.HookType, "IsInRun")]
     private static bool IsInRun() => true;
 

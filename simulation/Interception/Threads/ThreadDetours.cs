@@ -41,7 +41,7 @@ internal static class ThreadDetours
         Incarnation process = run.Process.IsRunning ? run.Process.Incarnation : throw run.Waits.WaitForever();
         RunThread started = run.Part<StartedThreads>()[thread.ManagedThreadId] = run.Baton.Adopt(thread);
         string name = thread.Name ?? (body.Method.DeclaringType is null ? body.Method.Name : CallSites.NameOf(body.Method));
-        LedgerEntry entry = run.Waits.Enter(started, name);
+        LedgerEntry entry = run.Waits.Enter(started, name, body);
 
         // .NET keeps a background thread for its logger or its web server until the process ends.
         entry.BelongsToProcess |= thread.IsBackground && DotNetCode.Includes(body.Method.Module.Assembly) && body.Method.Name != "Invoke";

@@ -131,10 +131,13 @@ internal sealed class ThreadWaits(InterceptedRun run)
     }
 
     /// <summary>Enters a thread into the ledger of the running process, with the line at which it waits whenever that is shown.</summary>
-    public LedgerEntry Enter(RunThread thread, string name)
+    public LedgerEntry Enter(RunThread thread, string name, Delegate? body = null)
     {
         LedgerEntry entry = run.Process.Incarnation.Ledger.Add(LedgerKind.Thread, name);
         entry.DescribeState = () => $", which {Describe(thread)}";
+        entry.FindThread = () => (
+            CallSites.IsOwn(body?.Method.DeclaringType) ? body!.Method : thread.WaitsFor is null ? null : Baton.Ask(thread, CallSites.Outermost),
+            [thread.Thread, body?.Target]);
         return entry;
     }
 

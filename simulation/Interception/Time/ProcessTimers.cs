@@ -23,9 +23,8 @@ internal sealed class ProcessTimers
                 new SimulatedTimer(process, _ => Fire(belongsToProcess ? process.OwnTask : process.TimerTask, timer), state)
             {
                 IsHousekeeping = belongsToProcess ? static () => true
-                    : state is Task || RuntimeTimers.OwnerOf(timer) is not { } owner ? null
-                    : IsOfDotNet(owner) ? () => !CallsUser(state)
-                    : () => StaticTimers.IsKept((SimulatedProcess)process.Intercepted!, owner.Assembly, timer),
+                    : state is not Task && RuntimeTimers.OwnerOf(timer) is { } owner && IsOfDotNet(owner) ? () => !CallsUser(state) : null,
+                Source = (timer, RuntimeTimers.CallbackOf(timer), state),
             };
         }
 

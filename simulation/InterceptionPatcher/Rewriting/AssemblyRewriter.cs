@@ -29,6 +29,7 @@ internal static class AssemblyRewriter
         foreach (MethodDefinition method in methods.Where(one => !isOfDotNet && one is { HasBody: true, Body.Instructions.Count: > 0 }))
         {
             ShiftThreadIds(method, bridge);
+            new UnawaitedCallPoints(bridge).Insert(method);
             if (method is { IsConstructor: true, IsStatic: false, DeclaringType.IsValueType: false }
                 && method.DeclaringType.Methods.Any(IsCalledByFinalizer))
             {

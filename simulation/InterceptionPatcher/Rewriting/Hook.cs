@@ -17,6 +17,9 @@ internal enum Hook
     /// <summary><c>void (object created)</c>: an object may have a finalizer.</summary>
     Create,
 
+    /// <summary><c>void (object task, RuntimeTypeHandle caller, string place)</c>: the task of a call is not awaited at once.</summary>
+    NoteCall,
+
     /// <summary><c>int (int id)</c>: the number to add to the ID of a thread.</summary>
     ShiftThreadId,
 

@@ -108,6 +108,7 @@ internal sealed class HookBridge
             Hook.FindField => [new ByReferenceType(types.Byte), TypeHandle, types.String, types.Int64],
             Hook.DivertInitializer => [types.Boolean, TypeHandle],
             Hook.IsInRun => [types.Boolean],
+            Hook.NoteCall => [types.Void, types.Object, TypeHandle, types.String],
             Hook.Create => [types.Void, types.Object],
             Hook.ShiftThreadId => [types.Int32, types.Int32],
             Hook.CallNative => [types.Boolean, TypeHandle, types.String, types.String, types.Object],

@@ -31,6 +31,8 @@ internal sealed record Lifecycle(LifecycleStep? Start, LifecycleStep? Run, Lifec
 
     public static LifecycleStep? DisposalOf(Type type) => Callable(type, "DisposeAsync", "Dispose");
 
+    public static bool IsHost(object instance) => instance.GetType().GetInterface("Microsoft.Extensions.Hosting.IHost") is not null;
+
     /// <summary>The task of a <c>BackgroundService</c>, whose failure ends its host. Null for other objects.</summary>
 #pragma warning disable VSTHRD200 // It returns a task of the object, and starts none.
     public static Task? FindBackgroundWork(object instance) =>

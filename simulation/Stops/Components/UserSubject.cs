@@ -77,6 +77,7 @@ internal sealed class UserSubject<T> : StopSubject
 
     public override async Task PrepareAsync(StopLab lab)
     {
+        lab.World.Accept(Options.Accept);
         lab.Machine.ExpectsTaskFailure = exception => lab.IsDisturbed && Failures.IsOfInputOrOutput(exception);
         if (HasCalls)
         {

@@ -17,8 +17,10 @@ internal static class RuntimeTimers
     public static bool StaysReal(object timer) =>
         IsClosedField.GetValue(timer) is true || DueTimeField.GetValue(timer) is not uint.MaxValue;
 
+    public static Delegate CallbackOf(object timer) => (Delegate)CallbackField.GetValue(timer)!;
+
     /// <summary>The class of a timer's callback.</summary>
-    public static Type? OwnerOf(object timer) => ((Delegate)CallbackField.GetValue(timer)!).Method.DeclaringType;
+    public static Type? OwnerOf(object timer) => CallbackOf(timer).Method.DeclaringType;
 
     /// <summary><c>CancellationTokenSource.TryReset</c> must not reuse a source whose callback is on its way.</summary>
     public static void MarkQueued(object timer) => WasQueuedField.SetValue(timer, true);

@@ -29,6 +29,9 @@ internal abstract unsafe class StaticFields
     /// <summary>Whether this thread runs a static constructor for the real process. It then sees the real fields.</summary>
     public static bool IsInSharedInitializer => _sharedInitializers > 0;
 
+    /// <summary>The calls that the rewritten code of the process has not awaited.</summary>
+    public UnawaitedCalls Calls => field ??= new();
+
     /// <summary>Runs a static constructor, or reads a field, for the real process.</summary>
     public static void RunShared(Action action)
     {

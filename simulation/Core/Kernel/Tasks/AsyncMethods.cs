@@ -44,8 +44,11 @@ internal sealed class AsyncMethods(Incarnation process)
     }
 
     /// <summary>Returns the async methods that are suspended, and the work of <c>Task.Run</c> that has not begun, oldest first.</summary>
-    public IReadOnlyList<WaitingMethod> Waiting() => [.. Current().Where(static entry => !entry.Owner.BelongsToProcess)
-        .Select(static entry => WaitingMethod.Of(entry.Task, entry.Owner)).OfType<WaitingMethod>()];
+    public IReadOnlyList<WaitingMethod> Waiting(bool includesDotNet = false) =>
+    [
+        .. Current().Where(static entry => !entry.Owner.BelongsToProcess)
+            .Select(entry => WaitingMethod.Of(entry.Task, entry.Owner, includesDotNet)).OfType<WaitingMethod>(),
+    ];
 
     /// <summary>
     /// Names the methods that have resumed or begun on the pool, and that run now; null if there are none. Another thread may call it.

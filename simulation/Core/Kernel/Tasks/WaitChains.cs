@@ -57,7 +57,7 @@ internal static class WaitChains
     // A caller is younger than the method that it awaits, so the reversed list has outer methods first.
     private static IEnumerable<(Task? Task, SimulatedTask Owner)> RootsOf(Incarnation process) =>
         process.Ledger.Snapshot().Select(static entry => entry.Task).OfType<SimulatedTask>().Select(static task => (task.Body, task))
-            .Concat(process.AsyncMethods.Waiting().Reverse().Select(static method => ((Task?)method.Task, method.Owner)));
+            .Concat(process.AsyncMethods.Waiting().Reverse().Select(static method => ((Task?)method.Task, method.Owner!)));
 
     private static IEnumerable<string> FramesOf(object? awaited, HashSet<object> seen)
     {

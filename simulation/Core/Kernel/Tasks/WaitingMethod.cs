@@ -5,30 +5,29 @@ namespace SimGraph.Simulation.Kernel.Tasks;
 
 /// <summary>An async method that is suspended, or the work of <c>Task.Run</c> or <c>ContinueWith</c> that has not begun.</summary>
 /// <param name="Task">The task of the method.</param>
-/// <param name="Owner">The simulated task that has started it.</param>
+/// <param name="Owner">The simulated task that has started it; null under Coyote.</param>
 /// <param name="Method">The method, or the <c>MoveNext</c> of its state machine.</param>
 /// <param name="FindLine">Finds the line at which it waits; null without symbols.</param>
-internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase Method, Func<SourceLines.Line?> FindLine)
+internal sealed record WaitingMethod(Task Task, SimulatedTask? Owner, MethodBase Method, Func<SourceLines.Line?> FindLine)
 {
     /// <summary>The call that has created work which has not begun; null for an async method.</summary>
     private string? Creator { get; init; }
 
     /// <summary>The type and the name of the method, as in its source.</summary>
-    public string Name => $"{CallSites.NameOf(Method).Replace('-', '.')}{NestedFunction}";
+    public string Name => NameOf(Method);
 
-    // The compiler names a local function like <Outer>g__Inner|1_0, a lambda like <Outer>b__0, and their state machines after that.
-    private string NestedFunction => $"{Method.DeclaringType!.Name}{Method.Name}" switch
-    {
-        var name when name.Split(">g__") is [_, .., var rest] => $".{rest.Split('|')[0]}",
-        var name => name.Contains(">b__", StringComparison.Ordinal) ? " (a lambda in it)" : string.Empty,
-    };
+    /// <summary>Whether it is the work of <c>Task.Run</c> that only waits for a thread.</summary>
+    public bool IsQueued => Task.Status == TaskStatus.WaitingToRun;
 
-    /// <summary>Returns null if the task does not wait, or if its code is that of .NET or of the simulator.</summary>
-    public static WaitingMethod? Of(Task task, SimulatedTask owner) => task switch
+    public static string NameOf(MethodBase method) => $"{CallSites.NameOf(method).Replace('-', '.')}{NestedFunctionOf(method)}";
+
+    /// <summary>Returns null if the task does not wait, or if its code is that of the simulator, or by default of .NET.</summary>
+    public static WaitingMethod? Of(Task task, SimulatedTask? owner, bool includesDotNet = false) => task switch
     {
         { IsCompleted: true } => null,
-        _ when TaskInternals.StateMachineOf(task) is { } machine => OfStateMachine(task, owner, machine),
-        _ when RuntimeAsyncFrame.IsTask(task.GetType()) => OfRuntimeTask(task, owner),
+        _ when TaskInternals.StateMachineOf(task) is { } machine =>
+            IsListed(machine.GetType(), includesDotNet) ? OfStateMachine(task, owner, machine) : null,
+        _ when RuntimeAsyncFrame.IsTask(task.GetType()) => OfRuntimeTask(task, owner, includesDotNet),
         { Status: TaskStatus.WaitingToRun or TaskStatus.WaitingForActivation }
             when TaskInternals.DelegateOf(task)?.Method is { } body && CallSites.IsOwn(body.DeclaringType)
                 && !IsMereObserver(task, owner) =>
@@ -48,15 +47,25 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
     public override string ToString()
     {
         string place = FindLine() is { } line ? $" at {line}" : string.Empty;
-        return Creator is null
-            ? $"async method {Name}, which waits{place} (started by {Owner.Path})"
-            : $"{Creator} of {Name}{place}, which has not begun (started by {Owner.Path})";
+        string starter = Owner is null ? string.Empty : $" (started by {Owner.Path})";
+        return Creator is null ? $"async method {Name}, which waits{place}{starter}"
+            : $"{Creator} of {Name}{place}, which has not begun{starter}";
     }
 
-    // Only the state machines of C# show whether they wait, and where. One of another language counts as waiting, at its first line.
-    private static WaitingMethod? OfStateMachine(Task task, SimulatedTask owner, object machine)
+    private static bool IsListed(Type? type, bool includesDotNet) =>
+        CallSites.IsOwn(type) || (includesDotNet && type is not null && DotNetCode.Includes(type.Assembly));
+
+    // The compiler names a local function like <Outer>g__Inner|1_0, a lambda like <Outer>b__0, and their state machines after that.
+    private static string NestedFunctionOf(MethodBase method) => $"{method.DeclaringType!.Name}{method.Name}" switch
     {
-        if (!CallSites.IsOwn(machine.GetType()) || TaskInternals.IsRunning(machine))
+        var name when name.Split(">g__") is [_, .., var rest] => $".{rest.Split('|')[0]}",
+        var name => name.Contains(">b__", StringComparison.Ordinal) ? " (a lambda in it)" : string.Empty,
+    };
+
+    // Only the state machines of C# show whether they wait, and where. One of another language counts as waiting, at its first line.
+    private static WaitingMethod? OfStateMachine(Task task, SimulatedTask? owner, object machine)
+    {
+        if (TaskInternals.IsRunning(machine))
         {
             return null;
         }
@@ -67,7 +76,7 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
     }
 
     // A continuation adds nothing to a method that is reported itself. One with OnlyOnFaulted only keeps an exception from being lost.
-    private static bool IsMereObserver(Task continuation, SimulatedTask owner) =>
+    private static bool IsMereObserver(Task continuation, SimulatedTask? owner) =>
         RuntimeMembers.Read(continuation, "m_antecedent") is Task { IsCompleted: false } antecedent
         && (Of(antecedent, owner) is not null || Array.Exists(
             TaskInternals.ContinuationsOf(antecedent),
@@ -75,8 +84,9 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask Owner, MethodBase 
                 && RuntimeMembers.Read(link, "m_options") is TaskContinuationOptions options
                 && options.HasFlag(TaskContinuationOptions.OnlyOnFaulted)));
 
-    private static WaitingMethod? OfRuntimeTask(Task task, SimulatedTask owner) =>
-        RuntimeAsyncFrame.In(task).Find(static frame => CallSites.IsOwn(frame.Method.DeclaringType)) is { } own
+    private static WaitingMethod? OfRuntimeTask(Task task, SimulatedTask? owner, bool includesDotNet) =>
+        RuntimeAsyncFrame.In(task).OrderBy(static frame => !CallSites.IsOwn(frame.Method.DeclaringType))
+            .FirstOrDefault(frame => IsListed(frame.Method.DeclaringType, includesDotNet)) is { } own
             ? new WaitingMethod(
                 task, owner, own.Method,
                 () => RuntimeAsyncFrame.Locate(own.Address) is { } frame ? SourceLines.Of(own.Method, frame.GetILOffset()) : null)

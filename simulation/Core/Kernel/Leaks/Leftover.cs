@@ -1,0 +1,36 @@
+using SimGraph.Simulation.Kernel.Tasks;
+
+namespace SimGraph.Simulation.Kernel.Leaks;
+
+/// <summary>An async method or a resource that is alive after a stop.</summary>
+/// <param name="Name">Is the same in every run, and for the parts of one piece of work, such as a loop and its timer.</param>
+/// <param name="Kind">Decides whether it is a leak.</param>
+/// <param name="Subject">A <see cref="WaitingMethod"/> or a <see cref="LedgerEntry"/>.</param>
+internal sealed record Leftover(string Name, LeftoverKind Kind, object Subject)
+{
+    /// <summary>The place of the call that has started it, if that is known and is not part of its own code.</summary>
+    public string? Caller { get; init; }
+
+    public bool IsLeak => Kind is LeftoverKind.OfUser or LeftoverKind.Resource or LeftoverKind.OfPackage;
+
+    public override string ToString() => Caller is null ? $"{Subject}" : $"{Subject}, called by {Caller}";
+}
+
+/// <summary>The leaks come first, from the worst to the least.</summary>
+internal enum LeftoverKind
+{
+    /// <summary>The user's code, or what that code has called and not awaited.</summary>
+    OfUser,
+
+    /// <summary>A connection, a file or a similar resource, whose owner is not known.</summary>
+    Resource,
+
+    /// <summary>A package's work that can still act.</summary>
+    OfPackage,
+
+    /// <summary>A package's method that nothing can resume.</summary>
+    Dormant,
+
+    /// <summary>Work that a static field keeps for the whole process.</summary>
+    OfProcess,
+}

@@ -1,0 +1,120 @@
+// Says whose work each leftover is, and whether it can still act. It reads only tasks and timers of .NET, so that runs of the simulator and
+// schedules of Coyote get the same answers.
+//
+// A package's method can act if a timer, the network or a static field leads to its continuation, or if the package has begun it after the
+// stop, as a bus does that finishes its start. A thread or a callback could signal it too, but is a leak of its own.
+
+using System.Reflection;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Tasks;
+
+namespace SimGraph.Simulation.Kernel.Leaks;
+
+/// <summary>Classifies the work that is alive at one moment.</summary>
+internal sealed class LeftoverOwners
+{
+    private readonly Dictionary<Task, WaitingMethod> _waiting = [];
+    private readonly ILookup<Task, UnawaitedCall> _calls;
+    private readonly ProcessObjects _process;
+    private readonly HashSet<Task> _resumable;
+    private readonly bool _knowsCallers;
+
+    /// <param name="methods">The waiting methods of the process, also those of .NET.</param>
+    /// <param name="timers">The states of its timers that are set.</param>
+    /// <param name="statics">Its static fields. Null if its code is not rewritten; then all work counts as the user's.</param>
+    /// <param name="component">The object that has been stopped; null for a whole program.</param>
+    /// <param name="isLate">Selects the tasks that were created after the stop has returned.</param>
+    public LeftoverOwners(
+        IReadOnlyList<WaitingMethod> methods, IEnumerable<object?> timers, StaticFields? statics, object? component, Func<Task, bool> isLate)
+    {
+        foreach (WaitingMethod method in methods)
+        {
+            _waiting[method.Task] = method;
+        }
+
+        (_process, _knowsCallers) = (new ProcessObjects(statics, component), statics is not null);
+        _calls = (statics?.Calls.Pending ?? []).ToLookup(static call => call.Task);
+        IEnumerable<Assembly> packages = methods.Where(IsOwn).Select(AssemblyOf).Distinct().Where(assembly => !IsOfUser(assembly));
+        IEnumerable<Task> active = methods.Where(method => method.IsQueued || WaitsForNetwork(method)
+            || (IsOwn(method) && Resumptions.Of(method.Task).All(isLate))).Select(static method => method.Task);
+        _resumable = [.. Resumptions.Of([.. timers, .. active, .. packages.SelectMany(_process.SignalsOf)])];
+    }
+
+    /// <summary>Returns null for a method of .NET, unless it is itself the work that some code has forgotten.</summary>
+    public Leftover? Of(WaitingMethod method)
+    {
+        Task[] resumed = [.. Resumptions.Of([method.Task, .. ResultsOf(method)])];
+        WaitingMethod[] chain = [.. resumed.Select(_waiting.GetValueOrDefault).OfType<WaitingMethod>()];
+        UnawaitedCall[] calls = [.. resumed.SelectMany(task => _calls[task]).OrderByDescending(IsOfUser)];
+        WaitingMethod? ofUser = chain.LastOrDefault(one => IsOwn(one) && IsOfUser(AssemblyOf(one)));
+        WaitingMethod? outermost = ofUser ?? chain.LastOrDefault(IsOwn) ?? (calls is [] ? null : chain[^1]);
+        if (outermost is null || (outermost != method && !IsOwn(method)))
+        {
+            return null;
+        }
+
+        LeftoverKind kind = Array.Exists(chain, IsKept) ? LeftoverKind.OfProcess
+            : ofUser is not null || (calls is [var first, ..] && IsOfUser(first)) ? LeftoverKind.OfUser
+            : _resumable.Contains(method.Task) ? LeftoverKind.OfPackage
+            : LeftoverKind.Dormant;
+        return new Leftover(outermost.Name, kind, method)
+        {
+            Caller = outermost == method && ofUser is null && calls is [var call, ..] ? call.Place : null,
+        };
+    }
+
+    /// <summary>Classifies a timer. That of a delay is part of the method that waits for it.</summary>
+    /// <param name="subject">Describes it.</param>
+    /// <param name="timer">The object that a static field may keep.</param>
+    /// <param name="callback">Its callback.</param>
+    /// <param name="state">The argument of that.</param>
+    public Leftover OfTimer(object subject, object? timer, Delegate callback, object? state)
+    {
+        WaitingMethod[] resumed = [.. Resumptions.Of(state).Select(_waiting.GetValueOrDefault).OfType<WaitingMethod>()];
+        MethodInfo? own = Resumptions.CallbackOf(callback, state);
+        if (own is null && resumed.Select(Of).FirstOrDefault(static one => one is not null) is { } method)
+        {
+            return new Leftover(method.Name, method.Kind, subject);
+        }
+
+        MethodBase code = own ?? resumed.LastOrDefault()?.Method ?? callback.Method;
+        LeftoverKind kind = own is null ? LeftoverKind.Resource : KindOf(own, _process.KeepsTimer(own.Module.Assembly, timer));
+        return new Leftover($"timer of {WaitingMethod.NameOf(code)}", kind, subject);
+    }
+
+    /// <summary>Classifies a thread. Even one that nothing can wake is a leak, because its memory is never freed.</summary>
+    /// <param name="subject">Describes it.</param>
+    /// <param name="code">Its outermost method of the user or of a package; null if it has none.</param>
+    /// <param name="parts">The objects that a static field may keep: the thread, and the target of its delegate.</param>
+    public Leftover OfThread(object subject, MethodBase? code, params object?[] parts) => code is null
+        ? new Leftover("thread", LeftoverKind.Resource, subject)
+        : new Leftover($"thread of {WaitingMethod.NameOf(code)}", KindOf(code, _process.KeepsWork(code.Module.Assembly, parts)), subject);
+
+    private static bool IsOwn(WaitingMethod method) => CallSites.IsOwn(method.Method.DeclaringType);
+
+    private static Assembly AssemblyOf(WaitingMethod method) => method.Method.Module.Assembly;
+
+    private static bool IsOfUser(UnawaitedCall call) => CodeOwners.IsOfUser(Type.GetTypeFromHandle(call.Caller)!.Assembly);
+
+    // A pooled connection may stay, but the response that arrives on it resumes its caller.
+    private static bool WaitsForNetwork(WaitingMethod method)
+    {
+        static bool IsOfNetwork(Type? type) => type?.Namespace?.StartsWith("System.Net", StringComparison.Ordinal) is true;
+
+        return IsOfNetwork(method.Method.DeclaringType)
+            || (TaskInternals.StateMachineOf(method.Task) is { } machine && IsOfNetwork(TaskInternals.AwaitedBy(machine)?.GetType()));
+    }
+
+    // The workers of Parallel.ForEachAsync complete the task of their caller through a variable.
+    private static IEnumerable<object?> ResultsOf(WaitingMethod method) =>
+        IsOwn(method) || TaskInternals.StateMachineOf(method.Task) is not { } machine ? []
+            : ObjectGraph.PartsOf(machine).OfType<TaskCompletionSource>().Select(static source => source.Task);
+
+    private bool IsOfUser(Assembly assembly) => !_knowsCallers || CodeOwners.IsOfUser(assembly);
+
+    private LeftoverKind KindOf(MethodBase code, bool isKept) =>
+        isKept ? LeftoverKind.OfProcess : IsOfUser(code.Module.Assembly) ? LeftoverKind.OfUser : LeftoverKind.OfPackage;
+
+    private bool IsKept(WaitingMethod method) => IsOwn(method) && _process.KeepsWork(
+        AssemblyOf(method), method.Task, RuntimeMembers.Read(TaskInternals.StateMachineOf(method.Task), "<>4__this"));
+}

@@ -1,0 +1,79 @@
+// A finding is a kind of violation that has a name, by which a test can accept it. What a test has accepted, and what the rule for stops
+// has allowed, are counters. So they add up over the runs of a campaign, and a pass can name them.
+
+using System.IO.Enumeration;
+
+namespace SimGraph.Simulation.Kernel;
+
+/// <summary>Names, orders and accepts the violations of one run.</summary>
+internal sealed class RunFindings(Action<string, long> count)
+{
+    private const string AcceptedPrefix = "accepted: ", HarmlessPrefix = "no leak: ";
+
+    private readonly List<string> _accepted = [];
+
+    public bool AcceptsAny => _accepted.Count > 0;
+
+    /// <summary>The name of a leak is that of its work. Another finding has the name of its check, and of the method that has thrown.</summary>
+    public static string NameOf(Violation violation) => violation.Leak
+        ?? $"{ViolationSignature.Of(violation)}{(CodeFrame.CulpritOf(violation.Frames) is { } frame ? $" in {frame.StableName}" : null)}";
+
+    /// <summary>Is lower for a worse violation. A leak of the user comes before exceptions, because it often causes them.</summary>
+    public static int RankOf(Violation violation) => violation switch
+    {
+        { Class: ViolationClass.Leak, Detail: StopRule.CancelledWork } => (int)ViolationClass.Harness + 2,
+        { IsOfPackage: true } => (int)ViolationClass.Harness + 1,
+        _ => (int)violation.Class,
+    };
+
+    /// <summary>A run that does not repeat, or that the simulator could not finish, proves nothing.</summary>
+    public static bool CanBeAccepted(Violation violation) => violation.Class is not (ViolationClass.Nondeterminism or ViolationClass.Harness);
+
+    /// <summary>Returns the sentences with which a pass names what it has accepted or allowed; empty if there is nothing.</summary>
+    public static string Describe(IReadOnlyDictionary<string, long> counters)
+    {
+        string Sentence(string start, string prefix, Func<long, bool> isListed) => string.Join(
+            "; ", counters.Where(one => one.Key.StartsWith(prefix, StringComparison.Ordinal) && isListed(one.Value))
+                .Select(one => one.Key[prefix.Length..]).Order(StringComparer.Ordinal)) is [_, ..] names ? $" {start}: {names}." : "";
+
+        return Sentence("Accepted", AcceptedPrefix, static count => count > 0)
+            + Sentence("Accepted, but never found", AcceptedPrefix, static count => count == 0)
+            + Sentence("Alive after a stop, but no leak", HarmlessPrefix, static _ => true);
+    }
+
+    /// <exception cref="ArgumentException">A name is blank, or would match every finding.</exception>
+    public static void Validate(IEnumerable<string> names)
+    {
+        ArgumentNullException.ThrowIfNull(names);
+        if (names.Any(static name => string.IsNullOrWhiteSpace(name?.Replace('*', ' '))))
+        {
+            throw new ArgumentException("an accepted finding needs its name, as the message of the failing test shows it", nameof(names));
+        }
+    }
+
+    public void Accept(IReadOnlyList<string> names)
+    {
+        Validate(names);
+        foreach (string name in names)
+        {
+            _accepted.Add(name);
+            count(AcceptedPrefix + name, 0);
+        }
+    }
+
+    /// <summary>Whether a finding is accepted, which then counts as found.</summary>
+    public bool Accepts(string name)
+    {
+        string? match = _accepted.Find(one => one == name || FileSystemName.MatchesSimpleExpression(one, name, ignoreCase: false));
+        if (match is not null)
+        {
+            count(AcceptedPrefix + match, 1);
+        }
+
+        return match is not null;
+    }
+
+    public bool Accepts(Violation violation) => AcceptsAny && CanBeAccepted(violation) && Accepts(NameOf(violation));
+
+    public void CountHarmless(string name, string reason) => count($"{HarmlessPrefix}{name} ({reason})", 1);
+}

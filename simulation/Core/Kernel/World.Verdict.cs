@@ -1,0 +1,87 @@
+using SimGraph.Simulation.Trace;
+
+namespace SimGraph.Simulation.Kernel;
+
+public sealed partial class World
+{
+    /// <summary>A premise, in the sense of the campaign's counters.</summary>
+    private const string Uninterrupted = "premise: every run has ended at an accepted finding: this proves nothing";
+
+    private readonly List<(Violation Violation, long Cause)> _found = [];
+    private bool _hasEndedAtAccepted;
+
+    internal RunFindings Findings => field ??= new RunFindings(Count);
+
+    /// <summary>
+    /// Accepts known findings, so that they do not fail the run. The run continues after a leak, or after the exception of a task or a
+    /// request. Any other accepted finding ends it.
+    /// </summary>
+    /// <param name="findings">Their names, as the message of the failing test shows them. A <c>*</c> stands for any text.</param>
+    /// <exception cref="ArgumentException">A name is blank, or is only <c>*</c>.</exception>
+    public void Accept(params IReadOnlyList<string> findings) => Findings.Accept(findings);
+
+    /// <summary>Reports a violation and ends the run. Only the first violation is kept.</summary>
+    public void Fail(ViolationClass violationClass, string name, string message) => Fail(new Violation(violationClass, name, message));
+
+    /// <summary>Reports a violation at the current step and time.</summary>
+    internal void Fail(Violation violation)
+    {
+        if (Violation is null && !_ended && !_hasEndedAtAccepted)
+        {
+            _hasEndedAtAccepted = Findings.Accepts(violation);
+            if (!_hasEndedAtAccepted)
+            {
+                _found.Add((Stamped(violation), Scheduler.CurrentCause));
+                ReportWorst();
+            }
+        }
+
+        Scheduler.Halt();
+    }
+
+    /// <summary>Notes a leak at the current step and time, and lets the run continue.</summary>
+    internal void FailAtEnd(Violation leak)
+    {
+        if (Violation is null && !_ended && !_found.Exists(known => (known.Violation.Leak, known.Violation.Detail) == (leak.Leak, leak.Detail)))
+        {
+            _found.Add((Stamped(leak), Scheduler.CurrentCause));
+        }
+    }
+
+    private void FailUnlessAccepted(Violation violation)
+    {
+        if (!Findings.Accepts(violation))
+        {
+            Fail(violation);
+        }
+    }
+
+    private Violation Stamped(Violation violation)
+    {
+        violation = violation with { Step = Scheduler.Steps, At = Now, Sections = [.. violation.Sections.Select(WithLineFeeds)] };
+        return violation.Class is ViolationClass.Liveness or ViolationClass.Leak ? WithWaits(violation)
+            : violation.With(SectionKind.State, DescribeState?.Invoke() ?? []);
+    }
+
+    private void ReportWorst()
+    {
+        (Violation, Scheduler.CurrentCause) = _found.MinBy(static one => RunFindings.RankOf(one.Violation));
+        string? text = Trace.IsRecording ? $"{Violation.Name}: {Violation.Without(SectionKind.Context, SectionKind.State).Message}" : null;
+        Trace.Emit(TraceKind.Violation, null, (long)Violation.Class, 0, text);
+    }
+
+    private void ConcludeFindings(bool isComplete)
+    {
+        if (Violation is null && isComplete && _found.Count > 0)
+        {
+            ReportWorst();
+        }
+
+        if (Findings.AcceptsAny)
+        {
+            Count(Uninterrupted, _hasEndedAtAccepted ? 0 : 1);
+        }
+    }
+
+    private Violation WithoutSecrets(Violation violation) => Trace.Secrets?.Values.Hide(violation) ?? violation;
+}

@@ -1,0 +1,55 @@
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
+using static System.FormattableString;
+
+namespace SimGraph.Simulation.Testing;
+
+/// <summary>The end of a failing test's message: its other findings, and how to accept one.</summary>
+internal static class FindingList
+{
+    private const int ListedMax = 20, LinesMax = 3, LineLengthMax = 240;
+
+    /// <param name="findings">All findings, the worst first.</param>
+    /// <param name="shown">The violation that has the full report.</param>
+    /// <param name="acceptanceOf">Returns the code that accepts a name, which is given as a literal.</param>
+    public static string Of(IReadOnlyList<CountedFinding> findings, Violation shown, Func<string, string> acceptanceOf)
+    {
+        CountedFinding? own = findings.FirstOrDefault(one => RunFindings.NameOf(one.First) == RunFindings.NameOf(shown));
+        CountedFinding[] others = [.. findings.Where(one => !ReferenceEquals(one, own))];
+        List<string> lines = others is [] ? []
+            : ["", "", $"Other findings, the worst first. {TestVariables.SeedName} repeats a seed:", .. others.Take(ListedMax).SelectMany(LinesOf)];
+        if (others.Length > ListedMax)
+        {
+            lines.Add(Invariant($"  and {others.Length - ListedMax} more"));
+        }
+
+        if (RunFindings.CanBeAccepted(shown))
+        {
+            string which = others is [] ? "this finding" : "a finding, such as the first";
+            lines.AddRange([.. lines is [] ? ["", ""] : (string[])[""], $"To accept {which}: {acceptanceOf(LiteralOf(shown))}"]);
+        }
+
+        return string.Join('\n', lines);
+    }
+
+    private static string LiteralOf(Violation violation) =>
+        $"\"{RunFindings.NameOf(violation).Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
+
+    private static IEnumerable<string> LinesOf(CountedFinding finding)
+    {
+        Violation violation = finding.First;
+        string runs = finding.Runs == 1 ? "1 run" : Invariant($"{finding.Runs} runs");
+        yield return Invariant($"  {violation.Class.ToString().ToUpperInvariant()} {LiteralOf(violation)} in {runs}, first seed {finding.Seed}");
+
+        // The further lines of a leak are about other work.
+        foreach (string line in violation.Message.Split('\n').Take(violation.Leak is null ? LinesMax : 1))
+        {
+            yield return $"    {(line.Length > LineLengthMax ? $"{line[..LineLengthMax]}…" : line).Trim()}";
+        }
+
+        if (CodeFrame.CulpritOf(violation.Frames)?.Source is { } source)
+        {
+            yield return $"    at {source}";
+        }
+    }
+}
