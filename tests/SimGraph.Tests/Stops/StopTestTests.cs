@@ -113,7 +113,7 @@ public sealed class StopTestTests
 
         Assert.Matches(@"Components\.cs:\d+", report);
         Assert.Contains("SIMGRAPH_REPLAY", report, StringComparison.Ordinal);
-        Assert.Matches(@"(?s)The plan:\n  1\. Start the program\.\n  2\. Call it from 1 client, .*Stop it\.$", report);
+        Assert.Matches(@"(?s)The plan:\n  1\. Start the program\.\n  2\. Call it from 1 client, .*Stop it\.\n\n", report);
         Assert.DoesNotContain("Inject a fault", report, StringComparison.Ordinal);
     }
 

@@ -70,7 +70,8 @@ public sealed class SimulationTestTests
         string command = Assert.Single(lines, static line => line.StartsWith("  reproduce ", StringComparison.Ordinal));
         Assert.Matches($"SIMGRAPH_SEED='?{failure.Seed}", command);
         Assert.Contains(nameof(A_message_has_the_violation_the_summary_and_the_command), command, StringComparison.Ordinal);
-        Assert.True(File.Exists(Regex.Match(lines[^1], "^  page +(.*)").Groups[1].Value));
+        Assert.True(File.Exists(Regex.Match(lines[^3], "^  page +(.*)").Groups[1].Value));
+        Assert.Equal("To accept this finding: world.Accept(\"lock.lost-increment\");", lines[^1]);
     }
 
     [Fact]
