@@ -32,6 +32,28 @@ public sealed class NetworkTests
         Assert.Equal(["member"], reached);
     });
 
+    [Theory]
+    [InlineData("server")]
+    [InlineData("client")]
+    public void A_failure_names_a_listener_that_serves_only_localhost(string caller)
+    {
+        RunResult result = Runs.Of(async (world, _) =>
+        {
+            Task ConnectAsync(string name) => name == caller ? new TcpClient().ConnectAsync("server", 5000) : Task.CompletedTask;
+            world.AddMachine("server", new MachineOptions()).Boot(async (_, stop) =>
+            {
+                using var listener = new TcpListener(IPAddress.Loopback, 5000);
+                listener.Start();
+                await ConnectAsync("server");
+                await Task.Delay(Timeout.Infinite, stop);
+            });
+            await Task.Delay(100);
+            await world.AddMachine("client", new MachineOptions()).Boot((_, _) => ConnectAsync("client")).Exited;
+        });
+
+        Assert.Contains("listen on 0.0.0.0:5000", result.Violation?.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void A_story_shows_the_commands_of_Redis()
     {

@@ -31,6 +31,7 @@ internal sealed class InterceptedRun : IInterception
     private readonly List<(SafeHandle Handle, object Value)?> _handles = [];
     private readonly Dictionary<nint, object> _parts = [];
     private Incarnation? _harness;
+    private SharedKernel? _kernel;
 
     private InterceptedRun(World world)
     {
@@ -60,7 +61,7 @@ internal sealed class InterceptedRun : IInterception
 
     public InterceptedRandom Random { get; }
 
-    public SharedKernel Kernel => field ??= new(World, static () => { }) { Writers = null };
+    public SharedKernel Kernel => _kernel ??= new(World, static () => { }) { Writers = null };
 
     /// <summary>The process whose code is running. A call outside every process belongs to the scenario.</summary>
     public SimulatedProcess Process
@@ -108,6 +109,8 @@ internal sealed class InterceptedRun : IInterception
             owned.OfType<IDisposable>().ToList().ForEach(static one => one.Dispose());
         }
     }
+
+    public RunResult Explain(RunResult result) => _kernel?.Refusals.Explain(result) ?? result;
 
     /// <summary>Returns the part of the run that has this type. If it is disposable, it is disposed when the run is over.</summary>
     public T Part<T>()

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Linux.Sockets;
 
 /// <summary>
-/// Remembers the servers of a run that another machine could not reach because they listen only on a loopback address. The client sees an
+/// Remembers the servers of a run that a client could not reach because they listen only on a loopback address. The client sees an
 /// ordinary refusal, so the report of a violation names the cause.
 /// </summary>
 internal sealed class LoopbackRefusals
@@ -17,8 +17,7 @@ internal sealed class LoopbackRefusals
     /// <param name="sockets">The sockets on the packet's port.</param>
     public void Add(Machine client, string protocol, IEnumerable<HostedSocket> sockets)
     {
-        if (sockets.FirstOrDefault(static socket => MachineAddresses.IsLoopback(socket.LocalAddress)) is not { } socket
-            || socket.Process.Machine == client)
+        if (sockets.FirstOrDefault(static socket => MachineAddresses.IsLoopback(socket.LocalAddress)) is not { } socket)
         {
             return;
         }

@@ -10,4 +10,7 @@ internal interface IInterception
 
     /// <summary>Runs the loop of the scheduler. If a step blocks, another thread continues the loop.</summary>
     SchedulerEnd Drive(Func<SchedulerEnd> loop);
+
+    /// <summary>Adds what only the simulated system knows about a violation.</summary>
+    RunResult Explain(RunResult result);
 }
