@@ -20,6 +20,10 @@ internal sealed unsafe class SqliteConnections : IDisposable
     private readonly Dictionary<nint, (SimulatedProcess Process, bool IsInMemory)> _open = [];
     private readonly HashSet<SimulatedProcess> _processes = [];
     private readonly Dictionary<RunThread, nint> _latest = [];
+    private readonly Dictionary<nint, SimulatedProcess> _backups = [];
+
+    // A closed connection lives on while it has a statement or a backup. SQLite sets its flag when it frees the connection.
+    private readonly List<(nint Connection, nint IsFreed)> _created = [];
     private SqliteFileSystem? _files;
     private nint _library;
 
@@ -54,6 +58,10 @@ internal sealed unsafe class SqliteConnections : IDisposable
         {
             _open.Remove(connection);
         }
+        else if (name is "backup_step" or "backup_finish")
+        {
+            _ = name is "backup_step" ? _backups.TryAdd(first, Run.Process) : _backups.Remove(first);
+        }
 
         return name is "open" or "open_v2" || ((name.StartsWith("open") || name is "load_extension" or "vfs_register" or "shutdown")
             ? throw Run.Refuse($"calls {function}, which could reach real files") : false);
@@ -86,16 +94,29 @@ internal sealed unsafe class SqliteConnections : IDisposable
         }
 
         arguments[1] = connection;
-        Add(connection, isInMemory, seedsRandom: status == 0);
+        Add(connection, isInMemory, isUsable: status == 0);
         return status;
     }
 
     public void Dispose()
     {
+        _processes.ToList().ForEach(FinishBackups);
         _open.Keys.ToList().ForEach(Close);
+        foreach ((nint connection, nint isFreed) in _created.Where(static one => !*(bool*)one.IsFreed))
+        {
+            Silence(connection);
+            while (!*(bool*)isFreed && FinalizeStatement(connection))
+            {
+            }
+        }
+
         _processes.ToList().ForEach(static process => process.Part<NativeHandles>().Invalidate());
-        _files?.Dispose();
+        _files?.Unregister(isInUse: _created.Exists(static one => !*(bool*)one.IsFreed));
+        _created.ForEach(static one => NativeMemory.Free(*(bool*)one.IsFreed ? (void*)one.IsFreed : null));
     }
+
+    [UnmanagedCallersOnly]
+    private static void MarkFreed(bool* isFreed) => *isFreed = true;
 
     [UnmanagedCallersOnly]
     private static void Random(nint context, int count, nint* values)
@@ -133,7 +154,7 @@ internal sealed unsafe class SqliteConnections : IDisposable
         _latest[self] = connection;
     }
 
-    private void Add(nint connection, bool isInMemory, bool seedsRandom)
+    private void Add(nint connection, bool isInMemory, bool isUsable)
     {
         SimulatedProcess process = Run.Process;
         _open[connection] = (process, isInMemory);
@@ -142,13 +163,26 @@ internal sealed unsafe class SqliteConnections : IDisposable
             process.Incarnation.Ending += () => End(process);
         }
 
-        // SQLite has one generator for the whole real process.
-        var define = (delegate* unmanaged<nint, byte*, int, int, nint, delegate* unmanaged<nint, int, nint*, void>, nint, nint, int>)Export(
-            "sqlite3_create_function");
-        fixed (byte* number = "random\0"u8, bytes = "randomblob\0"u8)
+        if (!isUsable)
         {
-            _ = seedsRandom
-                && define(connection, number, 0, Utf8, 0, &Random, 0, 0) + define(connection, bytes, 1, Utf8, 0, &Random, 0, 0) == 0;
+            return;
+        }
+
+        // SQLite has one generator for the whole real process.
+        Define(connection, "random\0"u8, arguments: 0, data: 0, destroy: null);
+        Define(connection, "randomblob\0"u8, arguments: 1, data: 0, destroy: null);
+
+        // A connection destroys its functions when it is freed. This one exists only for that.
+        _created.Add((connection, (nint)NativeMemory.AllocZeroed(sizeof(bool))));
+        Define(connection, "simgraph_lifetime\0"u8, arguments: 0, _created[^1].IsFreed, &MarkFreed);
+    }
+
+    private void Define(nint connection, ReadOnlySpan<byte> name, int arguments, nint data, delegate* unmanaged<bool*, void> destroy)
+    {
+        var define = (delegate* unmanaged<nint, byte*, int, int, nint, void*, nint, nint, void*, int>)Export("sqlite3_create_function_v2");
+        fixed (byte* text = name)
+        {
+            _ = define(connection, text, arguments, Utf8, data, (delegate* unmanaged<nint, int, nint*, void>)&Random, 0, 0, destroy);
         }
     }
 
@@ -158,29 +192,49 @@ internal sealed unsafe class SqliteConnections : IDisposable
         using var real = new RealScope();
         if (!Inside.Any(thread => thread.Process == process.Incarnation))
         {
+            FinishBackups(process);
             _open.Where(one => one.Value == (process, true)).Select(static one => one.Key).ToList().ForEach(Close);
             process.Part<NativeHandles>().Invalidate();
+        }
+    }
+
+    private void FinishBackups(SimulatedProcess process)
+    {
+        foreach (nint backup in _backups.Where(one => one.Value == process).Select(static one => one.Key).ToList())
+        {
+            _backups.Remove(backup);
+            Call("sqlite3_backup_finish", backup);
         }
     }
 
     private void Close(nint connection)
     {
         _open.Remove(connection);
-
-        // The code of its process must not be called for the rollback.
-        Call("sqlite3_rollback_hook", connection);
-        Call("sqlite3_trace_v2", connection);
+        Silence(connection);
 
         // Even an attempt to close it disconnects its virtual tables, which finalize their own statements.
         if ((int)Call("sqlite3_close", connection) != 0)
         {
-            while (Call("sqlite3_next_stmt", connection) is not 0 and nint statement)
+            while (FinalizeStatement(connection))
             {
-                Call("sqlite3_finalize", statement);
             }
 
             Call("sqlite3_close_v2", connection);
         }
+    }
+
+    // The code of its process must not be called for the rollback.
+    private void Silence(nint connection)
+    {
+        Call("sqlite3_rollback_hook", connection);
+        Call("sqlite3_trace_v2", connection);
+    }
+
+    private bool FinalizeStatement(nint connection)
+    {
+        nint statement = Call("sqlite3_next_stmt", connection);
+        Call("sqlite3_finalize", statement);
+        return statement != 0;
     }
 
     private nint Export(string function) => NativeLibrary.GetExport(_library, function);

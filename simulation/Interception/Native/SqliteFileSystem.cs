@@ -12,7 +12,7 @@ using SimGraph.Simulation.Kernel.Interception;
 namespace SimGraph.Simulation.Interception.Native;
 
 /// <summary>The <c>sqlite3_vfs</c> of one run.</summary>
-internal sealed unsafe class SqliteFileSystem : IDisposable
+internal sealed unsafe class SqliteFileSystem
 {
     private const int Ok = SqliteFile.Ok, InputOutput = 10, NotFound = 12, Full = 13, CannotOpen = 14, ShortRead = 522;
     private const int OpenReadOnly = 1, OpenCreate = 4, OpenDeleteOnClose = 8, OpenMainDatabase = 0x100, PathBytesMax = 1024;
@@ -63,11 +63,12 @@ internal sealed unsafe class SqliteFileSystem : IDisposable
     /// <summary>The thread whose wait the end of the run has turned into an error. Native code is still on its stack.</summary>
     public RunThread? Ended { get; private set; }
 
-    public void Dispose()
+    /// <param name="isInUse">Whether a connection still points to it. Its address must then never become that of another run.</param>
+    public void Unregister(bool isInUse)
     {
-        // The structure is not freed, because a connection with an open blob or backup outlives its close, and still points to it.
         _ = _unregister(_vfs);
         Marshal.FreeCoTaskMem(Name);
+        NativeMemory.Free(isInUse ? null : (void*)_vfs);
     }
 
     private static nint Allocate(params ReadOnlySpan<nint> fields)
