@@ -24,7 +24,7 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
         using var copy = new FrameworkFolder(target);
         string[] guarded = !servesRuns ? []
             : [.. installed.Assemblies.Where(file =>
-            AssemblyRewriter.WithState.Contains(file[..^4]) || NeedsGuards(Path.Join(source, file)))];
+            AssemblyRewriter.WithState.Contains(file[..^4]) || NeedsGuards(installed, Path.Join(source, file)))];
         Dictionary<string, ModuleDefinition> modules =
             stubs.SelectMany(static one => one.Files).Union(guarded).ToDictionary(static file => file, installed.Read);
         ModuleDefinition core = modules[Detour.CoreFile];
@@ -39,6 +39,7 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
         {
             if (file == Detour.CoreFile)
             {
+                WriteGuards.Insert(hooks);
                 new NativeGuards(hooks).Insert();
             }
             else
@@ -51,15 +52,21 @@ internal sealed class FrameworkPatch(DetourStubs[] stubs, bool servesRuns)
         return [.. modules.Keys];
     }
 
-    private static bool NeedsGuards(string path)
+    private static bool NeedsGuards(FrameworkFolder folder, string path)
     {
         using var image = new PEReader(File.OpenRead(path));
-        MetadataReader? metadata = image.HasMetadata ? image.GetMetadataReader() : null;
-        return metadata?.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).GetImport()).Any(import =>
+        if (!image.HasMetadata)
+        {
+            return false;
+        }
+
+        MetadataReader metadata = image.GetMetadataReader();
+        using ModuleDefinition module = folder.Read(Path.GetFileName(path));
+        return metadata.MethodDefinitions.Select(method => metadata.GetMethodDefinition(method).GetImport()).Any(import =>
             !import.Module.IsNil && NativeGuards.IsNeeded(
                 Path.GetFileNameWithoutExtension(path),
                 metadata.GetString(metadata.GetModuleReference(import.Module).Name),
-                metadata.GetString(import.Name))) is true;
+                metadata.GetString(import.Name))) || WriteGuards.TargetsIn(module).Any();
     }
 
     // Gives strings and HashCode the same hashes in every process. Otherwise a seed would not repeat its run if a package loops over a

@@ -1,8 +1,14 @@
+using System.Buffers;
 using System.Diagnostics;
+using System.IO.Compression;
 using System.IO.MemoryMappedFiles;
+using System.IO.Pipelines;
+using System.IO.Pipes;
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Xml;
 using Microsoft.Data.Sqlite;
 using SimGraph.Simulation.Kernel;
 using Xunit;
@@ -75,19 +81,89 @@ public sealed class RealResourceTests : IDisposable
         Assert.Equal(0, new FileInfo(Victim).Length);
     }
 
+    [Theory]
+    [InlineData("file")]
+    [InlineData("text")]
+    [InlineData("buffered")]
+    [InlineData("gzip")]
+    [InlineData("brotli")]
+    [InlineData("json")]
+    [InlineData("xml")]
+    [InlineData("pipe")]
+    [InlineData("own class")]
+    public void A_buffer_in_front_of_such_a_file_cannot_be_written(string wrapper)
+    {
+        using var file = new FileStream(Victim, FileMode.Create);
+        Action write = wrapper switch
+        {
+            "file" => () => file.WriteByte(1),
+            "text" => Bind(new StreamWriter(new BufferedStream(file)), static text => text.Write('x')),
+            "buffered" => Bind(new BinaryWriter(new BufferedStream(file)), static binary => binary.Write(1)),
+            "gzip" => Bind(new GZipStream(file, CompressionMode.Compress), static zip => zip.WriteByte(1)),
+            "brotli" => Bind(new BrotliStream(file, CompressionMode.Compress), static zip => zip.WriteByte(1)),
+            "json" => Bind(new Utf8JsonWriter(file), static json => json.WriteCommentValue("x")),
+            "xml" => Bind(XmlWriter.Create(file), static xml => xml.WriteStartElement("x")),
+            "pipe" => Bind(PipeWriter.Create(file), static pipe => pipe.Write<byte>([1])),
+            _ => Bind(new Sink(file), static sink => sink.Write(1)),
+        };
+
+        // The first write may pass a header on at once.
+        write();
+        AssertRefused("changes the real file", write);
+    }
+
     [Fact]
-    public void The_buffers_and_views_of_such_a_file_cannot_be_written()
+    public void A_buffer_in_front_of_a_real_socket_or_pipe_cannot_be_written()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        using var client = new TcpClient();
+        client.Connect((IPEndPoint)listener.LocalEndpoint);
+        using var pipe = new AnonymousPipeServerStream(PipeDirection.Out);
+
+        AssertRefused("socket that was opened outside", Bind(new StreamWriter(client.GetStream()), static text => text.Write('x')));
+        AssertRefused("pipe that was opened outside", Bind(new StreamWriter(pipe), static text => text.Write('x')));
+    }
+
+    [Fact]
+    public void A_buffer_in_front_of_memory_or_the_console_can_be_written()
+    {
+        using var memory = new MemoryStream();
+        using var text = new StreamWriter(new BufferedStream(memory));
+        using var console = new StreamWriter(Console.OpenStandardOutput());
+
+        Runs.Passing(async _ =>
+        {
+            await text.WriteAsync('x');
+            await console.WriteAsync(string.Empty);
+        });
+
+        text.Flush();
+        Assert.Equal("x"u8, memory.ToArray());
+    }
+
+    [Fact]
+    public void A_view_from_before_the_run_can_be_read_but_not_written()
     {
         File.WriteAllText(Victim, "before");
-        using (var file = new FileStream(Victim, FileMode.Open))
-        using (var writer = new StreamWriter(file))
-        using (var mapped = MemoryMappedFile.CreateFromFile(file, null, 0, default, HandleInheritability.None, leaveOpen: true))
+        using (var mapped = MemoryMappedFile.CreateFromFile(Victim))
         using (MemoryMappedViewAccessor view = mapped.CreateViewAccessor())
+        using (MemoryMappedViewAccessor readOnly = mapped.CreateViewAccessor(0, 0, MemoryMappedFileAccess.Read))
+        using (MemoryMappedViewStream stream = mapped.CreateViewStream())
         {
-            AssertRefused("changes the real file", () => file.WriteByte(1));
-            AssertRefused("changes the real file", () => writer.Write('x'));
+            SafeBuffer handle = view.SafeMemoryMappedViewHandle;
             AssertRefused("mapped outside the run", () => view.Write(0, 1));
+            AssertRefused("mapped outside the run", () => stream.WriteByte(1));
             AssertRefused("mapped outside the run", () => mapped.CreateViewStream().Dispose());
+            AssertRefused("mapped outside the run", () => handle.WriteSpan(0, "after"u8));
+            AssertRefused("mapped outside the run", () => Marshal.WriteByte(handle.DangerousGetHandle(), 1));
+            AssertRefused("mapped outside the run", Bind(new StreamWriter(stream), static text => text.Write('x')));
+            Runs.Passing(_ =>
+            {
+                int ofPointer = Marshal.ReadByte(readOnly.SafeMemoryMappedViewHandle.DangerousGetHandle());
+                Assert.Equal(['b', 'e', 'b', 'e'], [ofPointer, view.ReadByte(1), stream.ReadByte(), new StreamReader(stream).Read()]);
+                return Task.CompletedTask;
+            });
         }
 
         Assert.Equal("before", File.ReadAllText(Victim));
@@ -158,6 +234,8 @@ public sealed class RealResourceTests : IDisposable
 
     public void Dispose() => Directory.Delete(_folder, recursive: true);
 
+    private static Action Bind<T>(T outside, Action<T> write) => () => write(outside);
+
     // The code catches the refusal, which must not hide it.
     private static void AssertRefused(string report, Action call)
     {
@@ -170,4 +248,13 @@ public sealed class RealResourceTests : IDisposable
     [DllImport("libc", EntryPoint = "unlink")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int Unlink(byte[] path);
+
+    private sealed class Sink(Stream target)
+    {
+        private readonly List<byte> _pending = [];
+
+        public void Write(byte value) => _pending.Add(value);
+
+        public void Flush() => target.Write([.. _pending]);
+    }
 }

@@ -1,55 +1,74 @@
-using System.IO.MemoryMappedFiles;
+using System.Collections.Concurrent;
+using System.Net.Sockets;
+using System.Reflection;
+using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
-using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Interception.Sockets;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Files;
 
-/// <summary>Refuses writes to the buffer or the mapped view of a real file. They make no native call, but reach the file later.</summary>
+/// <summary>Refuses a write to a buffer in front of a real file, socket or pipe. It makes no native call, but gets there later.</summary>
 internal static class BufferDetours
 {
-    private const string Mapped = "System.IO.MemoryMappedFiles", Accessor = "System.IO.UnmanagedMemoryAccessor";
-    private const string Buffered = "System.IO.Strategies.BufferedFileStreamStrategy";
+    private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    private static readonly Type[] Carriers = [typeof(Stream), typeof(TextWriter), typeof(Socket), typeof(SafeHandle)];
+    private static readonly ConcurrentDictionary<Type, FieldInfo[]> Fields = new();
 
     private static InterceptedRun Run => InterceptedRun.Current;
 
-    [Detour("System.IO.StreamWriter", "Write")]
-    [Detour("System.IO.StreamWriter", "WriteLine")]
-    [Detour("System.IO.StreamWriter", "WriteAsync")]
-    [Detour("System.IO.StreamWriter", "WriteLineAsync")]
-    private static void WriteText(StreamWriter writer) => WriteBytes(writer.BaseStream as FileStream);
-
-    [Detour(Buffered, "Write")]
-    [Detour(Buffered, "WriteByte")]
-    [Detour(Buffered, "WriteAsync")]
-    private static void WriteBytes(object? stream)
+    [Replaces(PatchedFiles.HookType, "Write")]
+    private static void Write(object wrapper)
     {
-        while (RuntimeMembers.Read(stream, "_strategy") is { } inner)
+        List<object> reached = Run.Part<Reached>();
+        reached.Clear();
+        reached.Add(wrapper);
+        for (int next = 0; next < reached.Count; next++)
         {
-            stream = inner;
-        }
-
-        if (RuntimeMembers.Read(stream, "_fileHandle") is SafeFileHandle { IsClosed: false } file && !InterceptedRun.IsSimulated(file))
-        {
-            FileDetours.Changed(file);
+            object outer = reached[next];
+            foreach (FieldInfo field in Fields.GetOrAdd(outer.GetType(), FieldsOf))
+            {
+                object? inner = field.GetValue(outer);
+                if (inner is SafeHandle or Socket)
+                {
+                    Check(outer as Stream, inner as SafeHandle ?? ((Socket)inner).SafeHandle);
+                }
+                else if (inner is not null && !CollectionsMarshal.AsSpan(reached).Contains(inner, ReferenceEqualityComparer.Instance))
+                {
+                    reached.Add(inner);
+                }
+            }
         }
     }
 
-    [Detour($"{Mapped}.MemoryMappedViewAccessor, {Mapped}", ".ctor")]
-    [Detour($"{Mapped}.MemoryMappedViewStream, {Mapped}", ".ctor")]
-    private static void CreateView(object view) => Run.Part<OwnViews>().Add(view);
-
-    [Detour(Accessor, "Write")]
-    [Detour(Accessor, "WriteArray")]
-    [Detour("System.IO.UnmanagedMemoryStream", "Write")]
-    [Detour("System.IO.UnmanagedMemoryStream", "WriteByte")]
-    private static void WriteView(object view)
+    private static void Check(Stream? stream, SafeHandle handle)
     {
-        if (view is MemoryMappedViewAccessor or MemoryMappedViewStream && !Run.Part<OwnViews>().Contains(view))
+        if (handle.IsClosed || stream?.GetType().Assembly == typeof(Console).Assembly)
         {
-            throw Run.Refuse("changes a file that was mapped outside the run", "map it in the run");
+            return;
+        }
+
+        // Other handles, such as those of TLS, stand for memory.
+        switch (handle)
+        {
+            case SafeMemoryMappedViewHandle view when stream is { CanWrite: true }:
+                ViewDetours.Change(view);
+                break;
+            case SafeFileHandle file when !InterceptedRun.IsSimulated(file) && stream is { CanWrite: true }:
+                FileDetours.Changed(file);
+                break;
+            case SafeSocketHandle socket when !InterceptedRun.IsSimulated(socket) && stream is { CanWrite: true }:
+                SimulatedSocket.Of(socket);
+                break;
+            case SafePipeHandle when stream is { CanWrite: true }:
+                throw Run.Refuse("writes to a pipe that was opened outside the run");
         }
     }
 
-    private sealed class OwnViews : HashSet<object>;
+    private static FieldInfo[] FieldsOf(Type? type) => type is null ? []
+        : [.. type.GetFields(Declared).Where(static one => Carriers.Any(one.FieldType.IsAssignableTo)), .. FieldsOf(type.BaseType)];
+
+    /// <summary>The streams behind one write. They may refer to each other.</summary>
+    private sealed class Reached : List<object>;
 }

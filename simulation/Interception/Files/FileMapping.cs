@@ -22,6 +22,7 @@ internal sealed unsafe class FileMapping : IDisposable
     private readonly HostedFile _file;
     private readonly MemoryMappedFile _memory;
     private readonly MemoryMappedViewAccessor _view;
+    private readonly byte* _start;
     private readonly long _capacity;
     private long _loadedMark = -1;
 
@@ -32,6 +33,7 @@ internal sealed unsafe class FileMapping : IDisposable
         {
             _memory = MemoryMappedFile.CreateNew(mapName: null, capacity);
             _view = _memory.CreateViewAccessor();
+            _start = (byte*)_view.SafeMemoryMappedViewHandle.DangerousGetHandle();
         }
 
         _process.Ending += Store;
@@ -144,8 +146,7 @@ internal sealed unsafe class FileMapping : IDisposable
         _loadedMark = -1;
     }
 
-    private Span<byte> PageAt(long offset) =>
-        new((byte*)_view.SafeMemoryMappedViewHandle.DangerousGetHandle() + offset, (int)Math.Min(PageBytes, _capacity - offset));
+    private Span<byte> PageAt(long offset) => new(_start + offset, (int)Math.Min(PageBytes, _capacity - offset));
 
     private sealed class OwnHandles : HashSet<SafeMemoryMappedFileHandle>;
 

@@ -37,6 +37,7 @@ internal static class AssemblyRewriter
             }
         }
 
+        WriteGuards.Insert(bridge);
         new NativeGuards(bridge).Insert();
     }
 

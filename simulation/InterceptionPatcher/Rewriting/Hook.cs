@@ -20,6 +20,9 @@ internal enum Hook
     /// <summary><c>void (object task, RuntimeTypeHandle caller, string place)</c>: the task of a call is not awaited at once.</summary>
     NoteCall,
 
+    /// <summary><c>void (object wrapper)</c>: an object that keeps a stream is about to take a write.</summary>
+    Write,
+
     /// <summary><c>int (int id)</c>: the number to add to the ID of a thread.</summary>
     ShiftThreadId,
 

@@ -109,7 +109,7 @@ internal sealed class HookBridge
             Hook.DivertInitializer => [types.Boolean, TypeHandle],
             Hook.IsInRun => [types.Boolean],
             Hook.NoteCall => [types.Void, types.Object, TypeHandle, types.String],
-            Hook.Create => [types.Void, types.Object],
+            Hook.Create or Hook.Write => [types.Void, types.Object],
             Hook.ShiftThreadId => [types.Int32, types.Int32],
             Hook.CallNative => [types.Boolean, TypeHandle, types.String, types.String, types.Object],
             _ => [types.Object, types.String, new ArrayType(types.Object), TypeHandle],
