@@ -29,7 +29,7 @@ internal sealed class CoyoteModule(ModuleDefinition module)
         {
             output.WriteLine(
                 $"{runtime}: error FINE005: the build can change only Coyote {Supported}, not {found}; restore that version, or check "
-                + "ThreadHooks and CoyoteShortcuts against the new code and change CoyoteModule.Supported");
+                + "ThreadHooks, ChoiceHooks and CoyoteShortcuts against the new code and change CoyoteModule.Supported");
             return 1;
         }
 
@@ -37,6 +37,7 @@ internal sealed class CoyoteModule(ModuleDefinition module)
         var copy = new CoyoteModule(file.Module);
         ThreadHooks.AddTo(copy);
         CoyoteShortcuts.AddTo(copy);
+        ChoiceHooks.AddTo(copy);
         file.Save(runtime);
         PublishHooks(Path.Join(folder, Package + ".dll"));
         return 0;

@@ -1,5 +1,5 @@
 // A schedule can switch threads before each access to a field or an element, and before each call of an object that is made for threads.
-// Each of these scheduling points has its source line, so that the report of a failure can show the last steps.
+// Each of these scheduling points has its source line, so that the report of a failure can show its steps.
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;

@@ -101,7 +101,7 @@ public sealed class ReportTests
 
             Assert.Equal(2, count);
         });
-        Assert.Matches(@"(?s)reads count.*reads count.*writes count.*writes count\s+\.\.\..*awaits.*calls Stream.WriteByte", report);
+        Assert.Matches(@"(?s)reads count.*reads count.*writes count.*writes count.*   \.\.\..*awaits", report);
     }
 
     [Fact]

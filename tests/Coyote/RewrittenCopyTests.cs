@@ -141,7 +141,7 @@ public sealed class RewrittenCopyTests(ITestOutputHelper output)
     public void Options_are_checked() => Assert.Throws<ArgumentOutOfRangeException>(static () => new CoyoteTestOptions { Schedules = 0 });
 
     private static string StepsOf(string report) =>
-        report[report.IndexOf("The last steps", StringComparison.Ordinal)..report.IndexOf("To run this", StringComparison.Ordinal)];
+        report[report.IndexOf("at shared memory", StringComparison.Ordinal)..report.IndexOf("To run this", StringComparison.Ordinal)];
 
     private enum Mode
     {

@@ -5,20 +5,22 @@ using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Engine;
 
-/// <summary>Rewords Coyote's report for a user, who has neither its command nor its options, and adds the last steps.</summary>
+/// <summary>Rewords Coyote's report for a user, who has neither its command nor its options, and adds the steps.</summary>
 internal static partial class BugReport
 {
+    internal const string Hang = "The schedule hangs";
+
     private const string Workaround = " As a workaround, ";
 
     [GeneratedRegex(@"^   at SimGraph\.(Coyote\.(?!Tests\.)|Simulation\.Kernel\.)")]
     private static partial Regex OwnFrame { get; }
 
-    internal static string Of(string bug, int stepLimit)
+    internal static string Of(string bug, int stepLimit, SwitchMark[] switches)
     {
         List<string> lines = [.. $"{bug}\n{StepLog.FailedStack}".ReplaceLineEndings("\n").Split('\n').Where(IsOfUser)];
         if (lines[0].StartsWith("Potential deadlock or hang", StringComparison.Ordinal))
         {
-            lines[0] = $"The schedule hangs: a thread has taken no step for a minute, since {StepLog.LastPlace ?? "the start"}. "
+            lines[0] = $"{Hang}: a thread has taken no step for a minute, since {StepLog.LastPlace ?? "the start"}. "
                 + $"Coyote cannot control a wait for input or for another process. {Refusal.Advice}";
         }
         else if (lines[0].IndexOf(Workaround, StringComparison.Ordinal) is >= 0 and int end)
@@ -49,9 +51,10 @@ internal static partial class BugReport
                 $"In this schedule, timers overtake running work by {time.Stalled.TotalMilliseconds} ms, as on a busy machine. {reason}"));
         }
 
-        if (StepLog.Describe() is [_, ..] steps)
+        if (ShownSteps.Describe(StepLog.ToArray(), switches) is [_, ..] steps)
         {
-            lines.Add("The last steps at shared memory, locks and awaits (after an await, a task has a new number):");
+            string which = switches is [] ? "The last steps" : "The deciding switches, and the nearby steps";
+            lines.Add($"{which} at shared memory, locks and awaits (after an await, a task has a new number):");
             lines.AddRange(steps.Select(static step => $"   {step}"));
         }
 

@@ -22,6 +22,9 @@ internal sealed record CoyoteOutcome
     /// <summary>The failing schedule, for a replay.</summary>
     internal string? Trace { get; init; }
 
+    /// <summary>False after a hang, which takes real time, and after a failure in a static constructor, which runs only once.</summary>
+    internal bool IsRepeatable { get; init; }
+
     /// <summary>Where the failing schedule was written.</summary>
     internal string? TraceFile { get; init; }
 

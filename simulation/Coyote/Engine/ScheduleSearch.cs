@@ -7,11 +7,13 @@
 //
 // If a trace passes at first, its replay runs the test's schedules to fill static caches, and then tries it again.
 
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Reflection;
 using Microsoft.Coyote;
 using Microsoft.Coyote.Logging;
 using Microsoft.Coyote.SystematicTesting;
+using SimGraph.Coyote.Hooks;
 using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -48,9 +50,9 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             return CoyoteOutcome.Nothing(seed: 0);
         }
 
-        CoyoteOutcome outcome = SearchFrom(
+        CoyoteOutcome outcome = Reduced(SearchFrom(
             ReadSetting("SIMGRAPH_COYOTE_SEED", DefaultSeed, least: 0),
-            checked(schedules * ReadSetting("SIMGRAPH_COYOTE_FACTOR", 1, least: 1)));
+            checked(schedules * ReadSetting("SIMGRAPH_COYOTE_FACTOR", 1, least: 1))));
         return outcome with { TraceFile = outcome.Trace is null ? null : CoyoteReplay.Write(this, outcome.Trace) };
     }
 
@@ -69,26 +71,40 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             return cold;
         }
 
-        CoyoteOutcome search = SearchFrom(DefaultSeed, schedules);
+        CoyoteOutcome search = Reduced(SearchFrom(DefaultSeed, schedules));
         return search.Trace == trace ? search : Replay(trace);
     }
 
     private CoyoteOutcome Replay(string trace)
     {
         _seeds.BeginReplay(trace);
-        return RunEngine(Strict().WithReproducibleTrace(trace), session: null);
+        return RunEngine(Strict().WithReproducibleTrace(trace), session: null, DecidingSwitches.MarksIn(trace));
+    }
+
+    private CoyoteOutcome Reduced(CoyoteOutcome outcome)
+    {
+        return outcome.Trace is { Length: > 0 } trace ? new DecidingSwitches(outcome, () => Replay(trace), RunOnce).Reduce() : outcome;
+
+        CoyoteOutcome RunOnce()
+        {
+            _seeds.BeginReplay(outcome.Trace);
+            return RunEngine(Strict().WithRandomStrategy().WithRandomGeneratorSeed(outcome.Seed), session: null);
+        }
     }
 
     private SuiteBatch RunBatch(SuiteExploration session, uint seed, uint schedules)
     {
         CoyoteOutcome outcome = SearchFrom(seed, schedules, session);
+        ImmutableList<ScheduleContent> explored = VisitedStates.OfTest.TakeSchedules();
+        outcome = Reduced(outcome);
+        VisitedStates.OfTest.TakeSchedules();
 
         // The name has the seed, so that no later batch and no other process overwrites the file.
         string? trace = outcome.Trace is null ? null : CoyoteReplay.Write(this, outcome.Trace, ending: $".{outcome.Seed}.trace");
         string? bug = outcome.Bug ?? (outcome.Unfinished > 0 ? "Step limit reached: a possible liveness bug" : null);
         return new SuiteBatch(outcome.Schedules, TimeSpan.Zero, bug is null ? null : new SuiteFailure(bug, Trace: trace))
         {
-            Schedules = VisitedStates.OfTest.TakeSchedules(),
+            Schedules = explored,
         };
     }
 
@@ -122,7 +138,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         .WithDeadlockTimeout(HangTimeoutMilliseconds)
         .WithTelemetryEnabled(false);
 
-    private CoyoteOutcome RunEngine(Configuration configuration, SuiteExploration? session)
+    private CoyoteOutcome RunEngine(Configuration configuration, SuiteExploration? session, SwitchMark[]? marks = null)
     {
         using var engine = TestingEngine.Create(configuration, () => Scenario(_seeds.Next()));
         using var silent = new TextWriterLogger(TextWriter.Null, VerbosityLevel.None);
@@ -138,6 +154,8 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
         engine.Run();
         TestReport report = engine.TestReport;
         bool failed = report.NumOfFoundBugs > 0;
+        marks ??= Steering.Current is { } steering ? DecidingSwitches.MarksOf(steering) : [];
+        string? bug = failed ? BugReport.Of(LocalSecrets.Hide(report.BugReports.First()), StepLimit, marks) : null;
         return new CoyoteOutcome
         {
             Seed = configuration.RandomGeneratorSeed ?? 0,
@@ -145,8 +163,9 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             Paths = report.CoverageInfo.ExploredPaths.Count,
             LongestSteps = Math.Max(report.MaxExploredFairSteps, report.MaxExploredUnfairSteps),
             Unfinished = report.MaxFairStepsHitInFairTests + report.MaxUnfairStepsHitInUnfairTests,
-            Bug = failed ? BugReport.Of(LocalSecrets.Hide(report.BugReports.First()), StepLimit) : null,
-            Trace = failed ? _seeds.AddTo(engine.ReproducibleTrace) : null,
+            Bug = bug,
+            IsRepeatable = bug?.StartsWith(BugReport.Hang, StringComparison.Ordinal) != true && Schedule.Latest?.IsRepeatable != false,
+            Trace = failed ? _seeds.AddTo(DecidingSwitches.AddTo(engine.ReproducibleTrace, marks)) : null,
         };
     }
 }

@@ -46,6 +46,10 @@ internal static class CoyoteInternals
     [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_Id")]
     internal static extern ulong IdOf([UnsafeAccessorType(Operation)] object operation);
 
+    /// <summary>Identifies an operation by its ancestors, whatever the order in which a schedule creates operations.</summary>
+    [UnsafeAccessor(UnsafeAccessorKind.Method, Name = "get_SequenceId")]
+    internal static extern ulong SequenceOf([UnsafeAccessorType(Operation)] object operation);
+
     [UnsafeAccessor(UnsafeAccessorKind.Method)]
     internal static extern void Signal([UnsafeAccessorType(Operation)] object operation);
 

@@ -61,7 +61,7 @@ internal sealed class HangWatch : IDisposable
             steps = (schedule, schedule?.Steps);
             if (blocked == Samples)
             {
-                blocked = 0;
+                (blocked, schedule!.IsRepeatable) = (0, false);
                 _interrupted = running;
                 running!.Interrupt();
             }

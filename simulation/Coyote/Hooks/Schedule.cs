@@ -1,3 +1,4 @@
+using Microsoft.Coyote.Runtime;
 using SimGraph.Coyote.Hooks.Patched;
 using SimGraph.Coyote.Platform;
 using SimGraph.Simulation.Kernel.Interception;
@@ -19,6 +20,7 @@ internal sealed class Schedule
         Random = new InterceptedRandom(seed, () => Steps);
         Time = new ScheduleTime(this, clock, seed, options);
         (Timers, Waits, Locks, Handles, Threads, Classes) = (new(this), new(this), new(this), new(this), new(this), new(this));
+        ((ICoyoteRuntime)Runtime).OnFailure += _ => IsRepeatable &= !Classes.IsInitializing;
     }
 
     /// <summary>Static, because rewritten code and Coyote have no other way to it. Tests run one at a time.</summary>
@@ -33,6 +35,9 @@ internal sealed class Schedule
     internal bool IsRunning => CoyoteInternals.IsRunning(Runtime);
 
     internal int Steps { get; private set; }
+
+    /// <summary>False if it has hung, or if its failure has interrupted a static constructor.</summary>
+    internal bool IsRepeatable { get; set; } = true;
 
     internal InterceptedRandom Random { get; }
 

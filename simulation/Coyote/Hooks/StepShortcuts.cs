@@ -27,6 +27,7 @@ internal static class StepShortcuts
             }
         }
 
+        Steering.Current?.Enabled = (IEnumerable<object>)enabled;
         return enabled;
     }
 

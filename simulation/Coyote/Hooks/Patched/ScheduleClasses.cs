@@ -25,6 +25,8 @@ internal sealed class ScheduleClasses(Schedule schedule)
     internal string? UnfinishedName => _depths.All(static thread => thread.Value == 0) ? null
         : _threadByClass.Keys.Select(NameOf).FirstOrDefault() ?? "a class";
 
+    internal bool IsInitializing => _depths.Any(static thread => thread.Value > 0);
+
     /// <summary>Whether a static constructor has begun, but not ended, on any other thread.</summary>
     internal bool IsInitializingBeside(Thread thread) => _depths.Any(other => other.Key != thread && other.Value > 0);
 
