@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using SimGraph.Coyote;
+using SimGraph.Simulation.Testing;
 using Xunit;
 
 namespace SimGraph.Tests.CoyotePackage;
@@ -15,6 +16,13 @@ public sealed class HiddenFailureTests
         timer.Elapsed += static (_, _) => Assert.Fail("lost");
         timer.Start();
         await Task.Delay(5000);
+    }), StringComparison.Ordinal);
+
+    [Fact]
+    public void A_simulation_inside_a_schedule_is_refused() => Assert.Contains("cannot run inside a CoyoteTest", Failures.Of(static _ =>
+    {
+        SimulationTest.Run(static (_, _) => Task.CompletedTask);
+        return Task.CompletedTask;
     }), StringComparison.Ordinal);
 
     [Theory]

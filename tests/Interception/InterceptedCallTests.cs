@@ -69,11 +69,11 @@ public sealed class InterceptedCallTests
     [MemberData(nameof(Uses))]
     public void Work_of_the_thread_pool_runs_once_in_the_run(string use)
     {
-        List<Thread> threads = [];
+        List<string> machines = [];
 
-        Runs.Passing(_ => UsesOfThePool[use](() => threads.Add(Thread.CurrentThread)));
+        Runs.Passing(_ => UsesOfThePool[use](() => machines.Add(Environment.MachineName)));
 
-        Assert.Equal([Thread.CurrentThread], threads);
+        Assert.Equal(["server"], machines);
     }
 
     [Fact]

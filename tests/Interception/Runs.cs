@@ -23,6 +23,6 @@ internal static class Runs
 
     public static Violation Failing(Func<IPlatform, Task> program) => Assert.IsType<Violation>(Of(program).Violation);
 
-    private static Func<World, IPlatform, Task> OnMachine(Func<IPlatform, Task> program) =>
+    public static Func<World, IPlatform, Task> OnMachine(Func<IPlatform, Task> program) =>
         async (world, _) => await world.AddMachine("server", new MachineOptions()).Boot((platform, _) => program(platform)).Exited;
 }

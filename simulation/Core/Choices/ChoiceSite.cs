@@ -18,6 +18,9 @@ public sealed class ChoiceSite
     /// <summary>Hash of the name; equal in every process.</summary>
     public ulong Key { get; }
 
+    /// <summary>The name under which <see cref="FixedSites"/> fixes many similar sites at once; null for none.</summary>
+    internal string? Group { get; init; }
+
     /// <summary>Position in the world's site table. It differs between worlds and never affects a choice.</summary>
     internal int Index { get; }
 }

@@ -16,7 +16,7 @@ public sealed class FixedSites(IChoiceSource inner, IReadOnlyDictionary<string, 
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
         ArgumentNullException.ThrowIfNull(site);
-        return answers.TryGetValue(site.Name, out FixedAnswer answer)
+        return answers.TryGetValue(site.Name, out FixedAnswer answer) || (site.Group is { } group && answers.TryGetValue(group, out answer))
             ? answer == FixedAnswer.Least ? 0 : bound - 1
             : inner.Next(site, machine, ordinal, bound);
     }

@@ -23,6 +23,13 @@ internal sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
     /// </exception>
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
+        ushort question = ChoiceRecording.Fingerprint(site, machine, ordinal, bound);
+        bool isOther = _position < recording.Count ? question != recording.QuestionAt(_position) : recording.Omitted == 0;
+        if (isOther && site.Name == PreemptionSites.OfRun)
+        {
+            return 0;
+        }
+
         if (_position >= recording.Count)
         {
             return _omitted is not null && _asked++ < recording.Omitted
@@ -31,8 +38,7 @@ internal sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
                     $"the run requests a choice ({site.Name}) after all {recording.Count + recording.Omitted} recorded ones");
         }
 
-        ushort question = ChoiceRecording.Fingerprint(site, machine, ordinal, bound);
-        if (question != recording.QuestionAt(_position))
+        if (isOther)
         {
             throw new ReplayDivergedException(
                 $"choice {_position} differs from the recording; now it is {site.Name} for machine {machine}, ordinal "

@@ -12,7 +12,8 @@ internal sealed class SiteCollector(IChoiceSource inner) : IChoiceSource
 
     public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
-        if (bound > 1)
+        // Shrinking has other passes for preemptions.
+        if (bound > 1 && site.Group is null && site.Name != PreemptionSites.OfRun)
         {
             _sites.Add(site.Name);
         }

@@ -15,6 +15,8 @@ internal sealed class EventHeap
 
     public long NextDue => _entries[0].Due;
 
+    public ScheduledEvent Next => _entries[0].Event;
+
     public bool IsDue(long now) => Count > 0 && _entries[0].Due <= now;
 
     public long DueOf(ScheduledEvent scheduled)

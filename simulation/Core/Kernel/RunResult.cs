@@ -48,6 +48,9 @@ public sealed record RunResult
     /// <summary>See <see cref="World.ExtraWork"/>.</summary>
     internal long ExtraWork { get; init; }
 
+    /// <summary>How often a thread was preempted.</summary>
+    internal long Preemptions { get; init; }
+
     /// <summary>The positions in a hosted plan of the faults that have begun.</summary>
     internal IReadOnlyList<int> BegunFaults { get; init; } = [];
 

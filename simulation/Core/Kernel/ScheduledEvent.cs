@@ -12,6 +12,9 @@ internal abstract class ScheduledEvent
 
     internal long Cause { get; set; }
 
+    /// <summary>The ticks with which it was scheduled.</summary>
+    internal long Delay { get; set; }
+
     /// <summary>True while the event is pending in the scheduler.</summary>
     public bool IsScheduled => HeapIndex != NotScheduled;
 

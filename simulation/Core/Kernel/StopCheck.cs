@@ -32,7 +32,9 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
         _atReturn = Find();
         IEnumerable<Task> called = Statics?.Calls.Pending.Select(static call => call.Task) ?? [];
         _early = [.. process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted), .. called];
-        if (couldWait && !process.Machine.AllowsCancelledLoops)
+
+        // A thread may have been preempted between its signal to the stop and its end. The runs without preemptions judge such work.
+        if (couldWait && !process.Machine.AllowsCancelledLoops && !process.WasJustStalled)
         {
             // A connection or a file that closes a moment later may be held by the user's code only if some of that is left.
             bool isUserLeft = Array.Exists(_atReturn, static one => one.Kind == LeftoverKind.OfUser);

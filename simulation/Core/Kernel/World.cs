@@ -106,6 +106,12 @@ public sealed partial class World
     /// <summary>Whether .NET's own thread pool, timers and clocks are part of the run.</summary>
     internal bool IsIntercepted => Interceptor is not null;
 
+    /// <summary>Whether the run may suspend a step at a lock or an atomic operation, and let others run.</summary>
+    internal bool PreemptsThreads { get; set; }
+
+    /// <summary>How often it has done so.</summary>
+    internal long Preemptions { get; set; }
+
     /// <summary>Whether the run has its verdict, and ends the threads that are still blocked. Nothing that they do is recorded.</summary>
     internal bool IsUnwinding { get; private set; }
 

@@ -13,6 +13,10 @@ namespace SimGraph.Simulation.Testing;
 /// </summary>
 public static class SimulationTest
 {
+    /// <summary>Whether Coyote controls this thread.</summary>
+    [field: ThreadStatic]
+    internal static bool IsInCoyoteTest { get; set; }
+
     /// <summary>Tests a scenario.</summary>
     /// <param name="scenario">The scenario. Its runs execute on several threads, so they must not share state.</param>
     /// <param name="time">The time after which no new run starts. Default: a fixed amount of work, the same on every computer.</param>
@@ -27,6 +31,7 @@ public static class SimulationTest
         ArgumentException.ThrowIfNullOrEmpty(test);
         options ??= new SimulationTestOptions();
         options.Validate();
+        RequireNoCoyoteTest();
         if (time is not null && options.Seeds is not null)
         {
             throw new ArgumentException("pass either a time or a number of seeds, not both", nameof(time));
@@ -92,6 +97,7 @@ public static class SimulationTest
         ArgumentException.ThrowIfNullOrEmpty(test);
         options ??= new SimulationTestOptions();
         options.Validate();
+        RequireNoCoyoteTest();
         if (ScenarioCollector.TryCollect(scenario))
         {
             return new ScheduleCoverage { Obstacle = "the scenario was only collected" };
@@ -131,6 +137,16 @@ public static class SimulationTest
         ArgumentNullException.ThrowIfNull(scenario);
         options ??= new SimulationTestOptions();
         return RunSchedules(new FunctionScenario(test, scenario, options.Network), preemptions, seed, time, options, test);
+    }
+
+    // Coyote would take the threads and the clock of the campaign for those of the tested code, and wait for them.
+    private static void RequireNoCoyoteTest()
+    {
+        if (IsInCoyoteTest)
+        {
+            throw new InvalidOperationException("StopTest and SimulationTest cannot run inside a CoyoteTest. Call them from the test "
+                + "method itself: with the package SimGraph.Interception, they preempt threads too");
+        }
     }
 
     /// <summary>Returns false if the variables select no single run.</summary>

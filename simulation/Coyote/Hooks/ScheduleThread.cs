@@ -1,10 +1,16 @@
+using SimGraph.Simulation.Testing;
+
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>A thread while it runs one operation of a test.</summary>
 internal sealed class ScheduleThread(Schedule schedule)
 {
     [field: ThreadStatic]
-    internal static ScheduleThread? Current { get; set; }
+    internal static ScheduleThread? Current
+    {
+        get;
+        set => (field, SimulationTest.IsInCoyoteTest) = (value, value is not null);
+    }
 
     internal Schedule Schedule => schedule;
 

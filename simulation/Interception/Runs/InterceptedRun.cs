@@ -38,9 +38,12 @@ internal sealed class InterceptedRun : IInterception
         World = world;
         Baton = new Baton(this);
         Waits = new ThreadWaits(this);
+        (Preemptions, Stalls) = (new Preemptions(this), new Stalls(this));
         Pool = new PoolSteps(world, world.Tasks!);
         Continuations = new InlineContinuations(world, world.Tasks!);
-        Random = new InterceptedRandom(world.Options.Seed, () => world.Scheduler.Turn);
+
+        // The removal of a preemption must not change the numbers of all later steps.
+        Random = new InterceptedRandom(world.Options.Seed, () => world.Scheduler.Turn - Stalls.Resumptions);
     }
 
     public static InterceptedRun Current => (InterceptedRun)PatchedRuntime.Current!;
@@ -52,6 +55,10 @@ internal sealed class InterceptedRun : IInterception
     public Baton Baton { get; }
 
     public ThreadWaits Waits { get; }
+
+    public Preemptions Preemptions { get; }
+
+    public Stalls Stalls { get; }
 
     public LockEntries Entries { get; } = new();
 
@@ -94,6 +101,7 @@ internal sealed class InterceptedRun : IInterception
     public SchedulerEnd Drive(Func<SchedulerEnd> loop)
     {
         _harness = World.Harness.Process;
+        Preemptions.Begin();
         Processes.CultureDetours.ForgetCultureOfTest();
         int exitCode = Environment.ExitCode;
         try

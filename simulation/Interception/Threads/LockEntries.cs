@@ -13,6 +13,6 @@ internal sealed class LockEntries
     public bool IsEndless(object? gate, long turn)
     {
         (_repeats, _gate, _turn) = (gate == _gate && turn == _turn ? _repeats + 1 : 0, gate, turn);
-        return _repeats == RepeatsMax && gate is not null;
+        return _repeats > 0 && _repeats % RepeatsMax == 0 && gate is not null;
     }
 }

@@ -34,6 +34,9 @@ internal sealed class RunThread(Thread thread)
 
     public HeldLocks Locks => field ??= new();
 
+    /// <summary>The turn in which it has last continued after a preemption.</summary>
+    public long ResumedIn { get; set; } = -1;
+
     /// <summary>Its pauses in a busy wait since it has last waited for anything else.</summary>
     public int Pauses { get; set; }
 }

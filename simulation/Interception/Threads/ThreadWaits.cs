@@ -77,10 +77,23 @@ internal sealed class ThreadWaits(InterceptedRun run)
     /// <summary>Lets others run during a busy wait. The pauses grow from 1 µs to 1 ms, so that time passes.</summary>
     public void Pause()
     {
+        if (run.World.PreemptsThreads && !run.World.IsUnwinding && run.Stalls.TryYield())
+        {
+            return;
+        }
+
         int pauses = Baton.Self.Pauses;
         Wait("another thread, in a busy loop", TimeSpan.FromMicroseconds(1 << Math.Min(pauses, PauseDoublingsMax)), Never,
             isInterruptible: false);
         Baton.Self.Pauses = pauses + 1;
+    }
+
+    /// <summary>Parks the calling thread until it is woken, or the condition holds. It waits for nothing, so no ledger has it.</summary>
+    public void Suspend(Func<bool> isOver)
+    {
+        RunThread self = Baton.Self;
+        Park(self, run.Process.Incarnation, isOver);
+        Check(self, isInterruptible: false);
     }
 
     /// <summary>Stops the calling thread for the rest of the run. It never returns, but a caller may <c>throw</c> its result.</summary>

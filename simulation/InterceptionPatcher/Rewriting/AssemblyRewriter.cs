@@ -4,7 +4,7 @@ using static Mono.Cecil.Cil.Instruction;
 
 namespace SimGraph.InterceptionPatcher.Rewriting;
 
-/// <summary>The one pass over an assembly: for its static fields, its finalizers, the IDs of threads, and its native calls.</summary>
+/// <summary>The one pass over an assembly: for preemptions, static fields, finalizers, the IDs of threads, and native calls.</summary>
 internal static class AssemblyRewriter
 {
     /// <summary>
@@ -19,17 +19,21 @@ internal static class AssemblyRewriter
     /// <param name="isOfTests">Whether it is the test assembly.</param>
     public static void Rewrite(ModuleDefinition module, bool isOfDotNet, bool isOfTests)
     {
-        MethodDefinition[] methods = [.. module.GetTypes().SelectMany(static type => type.Methods)];
+        MethodDefinition[] ofProgram = isOfDotNet ? []
+            : [.. module.GetTypes().SelectMany(static type => type.Methods).Where(static one => one.Body is { Instructions.Count: > 0 })];
         var bridge = HookBridge.In(module);
+
+        // Each of these looks at the neighbours of an instruction, which the passes after it change.
+        Array.ForEach(ofProgram, new UnawaitedCallPoints(bridge).Insert);
+        Array.ForEach(ofProgram, new PreemptionPoints(bridge).Insert);
         if (!isOfDotNet || WithState.Contains(module.Assembly.Name.Name))
         {
             new StaticsRewriter(bridge, isOfTests).Rewrite();
         }
 
-        foreach (MethodDefinition method in methods.Where(one => !isOfDotNet && one is { HasBody: true, Body.Instructions.Count: > 0 }))
+        foreach (MethodDefinition method in ofProgram)
         {
             ShiftThreadIds(method, bridge);
-            new UnawaitedCallPoints(bridge).Insert(method);
             if (method is { IsConstructor: true, IsStatic: false, DeclaringType.IsValueType: false }
                 && method.DeclaringType.Methods.Any(IsCalledByFinalizer))
             {

@@ -26,6 +26,9 @@ internal enum Hook
     /// <summary><c>int (int id)</c>: the number to add to the ID of a thread.</summary>
     ShiftThreadId,
 
+    /// <summary><c>void (long point, string place, string assembly)</c>: other threads may run first.</summary>
+    Preempt,
+
     /// <summary>
     /// <c>bool (RuntimeTypeHandle caller, string library, string function, object first)</c>: whether a native call is simulated.
     /// </summary>

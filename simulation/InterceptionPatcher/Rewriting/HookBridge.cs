@@ -111,6 +111,7 @@ internal sealed class HookBridge
             Hook.NoteCall => [types.Void, types.Object, TypeHandle, types.String],
             Hook.Create or Hook.Write => [types.Void, types.Object],
             Hook.ShiftThreadId => [types.Int32, types.Int32],
+            Hook.Preempt => [types.Void, types.Int64, types.String, types.String],
             Hook.CallNative => [types.Boolean, TypeHandle, types.String, types.String, types.Object],
             _ => [types.Object, types.String, new ArrayType(types.Object), TypeHandle],
         };

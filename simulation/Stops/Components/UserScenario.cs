@@ -7,6 +7,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Testing;
 
 namespace SimGraph.Simulation.Stops.Components;
@@ -67,7 +68,7 @@ internal sealed class UserScenario<T>(string name, UserSubject<T> subject, Deleg
             !report.Counters.ContainsKey(UserCounters.NotStarted) ? null
                 : $"the stop in {Count(UserCounters.NotStarted, "plan")} whose fault kept the start from returning",
             "later stops (set RunTime)",
-            "races between threads",
+            PatchedRuntime.IsLoaded ? "races at fields that are not volatile" : "races between threads",
         ];
         string made = !subject.HasCalls ? ", but nothing has used it"
             : $", with {Count(UserCounters.Succeeded, "successful call")} and {Count(UserCounters.FailedCalls, "failed call")}";

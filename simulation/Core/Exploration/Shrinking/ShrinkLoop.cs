@@ -41,6 +41,7 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     private long _candidates;
     private long _accepted;
     private bool _isWarmingUp;
+    private bool _wasCut;
 
     /// <summary>Like <see cref="Shrinker.Progress"/>.</summary>
     public Action<ScenarioOutcome, long, long>? Progress { get; init; }
@@ -85,11 +86,21 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
         _deadline = _isWarmingUp ? _clock.Elapsed + Min(_time * WarmUpFactor, _time + WarmUpMax) : _time;
         ReserveTimeForReport(_isWarmingUp ? TimeSpan.Zero : _clock.Elapsed);
         Keep(Smallest, First);
-        passes.Apply(this);
-        return new ShrinkReport(Smallest, First, Last, _candidates, _accepted, _clock.Elapsed, IsFinished: CanContinue)
+        PreemptionPasses.Apply(this, passes);
+        return new ShrinkReport(Smallest, First, Last, _candidates, _accepted, _clock.Elapsed, IsFinished: CanContinue && !_wasCut)
         {
             IsOfOtherSchedule = passes.IsOfOtherSchedule(Smallest),
         };
+    }
+
+    /// <summary>Runs passes that may use only a share of the remaining time.</summary>
+    public void WithinShare(double share, Action passes)
+    {
+        TimeSpan withheld = TimeLeft * (1 - share);
+        _deadline -= withheld;
+        passes();
+        _wasCut |= !CanContinue;
+        _deadline += withheld;
     }
 
     /// <summary>Accepts candidates of a pass until it has no untried ones. Returns whether it has accepted any.</summary>

@@ -35,12 +35,15 @@ internal sealed class StaticClass
     /// <summary>The address of its static constructor, or 0. Reflection would call it only once.</summary>
     public nint Constructor { get; }
 
+    /// <summary>Whether the test project lets all processes share the static fields of an assembly.</summary>
+    public static bool IsShared(string assembly) => SharedAssemblies.Contains(assembly);
+
     /// <summary>Returns null if all processes share the static fields of a type.</summary>
     public static StaticClass? Of(Type type) => Known.GetOrAdd(type, static type =>
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
         if (type.Module.GetType(PatchedFiles.BridgeType) is not { } bridge || bridge.GetField(PatchedFiles.StaticsMark, Declared) is null
-            || SharedAssemblies.Contains(type.Assembly.GetName().Name!) || PatchedFiles.IsOfCompiler(type.Name))
+            || IsShared(type.Assembly.GetName().Name!) || PatchedFiles.IsOfCompiler(type.Name))
         {
             return null;
         }

@@ -17,6 +17,9 @@ internal enum Evidence
     /// <summary>Another thread's access to a field of the same name during such a switch.</summary>
     Overlap,
 
+    /// <summary>A preemption of a thread in the library.</summary>
+    Preemption,
+
     /// <summary>The holder of a file lock that was refused.</summary>
     Lock,
 

@@ -37,7 +37,7 @@ internal static class StorySelection
         var faults = new StoryFaults(run, items, part);
         StoryItem[] required =
         [
-            .. faults.Required(), .. new LockHolders(traffic).Link().TakeLast(1),
+            .. faults.Required(), .. PreemptionItems.Read(events), .. new LockHolders(traffic).Link().TakeLast(1),
             .. EvidenceIn(items.FindAll(item => item.Evidence != Evidence.Error || part.Includes(item))), .. part.LastActions(items),
         ];
         List<StoryItem> chosen = Choose(required, Best([.. items.Except(faults.Needless)]), traffic, linesMax - own.Length);
@@ -58,7 +58,7 @@ internal static class StorySelection
         List<StoryItem> best = [.. chosen.OrderByDescending(static item => item.Score)];
         return best.Find(static item => item is { IsFault: true, IsMinor: false })
             ?? best.Find(item => item.IsFault && need == FaultNeed.Needed)
-            ?? best.Find(static item => item.Evidence is Evidence.Overlap or Evidence.Switch)
+            ?? best.Find(static item => item.Evidence is Evidence.Overlap or Evidence.Switch or Evidence.Preemption)
             ?? best.Find(static item => item is Exchange { Remark.Length: > 0 } or Exchange { LockRemark.Length: > 0 })
             ?? best.FirstOrDefault();
     }

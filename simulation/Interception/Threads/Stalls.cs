@@ -1,0 +1,131 @@
+// A preemption must change the order of threads, and not the speed of the computer. So a stall has no timer. It ends when nothing else is
+// left to run, and time passes during it only up to an event that is due anyway, such as the arrival of a message:
+//
+// - All stalls together take less than a millisecond, and a hundredth of the time that passes. The timers of .NET count milliseconds, so
+//   a program that only waits for those keeps its exact times.
+// - No stall outlasts a timer that was set to less than that. So a check that waits for an instant finds every step complete.
+
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Reports.Stories;
+
+namespace SimGraph.Simulation.Interception.Threads;
+
+/// <summary>Suspends the preempted threads of a run in the middle of their steps, and resumes them.</summary>
+internal sealed class Stalls(InterceptedRun run)
+{
+    private const long SpareTicksMax = 900 * TimeSpan.TicksPerMicrosecond, NearTicks = 100 * TimeSpan.TicksPerMicrosecond;
+    private const int TicksPerSpareTick = 100;
+
+    // The longer limit ends a stall beside a loop whose awaits never wait.
+    private const int FewTurns = 3, TurnsMax = 1000;
+
+    // Oldest first.
+    private readonly List<Stall> _stalls = [];
+    private (long Ticks, long At) _spare = (SpareTicksMax, 0);
+
+    public bool HasAny => _stalls.Count > 0;
+
+    /// <summary>The steps that have only resumed a stalled thread.</summary>
+    public long Resumptions { get; private set; }
+
+    private Scheduler Scheduler => run.World.Scheduler;
+
+    private long SpareTicks => Math.Min(SpareTicksMax, _spare.Ticks + ((Scheduler.NowTicks - _spare.At) / TicksPerSpareTick));
+
+    /// <summary>Whether anything would happen during a stall that begins now.</summary>
+    public bool LetsOthersRun(StallLength length) => Scheduler.HasReady || HasAny || OutlastsNextEvent(EndOf(length));
+
+    /// <param name="process">That of the calling thread.</param>
+    /// <param name="length">How long others may run.</param>
+    /// <param name="place">Its place in the code, such as "in Store.Add (Store.cs:12), before Monitor.Enter".</param>
+    public void Preempt(Incarnation process, StallLength length, string place)
+    {
+        run.World.Preemptions++;
+        Note(process, PreemptionItems.Begins + place);
+        Suspend(new Stall(run.Baton.Self, process, EndOf(length), IsPreempted: true), length == StallLength.Steps ? FewTurns : TurnsMax);
+        run.Baton.Self.ResumedIn = Scheduler.Turn;
+        Note(process, PreemptionItems.Ends + place);
+    }
+
+    /// <summary>Replaces the pause of a busy loop that may wait for a preempted thread. Returns false if it cannot be one.</summary>
+    public bool TryYield()
+    {
+        // The loop may have tested its condition before its own stall, so it tests that again first.
+        if (run.Baton.Self.ResumedIn == Scheduler.Turn)
+        {
+            run.Baton.Self.ResumedIn = -1;
+            return true;
+        }
+
+        List<Stall> preempted = _stalls.FindAll(static one => one.IsPreempted);
+        if (!preempted.Exists(static one => one.Process is { IsAlive: true, IsStarving: false, Machine.IsPaused: false }))
+        {
+            return false;
+        }
+
+        Scheduler.Invariants?.ThrowIfChecking();
+        preempted.ForEach(one => run.Waits.Wake(one.Thread));
+        Suspend(new Stall(run.Baton.Self, run.Process.Incarnation, Scheduler.NowTicks, IsPreempted: false), TurnsMax);
+        return true;
+    }
+
+    private long EndOf(StallLength length) => Scheduler.NowTicks + length switch
+    {
+        StallLength.NearEvents => NearTicks,
+        StallLength.Events => SpareTicksMax,
+        _ => 0,
+    };
+
+    private bool OutlastsNextEvent(long end) => Scheduler.HasEventWithin(Math.Min(end - Scheduler.NowTicks, SpareTicks))
+        && (Scheduler.TicksToNextEvent <= 0
+            || Scheduler.NextEvent is not ((Alarm or SimulatedTimer) and { Delay: < TimeSpan.TicksPerMillisecond }));
+
+    private void Suspend(Stall stall, int turns)
+    {
+        // The step is not over, so neither is the handling of an exception in it.
+        (Action? atEnd, Scheduler.AtEndOfStep) = (Scheduler.AtEndOfStep, null);
+        long lastTurn = Scheduler.Turn + turns;
+        _stalls.Add(stall);
+        Scheduler.BeforeIdle ??= WakeOne;
+        stall.Process.BeginStall();
+        run.Waits.Suspend(() => Scheduler.Turn >= lastTurn);
+        stall.Process.EndStall();
+        _stalls.Remove(stall);
+        Scheduler.AtEndOfStep += atEnd;
+        Resumptions++;
+    }
+
+    // Returns false if the next event may come first. A thread of a paused machine has been woken, and waits for the end of the pause.
+    private bool WakeOne()
+    {
+        if (!HasAny)
+        {
+            return false;
+        }
+
+        _stalls.RemoveAll(static one => !one.Process.IsAlive);
+        List<Stall> waiting = _stalls.FindAll(static one => one.Thread.Waiter is not null);
+        if (waiting.Find(one => !OutlastsNextEvent(one.End)) is { } over)
+        {
+            run.Waits.Wake(over.Thread);
+            return true;
+        }
+
+        if (waiting.Count > 0 && Scheduler.TicksToNextEvent is > 0 and var ticks)
+        {
+            _spare = (SpareTicks - ticks, Scheduler.NowTicks + ticks);
+        }
+
+        return false;
+    }
+
+    private void Note(Incarnation process, string text)
+    {
+        if (run.World.Trace.IsRecording)
+        {
+            run.World.Trace.Note(process.Machine, PreemptionItems.Topic, text);
+        }
+    }
+
+    private sealed record Stall(RunThread Thread, Incarnation Process, long End, bool IsPreempted);
+}
