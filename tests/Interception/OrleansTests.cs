@@ -25,6 +25,9 @@ public sealed class OrleansTests
     public void Each_grain_has_one_activation_after_the_faults() => SimulationTest.Run(
         static async (world, harness) =>
         {
+            // A silo that is stopped during its start leaves its loops and sockets.
+            world.Accept("Orleans.*", "timer of Orleans.*", "*socket of port*");
+
             // The first silo has the table of members in its memory, so only the others fail.
             Machine[] silos = [.. Enumerable.Range(1, 3).Select(number => world.AddMachine($"silo{number}", new MachineOptions()))];
             var grains = new TaskCompletionSource<IGrainFactory>();
@@ -64,9 +67,6 @@ public sealed class OrleansTests
         {
             // The silo was stopped while it started.
         }
-
-        // A stopped silo leaves timers, and after an unfinished start also sockets. Only the end of its process removes them.
-        Environment.Exit(0);
     }
 }
 

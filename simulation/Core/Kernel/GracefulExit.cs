@@ -20,7 +20,7 @@ internal static class GracefulExit
         }
 
         process.StopRule.BeginStop();
-        var check = new StopCheck(process, Outlived, left => MessageOf(process, Join(Shortened(left))));
+        var check = new StopCheck(process, Outlived, left => MessageOf(process, string.Join('\n', Shortened(left))));
         if (check.Begin(couldWait: true) || process.QueuedWork > 0)
         {
             ConcludeAfter(StopRule.Instant);
@@ -45,8 +45,11 @@ internal static class GracefulExit
 
     /// <summary>Lists the resources in the ledger, and then the async methods that wait, innermost first.</summary>
     /// <remarks>A method gets its task when it first waits, so a callee is older than its caller.</remarks>
-    public static string DescribeAlive(Incarnation process) =>
-        Join([.. Shortened(EntriesOf(process)), .. Shortened(process.AsyncMethods.Waiting())]);
+    public static string DescribeAlive(Incarnation process)
+    {
+        string?[] alive = [.. Shortened(EntriesOf(process)), .. Shortened(process.AsyncMethods.Waiting())];
+        return string.Join(Array.Exists(alive, static text => text!.Contains('\n', StringComparison.Ordinal)) ? "\n" : "; ", alive);
+    }
 
     /// <summary>Fails the run if a process that is about to end has lost an exception.</summary>
     public static void CheckExceptions(Incarnation process)
@@ -83,9 +86,6 @@ internal static class GracefulExit
         ? process.Ledger.Snapshot() : [.. process.Ledger.Snapshot().Where(static entry => !StopRule.MayStay(entry))];
 
     private static string MessageOf(Incarnation process, string alive) => $"{process.Machine.Name} stopped, but still alive: {alive}";
-
-    private static string Join(IEnumerable<string?> alive) =>
-        string.Join(alive.Any(static text => text!.Contains('\n', StringComparison.Ordinal)) ? "\n" : "; ", alive);
 
     private static IEnumerable<string?> Shortened(IReadOnlyList<object> items)
     {

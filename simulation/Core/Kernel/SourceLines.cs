@@ -4,6 +4,8 @@ using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.Metadata.Ecma335;
 using System.Reflection.PortableExecutable;
+using System.Runtime.CompilerServices;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -13,6 +15,11 @@ internal static class SourceLines
     private const byte LoadZero = 0x16;
     private const byte LoadShort = 0x1F;
     private const byte Load = 0x20;
+
+    // Each run of a test may report many leaks, and embedded symbols take long to decompress.
+#pragma warning disable RS0030 // The table is only a cache, and must not keep assemblies loaded.
+    private static readonly ConditionalWeakTable<Assembly, StrongBox<MetadataReaderProvider?>> Symbols = [];
+#pragma warning restore RS0030
 
     // Before an await suspends, it stores its number in the state field: ldc.i4, and then these instructions.
     private static ReadOnlySpan<byte> DupStlocStfld => [0x25, 0x0A, 0x7D];
@@ -25,19 +32,10 @@ internal static class SourceLines
     public static T? WithSymbols<T>(Assembly assembly, Func<MetadataReader, T?> read)
         where T : class
     {
-        if (assembly.Location is not ([_, ..] and var path))
-        {
-            return null;
-        }
-
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
         try
         {
-            using var image = new PEReader(File.OpenRead(path));
-            image.TryOpenAssociatedPortablePdb(path, OpenIfExists, out MetadataReaderProvider? provider, out _);
-            using (provider)
-            {
-                return provider is null ? null : read(provider.GetMetadataReader());
-            }
+            return Symbols.GetValue(assembly, Open).Value is { } provider ? read(provider.GetMetadataReader()) : null;
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or BadImageFormatException)
         {
@@ -77,7 +75,20 @@ internal static class SourceLines
         return new Line(symbols.GetString(symbols.GetDocument(point.Document).Name), point.StartLine);
     }
 
-    private static FileStream? OpenIfExists(string path) => File.Exists(path) ? File.OpenRead(path) : null;
+    // No file stays open, so a build can replace it.
+    private static StrongBox<MetadataReaderProvider?> Open(Assembly assembly)
+    {
+        static MemoryStream? ReadIfExists(string path) => File.Exists(path) ? new(File.ReadAllBytes(path)) : null;
+
+        if (assembly.Location is not ([_, ..] and var path))
+        {
+            return new(null);
+        }
+
+        using var image = new PEReader(File.OpenRead(path));
+        image.TryOpenAssociatedPortablePdb(path, ReadIfExists, out MetadataReaderProvider? provider, out _);
+        return new(provider);
+    }
 
     /// <summary>A line of a source file.</summary>
     internal sealed record Line(string File, int Number)

@@ -25,7 +25,7 @@ internal static class FindingList
 
         if (RunFindings.CanBeAccepted(shown))
         {
-            string which = others is [] ? "this finding" : "a finding, such as the first";
+            string which = others is [] ? "this finding" : "a finding, pass its name, in which * stands for any text";
             lines.AddRange([.. lines is [] ? ["", ""] : (string[])[""], $"To accept {which}: {acceptanceOf(LiteralOf(shown))}"]);
         }
 

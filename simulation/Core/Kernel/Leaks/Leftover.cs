@@ -13,7 +13,9 @@ internal sealed record Leftover(string Name, LeftoverKind Kind, object Subject)
 
     public bool IsLeak => Kind is LeftoverKind.OfUser or LeftoverKind.Resource or LeftoverKind.OfPackage;
 
-    public override string ToString() => Caller is null ? $"{Subject}" : $"{Subject}, called by {Caller}";
+    private string Text => field ??= Caller is null ? $"{Subject}" : $"{Subject}, called by {Caller}";
+
+    public override string ToString() => Text;
 }
 
 /// <summary>The leaks come first, from the worst to the least.</summary>

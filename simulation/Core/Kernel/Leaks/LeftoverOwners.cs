@@ -35,7 +35,7 @@ internal sealed class LeftoverOwners
         (_process, _knowsCallers) = (new ProcessObjects(statics, component), statics is not null);
         _calls = (statics?.Calls.Pending ?? []).ToLookup(static call => call.Task);
         IEnumerable<Assembly> packages = methods.Where(IsOwn).Select(AssemblyOf).Distinct().Where(assembly => !IsOfUser(assembly));
-        IEnumerable<Task> active = methods.Where(method => method.IsQueued || WaitsForNetwork(method)
+        IEnumerable<Task> active = methods.Where(method => WaitsForNetwork(method)
             || (IsOwn(method) && Resumptions.Of(method.Task).All(isLate))).Select(static method => method.Task);
         _resumable = [.. Resumptions.Of([.. timers, .. active, .. packages.SelectMany(_process.SignalsOf)])];
     }

@@ -16,9 +16,6 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask? Owner, MethodBase
     /// <summary>The type and the name of the method, as in its source.</summary>
     public string Name => NameOf(Method);
 
-    /// <summary>Whether it is the work of <c>Task.Run</c> that only waits for a thread.</summary>
-    public bool IsQueued => Task.Status == TaskStatus.WaitingToRun;
-
     public static string NameOf(MethodBase method) => $"{CallSites.NameOf(method).Replace('-', '.')}{NestedFunctionOf(method)}";
 
     /// <summary>Returns null if the task does not wait, or if its code is that of the simulator, or by default of .NET.</summary>
