@@ -14,7 +14,7 @@ public sealed partial class Incarnation
     /// <summary>Whether a fault explains the exception. None explains a failed assertion, or a mistake such as a null reference.</summary>
     internal bool IsExcused(Exception exception) => MayFail && !IsDefect(exception);
 
-    private static bool IsDefect(Exception? exception) => exception switch
+    internal static bool IsDefect(Exception? exception) => exception switch
     {
         null => false,
         AggregateException all => all.InnerExceptions.Any(IsDefect),

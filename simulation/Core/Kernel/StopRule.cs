@@ -4,13 +4,17 @@
 //    user's code has called and not awaited is its work too, also inside .NET or a package.
 // 2. Work of the user that the stop had to await, and that ends within those continuations, is a lesser violation. AllowsCancelledLoops
 //    accepts it. Other cancelled work may end within those continuations, such as the loser of a Task.WhenAny.
-// 3. Work of a package is a violation if it can still act after those continuations. The user cannot add an await to it.
+// 3. Work of a package is a violation if it can still act after those continuations. The user cannot add an await to it, so it
+//    may also end with an exception, as an accept does whose socket the stop has closed.
 // 4. A timer that runs no code of the user or of a package, a connection in a pool, and what belongs to the process, may stay.
 //
 // LeftoverOwners classifies the work, and StopCheck reports it. A strict machine promises more: nothing at all is left at the very moment
 // at which its stop returns.
 
+using System.Diagnostics;
 using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel;
@@ -28,6 +32,7 @@ internal sealed class StopRule(Incarnation process)
     public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
 
     private HashSet<Task>? _background;
+    private HashSet<Exception>? _earlierFailures;
 
     public static bool MayStay(LedgerEntry entry) => entry.Timer is { IsAbandoned: true } || entry.BelongsToProcess;
 
@@ -36,7 +41,22 @@ internal sealed class StopRule(Incarnation process)
         method.Method.Module != typeof(TaskScope).Module && !TaskInternals.IsAwaited(method.Task);
 
     /// <summary>Notes the methods that nothing awaits when the first stop begins, such as background loops.</summary>
-    public void BeginStop() => _background ??= [.. process.AsyncMethods.Waiting().Where(IsUnawaited).Select(static method => method.Task)];
+    public void BeginStop()
+    {
+        _background ??= [.. process.AsyncMethods.Waiting().Where(IsUnawaited).Select(static method => method.Task)];
+        _earlierFailures ??=
+            [.. process.AsyncMethods.Unobserved().Select(static one => one.Exception), .. process.World.Tasks?.Unobserved.Suspects ?? []];
+    }
+
+    /// <summary>Whether an exception that nothing has observed is only how the stop has ended a task of a package.</summary>
+    public bool IsEndOfPackage(Exception exception)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        return process.Intercepted is StaticFields statics && _earlierFailures?.Contains(exception) is false && !Incarnation.IsDefect(exception)
+            && !new StackTrace(exception).GetFrames().Any(static frame => frame.GetMethod() is { } method
+                && CallSites.IsOwn(method.DeclaringType) && CodeOwners.IsOfUser(method.Module.Assembly))
+            && !statics.Calls.All.Any(call => TaskInternals.UnobservedExceptionOf(call.Task) == exception && CodeOwners.IsOfUser(call));
+    }
 
     public bool WasInBackground(WaitingMethod method) => _background!.Contains(method.Task);
 

@@ -30,7 +30,8 @@ public sealed partial class World
     internal void ReportUnobserved(SimulatedTask owner, Exception exception)
     {
         Machine machine = owner.Incarnation.Machine;
-        if (!machine.ExpectsTaskFailure(exception) && !owner.Incarnation.IsExcused(exception))
+        if (!machine.ExpectsTaskFailure(exception) && !owner.Incarnation.IsExcused(exception)
+            && !owner.Incarnation.StopRule.IsEndOfPackage(exception))
         {
             FailUnlessAccepted(
                 Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));

@@ -11,18 +11,21 @@ internal sealed class UnawaitedCalls
     private readonly List<UnawaitedCall> _calls = [];
     private int _pruneAt = PruneAtLeast;
 
+    /// <summary>Includes those that have failed.</summary>
+    public IReadOnlyList<UnawaitedCall> All => _calls;
+
     public IEnumerable<UnawaitedCall> Pending => _calls.Where(static call => !call.Task.IsCompleted);
 
     public void Add(object? result, RuntimeTypeHandle caller, string place)
     {
-        if (result is not Task { IsCompleted: false } task)
+        if (result is not (Task task and ({ IsCompleted: false } or { IsFaulted: true })))
         {
             return;
         }
 
         if (_calls.Count == _pruneAt)
         {
-            _calls.RemoveAll(static call => call.Task.IsCompleted);
+            _calls.RemoveAll(static call => call.Task is { IsCompleted: true, IsFaulted: false });
             _pruneAt = Math.Max(PruneAtLeast, 2 * _calls.Count);
         }
 

@@ -45,7 +45,7 @@ internal sealed class LeftoverOwners
     {
         Task[] resumed = [.. Resumptions.Of([method.Task, .. ResultsOf(method)])];
         WaitingMethod[] chain = [.. resumed.Select(_waiting.GetValueOrDefault).OfType<WaitingMethod>()];
-        UnawaitedCall[] calls = [.. resumed.SelectMany(task => _calls[task]).OrderByDescending(IsOfUser)];
+        UnawaitedCall[] calls = [.. resumed.SelectMany(task => _calls[task]).OrderByDescending(CodeOwners.IsOfUser)];
         WaitingMethod? ofUser = chain.LastOrDefault(one => IsOwn(one) && IsOfUser(AssemblyOf(one)));
         WaitingMethod? outermost = ofUser ?? chain.LastOrDefault(IsOwn) ?? (calls is [] ? null : chain[^1]);
         if (outermost is null || (outermost != method && !IsOwn(method)))
@@ -54,7 +54,7 @@ internal sealed class LeftoverOwners
         }
 
         LeftoverKind kind = Array.Exists(chain, IsKept) ? LeftoverKind.OfProcess
-            : ofUser is not null || (calls is [var first, ..] && IsOfUser(first)) ? LeftoverKind.OfUser
+            : ofUser is not null || (calls is [var first, ..] && CodeOwners.IsOfUser(first)) ? LeftoverKind.OfUser
             : _resumable.Contains(method.Task) ? LeftoverKind.OfPackage
             : LeftoverKind.Dormant;
         return new Leftover(outermost.Name, kind, method)
@@ -93,8 +93,6 @@ internal sealed class LeftoverOwners
     private static bool IsOwn(WaitingMethod method) => CallSites.IsOwn(method.Method.DeclaringType);
 
     private static Assembly AssemblyOf(WaitingMethod method) => method.Method.Module.Assembly;
-
-    private static bool IsOfUser(UnawaitedCall call) => CodeOwners.IsOfUser(Type.GetTypeFromHandle(call.Caller)!.Assembly);
 
     // A pooled connection may stay, but the response that arrives on it resumes its caller.
     private static bool WaitsForNetwork(WaitingMethod method)

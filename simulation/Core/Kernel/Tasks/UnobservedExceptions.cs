@@ -14,6 +14,8 @@ internal sealed class UnobservedExceptions(World world)
 
     private readonly Dictionary<Exception, SimulatedTask> _suspects = new(ReferenceEqualityComparer.Instance);
 
+    public IEnumerable<Exception> Suspects => _suspects.Keys;
+
     public void Suspect(Exception exception, SimulatedTask owner)
     {
         Abandoned.AddOrUpdate(exception, new StrongBox<bool>());
