@@ -21,6 +21,9 @@ public sealed class ChoiceSite
     /// <summary>The name under which <see cref="FixedSites"/> fixes many similar sites at once; null for none.</summary>
     internal string? Group { get; init; }
 
+    /// <summary>Whether a recording may lack this choice, which turns a feature on. A replay then answers 0 for "off".</summary>
+    internal bool IsOptional { get; set; }
+
     /// <summary>Position in the world's site table. It differs between worlds and never affects a choice.</summary>
     internal int Index { get; }
 }

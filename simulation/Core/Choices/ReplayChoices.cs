@@ -25,7 +25,7 @@ internal sealed class ReplayChoices(ChoiceRecording recording) : IChoiceSource
     {
         ushort question = ChoiceRecording.Fingerprint(site, machine, ordinal, bound);
         bool isOther = _position < recording.Count ? question != recording.QuestionAt(_position) : recording.Omitted == 0;
-        if (isOther && site.Name == PreemptionSites.OfRun)
+        if (isOther && site.IsOptional)
         {
             return 0;
         }

@@ -3,18 +3,18 @@
 // needs all its machines still gets work done in every run.
 
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Kernel;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Simulation.Faults;
 
 /// <summary>Draws the plan of one call of <see cref="RandomFaults"/>.</summary>
 /// <param name="profile">One of <see cref="Profiles"/>.</param>
-/// <param name="choose">Returns a number in [0, bound) for a named draw.</param>
+/// <param name="world">Makes the choices.</param>
 /// <param name="during">How long faults are injected.</param>
 /// <param name="machines">The number of machines.</param>
 /// <param name="options">Those of the call.</param>
-internal sealed class RandomFaultDraws(
-    string profile, Func<string, int, int> choose, TimeSpan during, int machines, RandomFaultOptions options)
+internal sealed class RandomFaultDraws(string profile, World world, TimeSpan during, int machines, RandomFaultOptions options)
 {
     private const int OutagesMax = 4;
 
@@ -24,7 +24,7 @@ internal sealed class RandomFaultDraws(
     public RandomFaultPlan Draw()
     {
         // A late answer does harm only if the other machines move on meanwhile, so these runs have no other faults.
-        if (options.Kinds is [Clog] || (options.Kinds.Contains(Clog) && profile != Profiles.Lite && choose("late", 4) == 0))
+        if (options.Kinds is [Clog] || (options.Kinds.Contains(Clog) && profile != Profiles.Lite && Choose("late", 4) == 0))
         {
             return options.Kinds is [Clog] && HasLongOutages() ? WithLongOutages([]) : new() { Triggers = [.. LateAnswers()] };
         }
@@ -32,7 +32,7 @@ internal sealed class RandomFaultDraws(
         // A machine without files ignores the faults of its disk, so most runs do not spend their time on them.
         MachineFaultKind[] all = [.. options.Kinds.Where(static kind => kind != Clog)];
         MachineFaultKind[] kinds = Array.FindAll(all, static kind => !FaultKinds.IsOfDisk(kind));
-        kinds = kinds is [] || (kinds.Length < all.Length && choose("disk", 3) == 2) ? all : kinds;
+        kinds = kinds is [] || (kinds.Length < all.Length && HasInThisRun("disk")) ? all : kinds;
         return HasLongOutages() ? WithLongOutages(kinds) : new() { Faults = [.. AtTimes(kinds)], Triggers = [.. AtEvents(kinds)] };
     }
 
@@ -40,10 +40,14 @@ internal sealed class RandomFaultDraws(
 
     private static TimeSpan Whole(TimeSpan time) => TimeSpan.FromMilliseconds((long)time.TotalMilliseconds);
 
-    private bool HasLongOutages() => _longMax > _shortMax && choose("long", 3) == 2;
+    private int Choose(string name, int bound) => (int)world.Choose(world.Site($"machine.fault.{name}"), world.Harness, (uint)bound);
+
+    private bool HasInThisRun(string feature) => world.ChooseOptional($"machine.fault.{feature}", 3) == 2;
+
+    private bool HasLongOutages() => _longMax > _shortMax && HasInThisRun("long");
 
     private TimeSpan Below(string name, TimeSpan max) =>
-        TimeSpan.FromMilliseconds(1 + choose(name, Math.Max(1, (int)max.TotalMilliseconds)));
+        TimeSpan.FromMilliseconds(1 + Choose(name, Math.Max(1, (int)max.TotalMilliseconds)));
 
     /// <summary>
     /// Draws delays of all links of a machine that has just sent something, so that the answer is old when it arrives. A fault at a random
@@ -55,7 +59,7 @@ internal sealed class RandomFaultDraws(
         for (TimeSpan from = Below("late.pause", pauseMax); from < during; from += Below("late.pause", pauseMax))
         {
             TimeSpan delay = Below("late.delay", _shortMax);
-            yield return new(from, "send", choose("late.skip", 8), Machine: 0, Clog, Argument: 0, delay);
+            yield return new(from, "send", Choose("late.skip", 8), Machine: 0, Clog, Argument: 0, delay);
             from += delay;
         }
     }
@@ -63,7 +67,7 @@ internal sealed class RandomFaultDraws(
     private IEnumerable<TriggeredFault<MachineFaultKind>> AtEvents(MachineFaultKind[] kinds)
     {
         // Only an event of a disk shows that its machine has files.
-        var draws = new FaultDraws(profile, choose);
+        var draws = new FaultDraws(profile, Choose);
         MachineFaultKind[] anywhere = Array.FindAll(kinds, static kind => !FaultKinds.IsOfDisk(kind));
         MachineFaultKind[] atDiskCalls = Array.FindAll(kinds, static kind => kind is Crash or PowerLoss || FaultKinds.IsDiskError(kind));
         return (anywhere is [] ? [] : draws.AtEvents(during, probes: [], anywhere)).Concat(draws.AtRareSites(during, atDiskCalls, anywhere))
@@ -77,18 +81,18 @@ internal sealed class RandomFaultDraws(
     private IEnumerable<MachineFault> AtTimes(MachineFaultKind[] kinds, int machine)
     {
         // Some defects need several short faults in a row, and others a long quiet time.
-        int speed = profile switch { Profiles.Lite => 1, Profiles.Brutal => 8, _ => 1 << choose("speed", 4) };
+        int speed = profile switch { Profiles.Lite => 1, Profiles.Brutal => 8, _ => 1 << Choose("speed", 4) };
         TimeSpan pauseMax = Min(RandomMachineFaults.PauseMax, during) / speed;
         for (TimeSpan at = Below("pause", pauseMax); at < during; at += Below("pause", pauseMax))
         {
-            MachineFaultKind kind = kinds[choose("kind", kinds.Length)];
+            MachineFaultKind kind = kinds[Choose("kind", kinds.Length)];
             var fault = new MachineFault(at, kind, machine, PeerFor(kind), Below("duration", _shortMax / speed));
             yield return fault;
             at += fault.Duration;
         }
     }
 
-    private int PeerFor(MachineFaultKind kind) => kind == Partition ? choose("peer", 100_000) : 0;
+    private int PeerFor(MachineFaultKind kind) => kind == Partition ? Choose("peer", 100_000) : 0;
 
     private RandomFaultPlan WithLongOutages(MachineFaultKind[] kinds)
     {
@@ -100,17 +104,17 @@ internal sealed class RandomFaultDraws(
         List<TriggeredFault<MachineFaultKind>> triggers = [];
         foreach ((TimeSpan at, TimeSpan length) in lasting is [] ? [] : LongPeriods())
         {
-            (MachineFaultKind kind, int machine) = (lasting[choose("long.kind", lasting.Length)], choose("long.machine", machines));
+            (MachineFaultKind kind, int machine) = (lasting[Choose("long.kind", lasting.Length)], Choose("long.machine", machines));
             faults.RemoveAll(fault => fault.Machine == machine && fault.At <= at + length && at <= fault.At + fault.Duration);
 
             // What is sent at the end of a clog is late by its whole duration, and must arrive before everything heals.
             TimeSpan duration = kind == Clog ? Min(length, Whole((during - at) / 2)) : length;
 
             // A lease is often checked just before a call, and an outage at a random time seldom falls between the two.
-            if (!FaultKinds.IsOfDisk(kind) && choose("long.at-event", 3) == 2)
+            if (!FaultKinds.IsOfDisk(kind) && Choose("long.at-event", 3) == 2)
             {
-                string name = choose("long.event", 2) == 0 ? "send" : "deliver";
-                triggers.Add(new(at, name, choose("long.skip", 4), machine + 1, kind, PeerFor(kind), duration));
+                string name = Choose("long.event", 2) == 0 ? "send" : "deliver";
+                triggers.Add(new(at, name, Choose("long.skip", 4), machine + 1, kind, PeerFor(kind), duration));
             }
             else
             {
@@ -143,12 +147,12 @@ internal sealed class RandomFaultDraws(
     // Half are nearly the longest, and so outlast any lease. The others cover each power of two equally, for a defect between two timeouts.
     private TimeSpan LongLength(TimeSpan max)
     {
-        if (choose("long.is-longest", 2) == 1)
+        if (Choose("long.is-longest", 2) == 1)
         {
             return Whole(max - Below("long.length", (max - _shortMax) / 8));
         }
 
-        TimeSpan upper = Whole(max / (1 << choose("long.scale", 1 + int.Log2((int)(max / _shortMax)))));
+        TimeSpan upper = Whole(max / (1 << Choose("long.scale", 1 + int.Log2((int)(max / _shortMax)))));
         TimeSpan lower = upper / 2 > _shortMax ? Whole(upper / 2) : _shortMax;
         return Min(lower + Below("long.length", upper - lower), max);
     }

@@ -29,9 +29,7 @@ internal sealed class RandomFaultSource(string profile, RandomFaultPlan? given)
 
     private RandomFaultPlan Draw(World world, TimeSpan duration, int machines, RandomFaultOptions options)
     {
-        int Choose(string name, int bound) => (int)world.Choose(world.Site($"machine.fault.{name}"), world.Harness, (uint)bound);
-
         TimeSpan during = duration < TimeSpan.Zero || duration > DurationMax ? DurationMax : duration;
-        return profile == Profiles.Performance ? new() : new RandomFaultDraws(profile, Choose, during, machines, options).Draw();
+        return profile == Profiles.Performance ? new() : new RandomFaultDraws(profile, world, during, machines, options).Draw();
     }
 }

@@ -195,6 +195,14 @@ public sealed partial class World
         return Ask(site, machine.Index, machine.NextOrdinal(site), bound);
     }
 
+    /// <summary>Makes a choice of the scenario that a recording may lack. See <see cref="ChoiceSite.IsOptional"/>.</summary>
+    internal uint ChooseOptional(string name, uint bound)
+    {
+        ChoiceSite site = Site(name);
+        site.IsOptional = true;
+        return Choose(site, Harness, bound);
+    }
+
     /// <summary>Returns true with the given probability, in parts per million. A probability of zero makes no choice.</summary>
     public bool Chance(ChoiceSite site, Machine machine, int partsPerMillion) =>
         partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion;

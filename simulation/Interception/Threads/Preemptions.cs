@@ -31,7 +31,7 @@ internal sealed class Preemptions(InterceptedRun run)
     /// <summary>Draws whether the run has preemptions. A strategy that picks the steps must be the only one to order them.</summary>
     public void Begin()
     {
-        uint drawn = World.Scheduler.HasPicks ? 0 : World.Choose(World.Site(PreemptionSites.OfRun), World.Harness, PreemptionSites.Bound);
+        uint drawn = World.Scheduler.HasPicks ? 0 : World.ChooseOptional(PreemptionSites.OfRun, PreemptionSites.Bound);
         (World.PreemptsThreads, _salt) = (drawn % 2 == 1, StableHash.Mix(drawn));
 
         // One point in 2, 4, 8 or 16.

@@ -76,6 +76,21 @@ public sealed class RandomFaultsTests
     }
 
     [Fact]
+    public void A_recording_without_the_choices_of_long_outages_and_disk_faults_replays()
+    {
+        static FunctionScenario With(RandomFaultOptions options) => new(
+            "test", (world, harness) => RandomFaults.RunAsync(world, harness, 20 * Second, [Booted(world, WriteAsync)], options), new());
+        var gentle = new RandomFaultOptions { Kinds = [Crash, PowerLoss, Stop, Pause, CutOff, Clog], LongestOutage = 3 * Second };
+
+        for (ulong seed = 1; seed <= 8; seed++)
+        {
+            RunArtifact recording = RunRecorder.Record(With(gentle), new ScenarioRequest { Seed = seed }, out _);
+
+            Assert.Equal(recording.Hash, Replay.Run(With(new()), recording, new ScenarioRequest { Seed = seed }).Outcome.Result.Hash);
+        }
+    }
+
+    [Fact]
     public void Only_a_machine_with_files_gets_disk_faults()
     {
         Assert.Empty(Play(DiskFull, static (platform, stop) => platform.Clock.DelayAsync(Timeout.InfiniteTimeSpan, stop)).Faults);
