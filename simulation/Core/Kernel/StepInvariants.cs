@@ -54,7 +54,10 @@ internal sealed class StepInvariants(World world)
         SynchronizationContext.SetSynchronizationContext(world.EventContext);
         for (int i = 0; i < _entries.Count && world.Violation is null; i++)
         {
-            Check(_entries[i], process);
+            if (!_entries[i].IsReported)
+            {
+                Check(_entries[i], process);
+            }
         }
 
         SynchronizationContext.SetSynchronizationContext(context);
@@ -87,6 +90,7 @@ internal sealed class StepInvariants(World world)
         }
         else if (!_hasWaited && !(_lockHolders is [.., var latest] && latest.Turn > entry.HeldTurn))
         {
+            entry.IsReported = true;
             Report(entry, failure, process);
         }
     }
@@ -117,7 +121,7 @@ internal sealed class StepInvariants(World world)
             : process is null ? "a timed event" : $"a timer of {process.Machine.Name}";
         string statement = $"the invariant \"{entry.Name}\" does not hold after {cause}";
         var violation = new Violation(ViolationClass.Safety, NameOf(entry), failure is null ? statement : $"{statement}: {failure}");
-        world.Fail(failure is null ? violation : violation.WithException(failure));
+        world.FailUnlessAccepted(failure is null ? violation : violation.WithException(failure));
     }
 
     private string DescribeStep()
@@ -132,5 +136,8 @@ internal sealed class StepInvariants(World world)
     {
         /// <summary>The latest turn after which it has held; negative if there is none.</summary>
         public long HeldTurn { get; set; } = -1;
+
+        /// <summary>A run goes on after a violation that its scenario accepts.</summary>
+        public bool IsReported { get; set; }
     }
 }

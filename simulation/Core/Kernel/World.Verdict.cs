@@ -48,7 +48,7 @@ public sealed partial class World
         }
     }
 
-    private void FailUnlessAccepted(Violation violation)
+    internal void FailUnlessAccepted(Violation violation)
     {
         if (!Findings.Accepts(violation))
         {

@@ -52,6 +52,21 @@ public sealed class InvariantTests
     }
 
     [Fact]
+    public void An_accepted_invariant_is_broken_once_and_hides_no_other()
+    {
+        int failures = 0;
+
+        RunResult result = Play(world =>
+        {
+            world.Accept("invariant.no-leader");
+            world.AddInvariant("no leader", () => _leaders == 0 || ++failures < 0);
+            world.AddInvariant("one leader", () => _leaders <= 1);
+        });
+
+        Assert.Equal(("invariant.one-leader", 1), (result.Violation?.Name, failures));
+    }
+
+    [Fact]
     public void An_invariant_may_neither_act_nor_be_async()
     {
         RunResult acting = Play(static world => world.AddInvariant("boots", () => world.AddMachine("c", new()).Boot(IdleAsync).IsAlive));
