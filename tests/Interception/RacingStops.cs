@@ -152,6 +152,11 @@ internal sealed class SignallingLoop
     private async Task LoopAsync()
     {
         await Task.Delay(Timeout.Infinite, _stop.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await FinishAsync();
+    }
+
+    private async Task FinishAsync()
+    {
         await Task.Delay(1);
         _done.SetResult();
     }
