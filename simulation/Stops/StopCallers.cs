@@ -79,9 +79,9 @@ internal sealed class StopCallers(StopLab lab, IPlatform platform, StopComponent
     }
 
     // The checks of a strict component excuse the timers of callers. Those of other components do not, so a pause must not have one.
-    // It grows with the distance from the stop, so the release ends it.
+    // It grows with the distance from the stop, so the end of the test must cut it short.
     private Task PauseAsync(CancellationToken stopping) =>
-        lab.IsStrict ? platform.Clock.DelayAsync(lab.NextPause(), stopping) : Task.WhenAny(lab.WaitAsync(lab.NextPause()), Released);
+        lab.IsStrict ? platform.Clock.DelayAsync(lab.NextPause(), stopping) : lab.WaitAsync(lab.NextPause(), stopping);
 
     // Returns whether the call was refused.
     private async Task<bool> CallAsync(int user, bool wasStopped)

@@ -144,10 +144,13 @@ internal sealed class StopLab(World world, IPlatform harness, StopSubject subjec
     public Task SettleAsync() => WaitAsync(StopRule.Instant);
 
     /// <summary>Waits without a timer of any process, so that no check can take the wait for a leftover.</summary>
-    public async Task WaitAsync(TimeSpan delay)
+    /// <param name="delay">The time.</param>
+    /// <param name="earlyEnd">Ends the wait, without an exception.</param>
+    public async Task WaitAsync(TimeSpan delay, CancellationToken earlyEnd = default)
     {
         var due = new TaskCompletionSource();
-        using var alarm = new Alarm(world, delay, due.SetResult);
+        using var alarm = new Alarm(world, delay, () => due.TrySetResult());
+        using CancellationTokenRegistration early = earlyEnd.Register(() => due.TrySetResult());
         await due.Task;
     }
 

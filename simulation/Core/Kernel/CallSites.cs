@@ -16,7 +16,7 @@ internal static class CallSites
             CultureInfo.InvariantCulture,
             $"    {NameOf(frame.GetMethod()!)} ({SourceLines.NameOf(frame.GetFileName())}:{frame.GetFileLineNumber()})")));
 
-    /// <summary>Returns the method with which the current step has begun. It is never inlined, so it is the same in every process.</summary>
+    /// <summary>Returns the method with which the current step has begun. It is never inlined, so every process agrees.</summary>
     public static MethodBase? Outermost() => OwnFramesOf(new StackTrace()).LastOrDefault()?.GetMethod();
 
     /// <summary>Whether a type is the user's or that of a package: neither .NET nor the simulator.</summary>

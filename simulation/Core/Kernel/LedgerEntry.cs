@@ -28,7 +28,7 @@ internal sealed partial class LedgerEntry
     /// <summary>For a thread, returns its outermost method that is not of .NET, and the objects through which code may keep it.</summary>
     internal Func<(MethodBase? Code, object?[] Parts)>? FindThread { get; set; }
 
-    /// <summary>Names a connection, a listener or a file without what differs between runs, such as ports that the system chooses.</summary>
+    /// <summary>Names a connection, a listener or a file without what differs between runs, such as an ephemeral port.</summary>
     internal string StableName => Kind == LedgerKind.FileHandle ? $"file *{ViolationSignature.WithoutNumbers(Path.GetExtension(Name))}"
         : ChosenPort.Replace(DescribeState?.Invoke().Trim() ?? $"{Kind} {Name}", "N");
 

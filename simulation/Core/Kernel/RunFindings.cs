@@ -14,7 +14,7 @@ internal sealed class RunFindings(Action<string, long> count)
 
     public bool AcceptsAny => _accepted.Count > 0;
 
-    /// <summary>The name of a leak is that of its work. Another finding has the name of its check, and of the method that has thrown.</summary>
+    /// <summary>A leak has the name of its work. Another finding has that of its check, and of the method that has thrown.</summary>
     public static string NameOf(Violation violation) => violation.Leak
         ?? $"{ViolationSignature.Of(violation)}{(CodeFrame.CulpritOf(violation.Frames) is { } frame ? $" in {frame.StableName}" : null)}";
 
@@ -27,7 +27,8 @@ internal sealed class RunFindings(Action<string, long> count)
     };
 
     /// <summary>A run that does not repeat, or that the simulator could not finish, proves nothing.</summary>
-    public static bool CanBeAccepted(Violation violation) => violation.Class is not (ViolationClass.Nondeterminism or ViolationClass.Harness);
+    public static bool CanBeAccepted(Violation violation) =>
+        violation.Class is not (ViolationClass.Nondeterminism or ViolationClass.Harness);
 
     /// <summary>Returns the sentences with which a pass names what it has accepted or allowed; empty if there is nothing.</summary>
     public static string Describe(IReadOnlyDictionary<string, long> counters)

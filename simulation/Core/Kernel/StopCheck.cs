@@ -57,7 +57,8 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
 
         foreach (Leftover harmless in left.Where(one => !Array.Exists(left, other => other.IsLeak && other.Name == one.Name)))
         {
-            findings.CountHarmless(harmless.Name, harmless.Kind == LeftoverKind.Dormant ? "nothing can resume it" : "belongs to the process");
+            findings.CountHarmless(
+                harmless.Name, harmless.Kind == LeftoverKind.Dormant ? "nothing can resume it" : "belongs to the process");
         }
 
         foreach (Leftover ended in _atReturn.Where(one => one is { Kind: LeftoverKind.OfPackage or LeftoverKind.Dormant }
@@ -106,8 +107,8 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
 
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
         IReadOnlyList<WaitingMethod> methods = process.AsyncMethods.Waiting(includesDotNet: true);
-        var owners = new LeftoverOwners(
-            methods, entries.Select(static entry => entry.Timer?.Source.State), Statics, Component, task => _early?.Contains(task) is false);
+        IEnumerable<object?> timers = entries.Select(static entry => entry.Timer?.Source.State);
+        var owners = new LeftoverOwners(methods, timers, Statics, Component, task => _early?.Contains(task) is false);
         return [.. methods.Where(JudgesMethod).Select(owners.Of).OfType<Leftover>(), .. judged.Select(entry => LeftoverOf(entry, owners))];
     }
 
@@ -115,7 +116,8 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
     {
         { Timer.Source: var (timer, callback, state) } => owners.OfTimer(entry, timer, callback, state),
         { FindThread: { } find } when find() is var (code, parts) => owners.OfThread(entry, code, parts),
-        { Kind: LedgerKind.Task } => new($"task {ViolationSignature.WithoutNumbers(entry.Name.Split('/')[^1])}", LeftoverKind.OfUser, entry),
+        { Kind: LedgerKind.Task } =>
+            new($"task {ViolationSignature.WithoutNumbers(entry.Name.Split('/')[^1])}", LeftoverKind.OfUser, entry),
         _ => new(entry.StableName, LeftoverKind.Resource, entry),
     };
 }

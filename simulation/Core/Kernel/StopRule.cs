@@ -52,7 +52,8 @@ internal sealed class StopRule(Incarnation process)
     public bool IsEndOfPackage(Exception exception)
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        return process.Intercepted is StaticFields statics && _earlierFailures?.Contains(exception) is false && !Incarnation.IsDefect(exception)
+        return process.Intercepted is StaticFields statics && _earlierFailures?.Contains(exception) is false
+            && !Incarnation.IsDefect(exception)
             && !new StackTrace(exception).GetFrames().Any(static frame => frame.GetMethod() is { } method
                 && CallSites.IsOwn(method.DeclaringType) && CodeOwners.IsOfUser(method.Module.Assembly))
             && !statics.Calls.All.Any(call => TaskInternals.UnobservedExceptionOf(call.Task) == exception && CodeOwners.IsOfUser(call));

@@ -42,7 +42,8 @@ public sealed partial class World
     /// <summary>Notes a leak at the current step and time, and lets the run continue.</summary>
     internal void FailAtEnd(Violation leak)
     {
-        if (Violation is null && !_ended && !_found.Exists(known => (known.Violation.Leak, known.Violation.Detail) == (leak.Leak, leak.Detail)))
+        if (Violation is null && !_ended
+            && !_found.Exists(known => (known.Violation.Leak, known.Violation.Detail) == (leak.Leak, leak.Detail)))
         {
             _found.Add((Stamped(leak), Scheduler.CurrentCause));
         }

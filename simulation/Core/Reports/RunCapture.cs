@@ -38,7 +38,8 @@ internal sealed class RunCapture(IScenario scenario, string title)
     // A run continues after a leak, and reports it at its end. What has happened since then cannot have caused it.
     private List<TraceRecord> UpTo(Violation? violation)
     {
-        if (violation is not { Class: ViolationClass.Leak } || _events?.FindLast(static one => one.Kind == TraceKind.Violation) is not { } last
+        if (violation is not { Class: ViolationClass.Leak }
+            || _events?.FindLast(static one => one.Kind == TraceKind.Violation) is not { } last
             || (last.Step, last.At) == (violation.Step, violation.At))
         {
             return _events ?? [];

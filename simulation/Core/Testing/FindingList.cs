@@ -16,30 +16,32 @@ internal static class FindingList
     {
         CountedFinding? own = findings.FirstOrDefault(one => RunFindings.NameOf(one.First) == RunFindings.NameOf(shown));
         CountedFinding[] others = [.. findings.Where(one => !ReferenceEquals(one, own))];
-        List<string> lines = others is [] ? []
-            : ["", "", $"Other findings, the worst first. {TestVariables.SeedName} repeats a seed:", .. others.Take(ListedMax).SelectMany(LinesOf)];
-        if (others.Length > ListedMax)
+        List<string> paragraphs = [];
+        if (others is not [])
         {
-            lines.Add(Invariant($"  and {others.Length - ListedMax} more"));
+            IEnumerable<string> lines = others.Take(ListedMax).SelectMany(LinesOf)
+                .Concat(others.Length > ListedMax ? [Invariant($"  and {others.Length - ListedMax} more")] : []);
+            paragraphs.Add($"Other findings, the worst first. {TestVariables.SeedName} repeats a seed:\n{string.Join('\n', lines)}");
         }
 
         if (RunFindings.CanBeAccepted(shown))
         {
             string which = others is [] ? "this finding" : "a finding, pass its name, in which * stands for any text";
-            lines.AddRange([.. lines is [] ? ["", ""] : (string[])[""], $"To accept {which}: {acceptanceOf(LiteralOf(shown))}"]);
+            paragraphs.Add($"To accept {which}: {acceptanceOf(LiteralOf(shown))}");
         }
 
-        return string.Join('\n', lines);
+        return string.Concat(paragraphs.Select(static paragraph => $"\n\n{paragraph}"));
     }
 
-    private static string LiteralOf(Violation violation) =>
-        $"\"{RunFindings.NameOf(violation).Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal)}\"";
+    private static string LiteralOf(Violation violation) => "\"" + RunFindings.NameOf(violation)
+        .Replace("\\", "\\\\", StringComparison.Ordinal).Replace("\"", "\\\"", StringComparison.Ordinal) + "\"";
 
     private static IEnumerable<string> LinesOf(CountedFinding finding)
     {
         Violation violation = finding.First;
         string runs = finding.Runs == 1 ? "1 run" : Invariant($"{finding.Runs} runs");
-        yield return Invariant($"  {violation.Class.ToString().ToUpperInvariant()} {LiteralOf(violation)} in {runs}, first seed {finding.Seed}");
+        string kind = violation.Class.ToString().ToUpperInvariant();
+        yield return Invariant($"  {kind} {LiteralOf(violation)} in {runs}, first seed {finding.Seed}");
 
         // The further lines of a leak are about other work.
         foreach (string line in violation.Message.Split('\n').Take(violation.Leak is null ? LinesMax : 1))

@@ -149,7 +149,8 @@ internal sealed class ThreadWaits(InterceptedRun run)
         LedgerEntry entry = run.Process.Incarnation.Ledger.Add(LedgerKind.Thread, name);
         entry.DescribeState = () => $", which {Describe(thread)}";
         entry.FindThread = () => (
-            CallSites.IsOwn(body?.Method.DeclaringType) ? body!.Method : thread.WaitsFor is null ? null : Baton.Ask(thread, CallSites.Outermost),
+            CallSites.IsOwn(body?.Method.DeclaringType) ? body!.Method
+                : thread.WaitsFor is null ? null : Baton.Ask(thread, CallSites.Outermost),
             [thread.Thread, body?.Target]);
         return entry;
     }

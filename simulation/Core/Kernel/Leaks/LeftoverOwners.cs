@@ -25,7 +25,8 @@ internal sealed class LeftoverOwners
     /// <param name="component">The object that has been stopped; null for a whole program.</param>
     /// <param name="isLate">Selects the tasks that were created after the stop has returned.</param>
     public LeftoverOwners(
-        IReadOnlyList<WaitingMethod> methods, IEnumerable<object?> timers, StaticFields? statics, object? component, Func<Task, bool> isLate)
+        IReadOnlyList<WaitingMethod> methods, IEnumerable<object?> timers, StaticFields? statics, object? component,
+        Func<Task, bool> isLate)
     {
         foreach (WaitingMethod method in methods)
         {

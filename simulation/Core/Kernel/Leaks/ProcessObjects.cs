@@ -42,8 +42,8 @@ internal sealed class ProcessObjects(StaticFields? statics, object? component)
         if (!_kept.TryGetValue((assembly, isForTimer), out HashSet<object>? kept))
         {
             bool needsLazy = !isForTimer && CodeOwners.IsOfUser(assembly);
-            IEnumerable<object?> roots = statics?.ValuesIn(assembly).Where(root => !needsLazy || (root is not null && IsLazy(root.GetType())))
-                ?? [];
+            IEnumerable<object?> roots = (statics?.ValuesIn(assembly) ?? []).OfType<object>()
+                .Where(root => !needsLazy || IsLazy(root.GetType()));
             _kept[(assembly, isForTimer)] = kept = new(ObjectGraph.From(roots, PartsOf), ReferenceEqualityComparer.Instance);
         }
 
