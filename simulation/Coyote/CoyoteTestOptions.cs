@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Kernel;
+
 namespace SimGraph.Coyote;
 
 /// <summary>The options of a <see cref="CoyoteTest"/>.</summary>
@@ -53,4 +55,23 @@ public sealed record CoyoteTestOptions
             field = value;
         }
     } = TimeSpan.FromSeconds(1);
+
+    /// <summary>
+    /// Accepts work that the function has not awaited, if that work only ends, and needs no time for that. Default false.
+    /// </summary>
+    public bool AllowsCancelledLoops { get; init; }
+
+    /// <summary>
+    /// The names of known leaks that do not fail the test, as its message shows them. A <c>*</c> stands for any text. Default: none.
+    /// </summary>
+    /// <exception cref="ArgumentException">A name is blank, or would match every leak.</exception>
+    public IReadOnlyList<string> Accept
+    {
+        get;
+        init
+        {
+            RunFindings.Validate(value);
+            field = value;
+        }
+    } = [];
 }

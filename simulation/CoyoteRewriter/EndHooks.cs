@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.InterceptionPatcher.Rewriting;
 
 namespace SimGraph.CoyoteRewriter;
 
@@ -15,6 +16,25 @@ internal static class EndHooks
         {
             (Instruction Call, Instruction[] Added)[] hooks = [.. body.Instructions.Select(one => (one, HookAfter(one, module)))];
             CodeEdits.InsertAfter(body, Array.FindAll(hooks, static one => one.Added.Length > 0));
+        }
+    }
+
+    /// <summary>Reports the tasks that a method keeps or drops. Call it before other hooks separate a call from its await.</summary>
+    internal static void NoteUnawaitedCalls(ModuleDefinition module)
+    {
+        TypeSystem types = module.TypeSystem;
+        var handle = new TypeReference("System", nameof(RuntimeTypeHandle), module, types.CoreLibrary, valueType: true);
+        foreach (MethodDefinition method in CodeEdits.MethodsOf(module))
+        {
+            CodePlaces? places = null;
+            Instruction[] HookOf(Instruction call) =>
+            [
+                Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldtoken, method.DeclaringType),
+                Instruction.Create(OpCodes.Ldstr, (places ??= new(method)).Of(call)),
+                CodeEdits.CallHook(module, "NoteCall", types.Object, handle, types.String),
+            ];
+            CodeEdits.InsertAfter(
+                method.Body, [.. method.Body.Instructions.Where(UnawaitedCallPoints.IsUnawaited).Select(call => (call, HookOf(call)))]);
         }
     }
 

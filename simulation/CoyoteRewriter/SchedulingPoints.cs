@@ -129,16 +129,9 @@ internal static class SchedulingPoints
     private static MethodReference? CalledBy(Instruction instruction) =>
         instruction.OpCode.Code is Code.Call or Code.Callvirt or Code.Newobj ? instruction.Operand as MethodReference : null;
 
-    private static void MarkStarts(MethodDefinition method)
-    {
-        TypeSystem types = method.Module.TypeSystem;
-        Instruction[] HookOf(Instruction start) =>
-        [
-            Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldstr, SourceNames.PlaceOf(method, start)),
-            CodeEdits.CallHook(method.Module, "Started", types.Object, types.String),
-        ];
-        CodeEdits.InsertAfter(method.Body, [.. method.Body.Instructions.Where(IsStart).Select(start => (start, HookOf(start)))]);
-    }
+    private static void MarkStarts(MethodDefinition method) => CodeEdits.InsertAfter(
+        method.Body,
+        [.. method.Body.Instructions.Where(IsStart).Select(start => (start, new[] { CodeEdits.CallHook(method.Module, "Switch") }))]);
 
     private static bool IsStart(Instruction instruction) =>
         instruction is { OpCode.Code: Code.Call, Operand: MethodReference { Name: "Run", DeclaringType.FullName: Tasks + ".Task" } };
@@ -154,13 +147,13 @@ internal static class SchedulingPoints
         { OpCode.Code: (>= Code.Stelem_I and <= Code.Stelem_Ref) or Code.Stelem_Any } => ("Write", IndirectIn(method)),
         { OpCode.Code: (>= Code.Stind_Ref and <= Code.Stind_R8) or Code.Stobj } => ("Write", IndirectIn(method)),
         { Previous.OpCode.Code: Code.Constrained } => null,
-        { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called } => StepOf(method, called),
+        { OpCode.Code: Code.Call or Code.Callvirt or Code.Newobj, Operand: MethodReference called } => StepOf(called),
         _ => null,
     };
 
-    private static (string Hook, string Subject)? StepOf(MethodDefinition method, MethodReference called) => called switch
+    private static (string Hook, string Subject)? StepOf(MethodReference called) => called switch
     {
-        { Name: "AwaitUnsafeOnCompleted" or "AwaitOnCompleted" } => ("Await", method.DeclaringType.FullName.Replace('/', '+')),
+        { Name: "AwaitUnsafeOnCompleted" or "AwaitOnCompleted" } => ("Await", "awaits"),
         { Name: "CreateTimer", DeclaringType.FullName: "System.TimeProvider" }
             or { Name: ".ctor", DeclaringType.FullName: Threading + ".PeriodicTimer" } => ("Write", "a timer"),
         _ when CollectionHooks.Counts(called) => ("Read", $"{NameOf(called.DeclaringType)}.Count"),

@@ -153,7 +153,7 @@ public sealed class BlockingTests
             Thread.Sleep(Limit);
         }
 
-        Holds(static () => Start(isInverted: false));
+        CoyoteTest.Run(static _ => Run(static () => Start(isInverted: false)), Failures.Few with { Accept = ["thread of *"] });
         Assert.Contains("Deadlock", FailureOf(static () => Start(isInverted: true)), StringComparison.Ordinal);
     }
 

@@ -99,7 +99,7 @@ public sealed class RaceTests
             _ = SleepAsync();
             return Task.CompletedTask;
         });
-        Assert.Matches($@"last await at {Failures.Above(4)}\) still waits", report);
+        Assert.Contains($"SleepAsync, which waits at {Failures.Above(4)}", report, StringComparison.Ordinal);
     }
 
     [Fact]

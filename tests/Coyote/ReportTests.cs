@@ -108,14 +108,14 @@ public sealed class ReportTests
     public void A_periodic_timer_must_be_disposed()
     {
         string report = Failures.Of(static platform => Task.FromResult(platform.Clock.CreateTimer(static _ => { }, null, Hour, Hour)));
-        Assert.Contains($"periodic timer from {Failures.Above(1)}", report, StringComparison.Ordinal);
+        Assert.Contains($"a timer, set at {Failures.Above(1)}", report, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_task_that_can_still_run_is_named()
     {
         string report = Failures.Of(static _ => Task.FromResult(Task.Run(static async () => await Task.Yield())));
-        Assert.Contains($"Task.Run at {Failures.Above(1)} still runs", report, StringComparison.Ordinal);
+        Assert.Matches($"still alive: .* at {Failures.Above(1)}", report);
     }
 
     [Fact]

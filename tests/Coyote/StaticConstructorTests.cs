@@ -66,7 +66,7 @@ public sealed class StaticConstructorTests
     [Fact]
     public void A_static_constructor_finishes_after_the_test_has_returned()
     {
-        CoyoteTest.Run(static _ => StartInBackgroundAsync(static () => Loaded<byte>.Value), Failures.Few);
+        CoyoteTest.Run(static _ => StartInBackgroundAsync(static () => Loaded<byte>.Value), Failures.Few with { Accept = ["thread of *"] });
         Assert.Equal(1, Loaded<byte>.Value);
     }
 

@@ -121,7 +121,7 @@ public sealed class TimeTests
     public void A_periodic_timer_must_be_disposed()
     {
         string report = Failures.Of(static _ => Task.FromResult(new Timer(static _ => { }, null, Hour, Hour)));
-        Assert.Contains($"periodic timer from {Failures.Above(1)}", report, StringComparison.Ordinal);
+        Assert.Contains($"a timer, set at {Failures.Above(1)}", report, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,6 +1,5 @@
 using SimGraph.Runtime;
-using SimGraph.Runtime.Time;
-using SimGraph.Simulation.Kernel.Tasks;
+using SimGraph.Simulation.Kernel.Leaks;
 
 namespace SimGraph.Simulation.Kernel;
 
@@ -34,9 +33,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
     internal Func<bool>? IsHousekeeping { get; init; }
 
     /// <summary>Whether nothing of the user waits for the timer, as for the timeout that has lost a <c>Task.WhenAny</c>.</summary>
-    internal bool IsAbandoned => IsHousekeeping?.Invoke()
-        ?? (_period <= TimeSpan.Zero && (_state as Task ?? (_state as DelayWait)?.Task) is { } delay
-            && (!TaskInternals.IsAwaited(delay) || TaskInternals.HasLostItsContinuations(delay)));
+    internal bool IsAbandoned => IsHousekeeping?.Invoke() ?? (_period <= TimeSpan.Zero && IdleTimers.IsAbandonedDelay(_state));
 
     public bool Change(TimeSpan dueTime, TimeSpan period)
     {

@@ -12,9 +12,9 @@ namespace SimGraph.Simulation.Kernel;
 /// <param name="messageOf">Puts leftovers into words.</param>
 internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnlyList<Leftover>, string> messageOf)
 {
+    private readonly LeakVerdict _verdict = new(process.World.Findings, check, messageOf);
     private HashSet<Task>? _early;
     private Leftover[] _atReturn = [];
-    private Violation[] _unawaited = [];
 
     /// <summary>The object that has been stopped; null for a whole program.</summary>
     public object? Component { get; init; }
@@ -38,7 +38,7 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
         {
             // A connection or a file that closes a moment later may be held by the user's code only if some of that is left.
             bool isUserLeft = Array.Exists(_atReturn, static one => one.Kind == LeftoverKind.OfUser);
-            _unawaited = ViolationsOf([.. _atReturn.Where(one => MustAwait(one, isUserLeft))], isCancelled: true);
+            _verdict.NoteUnawaited(_atReturn.Where(one => MustAwait(one, isUserLeft)));
         }
 
         return _atReturn.Length > 0;
@@ -48,23 +48,11 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
     public bool Conclude()
     {
         Leftover[] left = Find();
-        RunFindings findings = process.World.Findings;
-        Violation[] leaks = ViolationsOf([.. left.Where(static one => one.IsLeak)], isCancelled: false);
-        foreach (Violation violation in leaks.Concat(_unawaited.Where(one => !Array.Exists(left, stays => stays.Name == one.Leak))))
+        IEnumerable<Leftover> ended =
+            _atReturn.Where(one => one.Subject is WaitingMethod { Task.IsCompleted: true } method && process.StopRule.MustAwait(method));
+        foreach (Violation violation in _verdict.Conclude(left, ended))
         {
-            process.World.FailAtEnd(violation);
-        }
-
-        foreach (Leftover harmless in left.Where(one => !Array.Exists(left, other => other.IsLeak && other.Name == one.Name)))
-        {
-            findings.CountHarmless(
-                harmless.Name, harmless.Kind == LeftoverKind.Dormant ? "nothing can resume it" : "belongs to the process");
-        }
-
-        foreach (Leftover ended in _atReturn.Where(one => one is { Kind: LeftoverKind.OfPackage or LeftoverKind.Dormant }
-            && one.Subject is WaitingMethod { Task.IsCompleted: true } method && process.StopRule.MustAwait(method)))
-        {
-            findings.CountHarmless(ended.Name, "ends just after the stop");
+            process.World.FailAtEnd(violation with { Machine = process.Machine.Name });
         }
 
         return left.Length > 0;
@@ -77,24 +65,6 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
         { Kind: LeftoverKind.OfUser, Subject: WaitingMethod method } => process.StopRule.MustAwait(method),
         _ => left.Kind == LeftoverKind.OfUser || (left.Kind == LeftoverKind.Resource && isUserLeft),
     };
-
-    // Each has the message of all, with its own work first.
-    private Violation[] ViolationsOf(Leftover[] leaks, bool isCancelled)
-    {
-        Leftover[] open = [.. leaks.Where(one => !process.World.Findings.Accepts(one.Name)).OrderBy(static one => one.Kind)];
-        return
-        [
-            .. from first in open.DistinctBy(static one => one.Name)
-               let message = messageOf([.. open.OrderBy(one => one.Name != first.Name)])
-               select new Violation(ViolationClass.Leak, check, isCancelled ? $"{message}\n{StopRule.Advice}" : message)
-               {
-                   Machine = process.Machine.Name,
-                   Detail = isCancelled ? StopRule.CancelledWork : null,
-                   Leak = first.Name,
-                   IsOfPackage = first.Kind == LeftoverKind.OfPackage,
-               },
-        ];
-    }
 
     private Leftover[] Find()
     {

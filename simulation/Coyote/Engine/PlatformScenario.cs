@@ -7,6 +7,7 @@ using Microsoft.Coyote.Specifications;
 using SimGraph.Coyote.Hooks;
 using SimGraph.Coyote.Platform;
 using SimGraph.Runtime;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Suites;
 using SimGraph.Simulation.Trace.Messages;
 
@@ -22,17 +23,19 @@ internal sealed class PlatformScenario
     /// <returns>The seed and the report of a failure, or null and the summary of a pass.</returns>
     internal static (uint? FailedSeed, bool IsLiveness, string Text) Explore(
         Delegate scenario, Assembly program, string method, string name, int schedules, int steps, TimeSpan longestStall,
-        Func<string, string> commandsOf)
+        bool allowsCancelledLoops, IReadOnlyList<string> accepted, Func<string, string> commandsOf)
     {
         LocalSecrets.AddProgram(Path.GetDirectoryName(program.Location)!);
-        var options = new CoyoteTestOptions { StepLimit = steps, LongestStall = longestStall };
+        var options = new CoyoteTestOptions { StepLimit = steps, LongestStall = longestStall, AllowsCancelledLoops = allowsCancelledLoops };
+        var leaks = new LeakSearch(accepted);
         var search = new ScheduleSearch(
-            program, method, name, seed => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario, seed, options), steps);
+            program, method, name, seed => new PlatformScenario().RunAsync((Func<IPlatform, Task>)scenario, seed, options, leaks),
+            steps, leaks);
         CoyoteOutcome outcome = Run(search, (uint)schedules);
         string replay = outcome.TraceFile is { } trace ? commandsOf(trace) : string.Empty;
         return outcome.Failure(name, replay) is { } failure
-            ? (outcome.Seed, outcome.Bug is null || CoyoteTrace.IsLiveness(outcome.Bug), failure)
-            : (null, false, $"{name}: {SummaryOf(outcome)}");
+            ? (outcome.Seed, outcome.Bug is null || CoyoteTrace.IsLiveness(outcome.Bug), failure + LocalSecrets.Hide(leaks.Others))
+            : (null, false, $"{name}: {SummaryOf(outcome)}{leaks.Summary}");
     }
 
     private static CoyoteOutcome Run(ScheduleSearch search, uint schedules)
@@ -56,29 +59,25 @@ internal sealed class PlatformScenario
                 : "No two threads ever ran concurrently, so no race on memory was tested: start the work with Task.Run."),
     };
 
-    private async Task RunAsync(Func<IPlatform, Task> scenario, ulong seed, CoyoteTestOptions options)
+    private async Task RunAsync(Func<IPlatform, Task> scenario, ulong seed, CoyoteTestOptions options, LeakSearch leaks)
     {
         var schedule = Schedule.Begin(_clock, seed, options);
         var platform = new CoyotePlatform("localhost", _clock, new CoyoteNetwork(), new CoyoteSockets());
         TestEnds.Expect();
         var time = Task.Run(() => AdvanceTime(schedule));
         await scenario(platform);
-        (string? unfinished, int steps) = (StepLog.FirstUnfinishedStart(), StepLog.Count);
-        Specification.Assert(
-            !platform.Alive.Any(), "Tasks still run at the end of the test: {0}. Stop their owners first.",
-            string.Join(", ", platform.Alive));
+        var end = new EndCheck(schedule, _clock, platform);
+        end.Begin();
         _hasEnded = true;
         await time;
+        WaitUntilQuiet();
+        Violation[] left = end.Conclude(leaks.Findings, options.AllowsCancelledLoops);
+        leaks.Count(left);
         CheckForgottenTasks(schedule);
         Specification.Assert(!schedule.Locks.HasDeadlock, "Deadlock detected.");
-
-        // A task that has only signalled the test, and takes no further step, does no harm.
-        Specification.Assert(
-            unfinished is null || (StepLog.Count == steps && (schedule.Waits.Sleepers == 0 || StepLog.FirstUnfinishedStart() is null)),
-            "The task of Task.Run at {0} still runs at the end of the test. Await it.", unfinished);
-        string? timer = _clock.PeriodicTimerPlace;
-        Specification.Assert(timer is null, "The periodic timer from {0} is still set at the end of the test. Dispose it.", timer);
         FinishStaticConstructors(schedule);
+        string? leak = leaks.FailureOf(left)?.Message;
+        Specification.Assert(leak is null, "{0}", leak);
         TestEnds.Confirm();
     }
 
@@ -94,9 +93,7 @@ internal sealed class PlatformScenario
 
     private static void CheckForgottenTasks(Schedule schedule)
     {
-        object runtime = CoyoteInternals.RuntimeOfThread!;
-        WaitUntilQuiet();
-        string? problem = schedule.Hidden.Describe() ?? ForgottenTasks.ProblemOf(CoyoteInternals.TasksOf(runtime));
+        string? problem = schedule.Hidden.Describe() ?? ForgottenTasks.ProblemOf(CoyoteInternals.TasksOf(schedule.Runtime));
         Specification.Assert(problem is null, "{0}", problem);
     }
 

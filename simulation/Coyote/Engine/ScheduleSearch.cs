@@ -25,7 +25,9 @@ namespace SimGraph.Coyote.Engine;
 /// <param name="Name">Names the scenario and the file of a failing trace.</param>
 /// <param name="Scenario">Runs once per schedule, with the seed of that schedule.</param>
 /// <param name="StepLimit">The steps within which a schedule must end. After a fifth of them, every strategy is fair.</param>
-internal sealed record ScheduleSearch(Assembly Program, string Method, string Name, Func<ulong, Task> Scenario, int StepLimit)
+/// <param name="Leaks">Receives the leaks of the scenario.</param>
+internal sealed record ScheduleSearch(
+    Assembly Program, string Method, string Name, Func<ulong, Task> Scenario, int StepLimit, LeakSearch Leaks)
 {
     private const uint DefaultSeed = 20_260_101;
     private const uint HangTimeoutMilliseconds = 60_000;
@@ -50,7 +52,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             return CoyoteOutcome.Nothing(seed: 0);
         }
 
-        CoyoteOutcome outcome = Reduced(SearchFrom(
+        CoyoteOutcome outcome = Reduced(SearchPastLeaks(
             ReadSetting("SIMGRAPH_COYOTE_SEED", DefaultSeed, least: 0),
             checked(schedules * ReadSetting("SIMGRAPH_COYOTE_FACTOR", 1, least: 1))));
         return outcome with { TraceFile = outcome.Trace is null ? null : CoyoteReplay.Write(this, outcome.Trace) };
@@ -71,7 +73,7 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             return cold;
         }
 
-        CoyoteOutcome search = Reduced(SearchFrom(DefaultSeed, schedules));
+        CoyoteOutcome search = Reduced(SearchPastLeaks(DefaultSeed, schedules));
         return search.Trace == trace ? search : Replay(trace);
     }
 
@@ -107,6 +109,9 @@ internal sealed record ScheduleSearch(Assembly Program, string Method, string Na
             Schedules = explored,
         };
     }
+
+    private CoyoteOutcome SearchPastLeaks(uint seed, uint wanted) =>
+        Leaks.Run(wanted, made => SearchFrom(unchecked(seed + made), wanted - made));
 
     private CoyoteOutcome SearchFrom(uint seed, uint wanted, SuiteExploration? session = null)
     {

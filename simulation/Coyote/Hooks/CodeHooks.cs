@@ -56,13 +56,7 @@ internal static class CodeHooks
         }
     }
 
-    public static void Await(string stateMachine, string place) => StepLog.AddAwait(stateMachine, place);
-
-    public static void Started(object task, string place)
-    {
-        StepLog.AddStart((Task)task, place);
-        Switch();
-    }
+    public static void Await(string action, string place) => StepLog.Add(StepKind.Wait, action, place);
 
     /// <summary>Receives each task that rewritten code gets, so that the end of the test finds the forgotten ones.</summary>
     public static void Track(object? result)
@@ -74,6 +68,15 @@ internal static class CodeHooks
             {
                 CoyoteInternals.RegisterKnownControlledTask(thread.Schedule.Runtime, task);
             }
+        }
+    }
+
+    /// <summary>Receives each task that rewritten code does not await or return at once.</summary>
+    public static void NoteCall(object? task, RuntimeTypeHandle caller, string place)
+    {
+        if (ScheduleThread.Current is { Schedule.IsRunning: true } thread)
+        {
+            thread.Schedule.Statics.Calls.Add(task, caller, place);
         }
     }
 

@@ -55,6 +55,8 @@ internal sealed class Schedule
 
     internal ScheduleClasses Classes { get; }
 
+    internal ScheduleTasks Tasks { get; } = new();
+
     internal ScheduleStatics Statics => field ??= new(this);
 
     internal HiddenFailures Hidden { get; } = new();

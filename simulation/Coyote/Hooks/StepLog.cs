@@ -10,8 +10,6 @@ internal static class StepLog
 
     private static readonly Queue<Step> Steps = [];
     private static readonly HashSet<ulong> Approaching = [];
-    private static readonly Dictionary<string, string> Awaits = [];
-    private static readonly List<(Task Task, string Place)> Starts = [];
     private static readonly Dictionary<(string Action, string Place), int> Uses = [];
 
     private static Step _last;
@@ -42,8 +40,6 @@ internal static class StepLog
     {
         Steps.Clear();
         Approaching.Clear();
-        Awaits.Clear();
-        Starts.Clear();
         Uses.Clear();
         _last = default;
         FailedStack = string.Empty;
@@ -73,30 +69,6 @@ internal static class StepLog
             HasOverlapped = Approaching.Count > 1;
         }
     }
-
-    internal static void AddAwait(string stateMachine, string place)
-    {
-        if (IsOfThisThread)
-        {
-            Add(StepKind.Wait, "awaits", place);
-            Awaits[stateMachine] = place;
-        }
-    }
-
-    internal static void AddStart(Task task, string place)
-    {
-        if (IsOfThisThread)
-        {
-            Starts.Add((task, place));
-        }
-    }
-
-    /// <summary>The line at which an async method has last waited, or null.</summary>
-    internal static string? LastAwaitOf(Type stateMachine) =>
-        Awaits.GetValueOrDefault((stateMachine.IsGenericType ? stateMachine.GetGenericTypeDefinition() : stateMachine).FullName!);
-
-    /// <summary>The line of the first <c>Task.Run</c> whose task has not ended, or null.</summary>
-    internal static string? FirstUnfinishedStart() => Starts.Find(static start => !start.Task.IsCompleted).Place;
 
     internal static Step[] ToArray() => [.. Steps];
 }

@@ -62,7 +62,7 @@ internal sealed class RewrittenCopies : AssemblyLoadContext
         object?[] arguments =
         [
             captured.Copy(scenario, "the function"), test.Program, test.Method, test.Name, options.Schedules, options.StepLimit,
-            options.LongestStall, new Func<string, string>(test.CommandsOf),
+            options.LongestStall, options.AllowsCancelledLoops, options.Accept, new Func<string, string>(test.CommandsOf),
         ];
         MethodInfo explore = CounterpartOf(typeof(PlatformScenario))
             .GetMethod(nameof(PlatformScenario.Explore), BindingFlags.NonPublic | BindingFlags.Static)!;

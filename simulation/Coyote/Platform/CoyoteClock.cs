@@ -2,6 +2,7 @@
 // its place in the schedule.
 
 using SimGraph.Coyote.Hooks;
+using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Platform;
 
@@ -29,9 +30,6 @@ internal sealed class CoyoteClock : TimeProvider
     /// <summary>For the conditions that Coyote's scheduler evaluates, which must contain no scheduling point.</summary>
     internal bool HasTimers => ((System.Collections.ICollection)_timers).Count > 0;
 
-    /// <summary>Where the user's code has created a periodic timer that is still set, or null.</summary>
-    internal string? PeriodicTimerPlace => _timers.Find(static timer => timer is { PeriodTicks: > 0, Place: not null })?.Place;
-
     /// <summary>
     /// The time until the earliest timers, and the shortest of their stalls. Null unless all of them may overtake running work. It
     /// contains no scheduling point.
@@ -57,14 +55,18 @@ internal sealed class CoyoteClock : TimeProvider
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
-        var timer = new VirtualTimer(this, callback, state) { Place = StepLog.LastPlace };
+        var timer = new VirtualTimer(this, callback, state);
+        timer.Source = new ScheduleTimer(timer, callback, state, StepLog.LastPlace);
         timer.Change(dueTime, period);
         return timer;
     }
 
-    /// <inheritdoc cref="Hooks.Patched.ScheduleTime.CreateTimer" />
-    internal ITimer CreateOvertakingTimer(Action callback, TimeSpan stall, string? place) =>
-        new VirtualTimer(this, _ => callback(), state: null) { Stall = stall, Place = place };
+    /// <inheritdoc cref="ScheduleTime.CreateTimer" />
+    internal ITimer CreateOvertakingTimer(Action callback, TimeSpan stall, ScheduleTimer? source) =>
+        new VirtualTimer(this, _ => callback(), state: null) { Stall = stall, Source = source };
+
+    /// <summary>The timers of the code under test that would still fire. It contains no scheduling point.</summary>
+    internal ScheduleTimer[] SetTimers() => [.. _timers.Select(static timer => timer.Source).OfType<ScheduleTimer>()];
 
     /// <summary>Advances time to the earliest timer due within the horizon and fires it. Returns false if there is none.</summary>
     internal bool FireNext(TimeSpan horizon)
@@ -113,7 +115,7 @@ internal sealed class CoyoteClock : TimeProvider
     {
         private bool _disposed;
 
-        internal string? Place { get; init; }
+        internal ScheduleTimer? Source { get; set; }
 
         /// <summary>Null if the timer fires only when all tasks wait.</summary>
         internal TimeSpan? Stall { get; init; }

@@ -35,7 +35,7 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
     }
 
     // A property only shows a task that exists already.
-    private static bool IsUnawaited(Instruction call) =>
+    public static bool IsUnawaited(Instruction call) =>
         call is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference { ReturnType.Name: "Task" or "Task`1" } called }
         && called.ReturnType.Namespace == "System.Threading.Tasks" && !called.Name.StartsWith("get_", StringComparison.Ordinal)
         && call.Next is not (null or { OpCode.Code: Code.Ret } or { Operand: MethodReference { Name: "GetAwaiter" } })

@@ -9,6 +9,7 @@ internal static class RuntimeTimers
 
     private static readonly Type RealTimer = RuntimeMembers.Type(TypeName);
     private static readonly FieldInfo CallbackField = RuntimeMembers.Field(RealTimer, "_timerCallback");
+    private static readonly FieldInfo StateField = RuntimeMembers.Field(RealTimer, "_state");
     private static readonly FieldInfo IsClosedField = RuntimeMembers.Field(RealTimer, "_canceled");
     private static readonly FieldInfo DueTimeField = RuntimeMembers.Field(RealTimer, "_dueTime");
     private static readonly FieldInfo WasQueuedField = RuntimeMembers.Field(RealTimer, "_everQueued");
@@ -18,6 +19,8 @@ internal static class RuntimeTimers
         IsClosedField.GetValue(timer) is true || DueTimeField.GetValue(timer) is not uint.MaxValue;
 
     public static Delegate CallbackOf(object timer) => (Delegate)CallbackField.GetValue(timer)!;
+
+    public static object? StateOf(object timer) => StateField.GetValue(timer);
 
     /// <summary>The class of a timer's callback.</summary>
     public static Type? OwnerOf(object timer) => CallbackOf(timer).Method.DeclaringType;

@@ -101,8 +101,9 @@ internal abstract unsafe class StaticFields
     public bool Initialize(RuntimeTypeHandle type) => !IsInSharedInitializer && StateOf(type) is not null;
 
     /// <summary>Returns the values of the fields of an assembly's classes, in no particular order.</summary>
-    public IEnumerable<object?> ValuesIn(Assembly assembly) => _classes.Values.Where(state => state?.Class.Type.Assembly == assembly)
-        .SelectMany(static state => state!.Cells).Select(static cell => cell?.Value?.GetValue(0));
+    public virtual IEnumerable<object?> ValuesIn(Assembly assembly) => _classes.Values
+        .Where(state => state?.Class.Type.Assembly == assembly).SelectMany(static state => state!.Cells)
+        .Select(static cell => cell?.Value?.GetValue(0));
 
     /// <summary>Whether this object has the fields of a class that could have its own.</summary>
     protected virtual bool Owns(Type type) => true;

@@ -29,6 +29,16 @@ internal static class ProcessDetours
         return call.Schedule is not null || (call.IsAfterEnd && DropsWork);
     }
 
+    // Every task without a delegate begins here, among them that of each async method.
+    [Detour($"{Threading}.Tasks.Task", ".ctor", IsExact = true)]
+    private static void CreateTask(object task)
+    {
+        if (ScheduleThread.Current is { IsInScheduler: false, Schedule: { IsRunning: true } schedule })
+        {
+            schedule.Tasks.Add((Task)task);
+        }
+    }
+
     [Detour(RuntimeTimers.TypeName, "Change")]
     private static bool ChangeTimer(object timer, uint dueMilliseconds, uint periodMilliseconds, out bool result)
     {

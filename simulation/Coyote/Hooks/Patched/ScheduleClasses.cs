@@ -35,6 +35,7 @@ internal sealed class ScheduleClasses(Schedule schedule)
     {
         using ScheduleThread.Scope scheduler = thread.EnterScheduler();
         _depths[Thread.CurrentThread] = _depths.GetValueOrDefault(Thread.CurrentThread) + change;
+        schedule.Tasks.CountInitializer(change);
     }
 
     /// <summary>Runs the static constructor of a class, or waits for the thread that does. Call it outside the scheduler.</summary>

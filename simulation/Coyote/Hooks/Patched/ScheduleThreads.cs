@@ -10,10 +10,17 @@ internal sealed class ScheduleThreads(Schedule schedule)
 {
     private readonly List<StartedThread> _started = [];
 
+    /// <summary>The started threads that have not ended, and do not belong to the process.</summary>
+    internal IEnumerable<StartedThread> Alive => _started.Where(static started => started is { HasEnded: false, BelongsToProcess: false });
+
     internal void Queue(object item)
     {
         // Coyote's strategies give one priority to a task and its continuations. The task of an async method is a continuation.
         bool isNewTask = item is Task && !item.GetType().GenericTypeArguments.Any(typeof(IAsyncStateMachine).IsAssignableFrom);
+        if (isNewTask)
+        {
+            schedule.Tasks.Add((Task)item);
+        }
 
         // The item brings its own context.
         using AsyncFlowControl flow = ExecutionContext.SuppressFlow();

@@ -67,12 +67,12 @@ internal sealed class ScheduleTime
     /// <summary>Returns a timer that is not set yet.</summary>
     /// <param name="callback">Runs as a task of its own.</param>
     /// <param name="stall">How long the stalls of a schedule may be in total, so that this timer overtakes running work.</param>
-    /// <param name="place">The line to report if the timer is periodic, and still set at the end of the test. Null allows that.</param>
-    internal ITimer CreateTimer(Action callback, TimeSpan stall, string? place = null)
+    /// <param name="source">The timer of .NET that it backs; null for the limit of a blocking wait.</param>
+    internal ITimer CreateTimer(Action callback, TimeSpan stall, ScheduleTimer? source = null)
     {
         _busySinceStep = _clock.Earliest is null ? _schedule.Steps : _busySinceStep;
         ChooseNextStall();
-        return _clock.CreateOvertakingTimer(callback, stall, place);
+        return _clock.CreateOvertakingTimer(callback, stall, source);
     }
 
     /// <summary>Advances to the earliest timers, and returns their callbacks.</summary>

@@ -1,4 +1,5 @@
 using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Coyote.Hooks.Patched;
@@ -22,9 +23,13 @@ internal sealed class ScheduleTimers(Schedule schedule)
             return true;
         }
 
-        // A library's own timers, such as those that clean caches, may outlive the test.
         Delete(timer);
-        ITimer backing = _timers[timer] = schedule.Time.CreateTimer(() => Fire(timer), schedule.Time.LongestStall, StepLog.TimerPlace);
+        object? state = RuntimeTimers.StateOf(timer);
+        var source = new ScheduleTimer(timer, RuntimeTimers.CallbackOf(timer), state, StepLog.TimerPlace)
+        {
+            IsOfDotNet = IdleTimers.IsOfDotNet(timer, state),
+        };
+        ITimer backing = _timers[timer] = schedule.Time.CreateTimer(() => Fire(timer), schedule.Time.LongestStall, source);
         return backing.Change(RuntimeTimers.TimeOf(dueMilliseconds), RuntimeTimers.TimeOf(periodMilliseconds));
     }
 

@@ -18,9 +18,6 @@ internal sealed class ScheduleWaits(Schedule schedule)
 
     private int _progress;
 
-    /// <summary>The number of threads that will continue when time passes.</summary>
-    internal int Sleepers { get; private set; }
-
     /// <summary>Notes a step of the calling thread.</summary>
     internal void Count(ScheduleThread thread)
     {
@@ -105,7 +102,6 @@ internal sealed class ScheduleWaits(Schedule schedule)
         bool hasExpired = false;
         using ITimer? limit = milliseconds == Timeout.Infinite ? null : schedule.Time.CreateTimer(() => hasExpired = true, stall);
         limit?.Change(TimeSpan.FromMilliseconds(milliseconds), Timeout.InfiniteTimeSpan);
-        Sleepers += limit is null ? 0 : 1;
         while (!isDone && !hasExpired)
         {
             Operation.PauseUntil(() => hasExpired || isWoken());
@@ -113,7 +109,6 @@ internal sealed class ScheduleWaits(Schedule schedule)
             isDone = attempt();
         }
 
-        Sleepers -= limit is null ? 0 : 1;
         return isDone;
     }
 }

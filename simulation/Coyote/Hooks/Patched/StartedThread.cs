@@ -1,5 +1,6 @@
 using System.Reflection;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Coyote.Hooks.Patched;
 
@@ -24,11 +25,18 @@ internal sealed class StartedThread
     /// <summary>The assembly of its delegate.</summary>
     internal Assembly Owner => _start.Method.Module.Assembly;
 
+    internal Delegate Body => _start;
+
+    internal bool BelongsToProcess { get; } = ScheduleThread.Current!.Schedule.Tasks.IsForProcess;
+
     internal bool HasEnded { get; private set; }
 
     /// <summary>Returns null if the thread has been started before.</summary>
     internal static StartedThread? Of(Thread thread) =>
         RuntimeMembers.Field(typeof(Thread), "_startHelper").GetValue(thread) is { } settings ? new StartedThread(thread, settings) : null;
+
+    public override string ToString() =>
+        $"a thread of {WaitingMethod.NameOf(_start.Method)}{(SourceLines.Of(_start.Method, 0) is { } line ? $" at {line}" : null)}";
 
     internal void Start(object runtime)
     {

@@ -1,0 +1,52 @@
+namespace SimGraph.Simulation.Kernel.Leaks;
+
+/// <summary>Turns the leftovers of one stop into violations, and counts those that may stay.</summary>
+/// <param name="findings">What the test accepts.</param>
+/// <param name="check">The name of the violations.</param>
+/// <param name="messageOf">Puts leftovers into words.</param>
+internal sealed class LeakVerdict(RunFindings findings, string check, Func<IReadOnlyList<Leftover>, string> messageOf)
+{
+    private Violation[] _unawaited = [];
+
+    /// <summary>Notes the work that the stop had to await, at the moment when it returns.</summary>
+    public void NoteUnawaited(IEnumerable<Leftover> work) => _unawaited = ViolationsOf(work, isCancelled: true);
+
+    /// <param name="left">What is alive when the queued continuations have run.</param>
+    /// <param name="ended">What nothing has awaited, and has ended within those continuations.</param>
+    public Violation[] Conclude(Leftover[] left, IEnumerable<Leftover> ended)
+    {
+        foreach (Leftover harmless in left.Where(one => !Array.Exists(left, other => other.IsLeak && other.Name == one.Name)))
+        {
+            string reason = harmless.Kind == LeftoverKind.Dormant ? "nothing can resume it" : "belongs to the process";
+            findings.CountHarmless(harmless.Name, reason);
+        }
+
+        foreach (Leftover harmless in ended.Where(static one => one.Kind is LeftoverKind.OfPackage or LeftoverKind.Dormant))
+        {
+            findings.CountHarmless(harmless.Name, "ends just after the stop");
+        }
+
+        return
+        [
+            .. ViolationsOf(left.Where(static one => one.IsLeak), isCancelled: false),
+            .. _unawaited.Where(one => !Array.Exists(left, stays => stays.Name == one.Leak)),
+        ];
+    }
+
+    // Each has the message of all, with its own work first.
+    private Violation[] ViolationsOf(IEnumerable<Leftover> leaks, bool isCancelled)
+    {
+        Leftover[] open = [.. leaks.Where(one => !findings.Accepts(one.Name)).OrderBy(static one => one.Kind)];
+        return
+        [
+            .. from first in open.DistinctBy(static one => one.Name)
+               let message = messageOf([.. open.OrderBy(one => one.Name != first.Name)])
+               select new Violation(ViolationClass.Leak, check, isCancelled ? $"{message}\n{StopRule.Advice}" : message)
+               {
+                   Detail = isCancelled ? StopRule.CancelledWork : null,
+                   Leak = first.Name,
+                   IsOfPackage = first.Kind == LeftoverKind.OfPackage,
+               },
+        ];
+    }
+}
