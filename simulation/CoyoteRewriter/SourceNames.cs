@@ -28,7 +28,10 @@ internal static class SourceNames
             type = type.DeclaringType;
         }
 
-        string written = name.TrimStart('<').Split('>')[0];
+        // The name of an explicit implementation begins with its interface. That of its state machine has dashes in place of dots.
+        string written = name.TrimStart('<');
+        int separator = written.LastIndexOfAny(name.StartsWith('<') ? ['.', '-'] : ['.']);
+        written = written[(separator > 0 ? separator + 1 : 0)..].Split('>')[0];
         return $"{type.Name}.{(written.Length > 0 ? written : name)}";
     }
 }

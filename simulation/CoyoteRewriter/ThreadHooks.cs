@@ -30,6 +30,7 @@ internal sealed class ThreadHooks(CoyoteModule module)
         module.Edit(Runtime, "PauseOperation", hooks.RedirectWait);
         module.Edit(Runtime, "SetCurrentExecutionContext", hooks.AnnounceOperation);
         module.Edit(Runtime, "CleanCurrentExecutionContext", hooks.AnnounceEnd);
+        module.Edit(Runtime, "ProcessUnhandledExceptionInOperation", hooks.AnnounceFailure);
         module.Edit(Runtime, "IsThreadControlled", hooks.RecognizeThread);
         module.Edit(Section, "InvokeAction", body => hooks.AnnounceLock(body, "EnterScheduler"));
         module.Edit(Section, "Dispose", body => hooks.AnnounceLock(body, "LeaveScheduler"));
@@ -114,6 +115,16 @@ internal sealed class ThreadHooks(CoyoteModule module)
     // SchedulerHooks.EndOperation();
     private void AnnounceEnd(MethodBody body) =>
         Insert(body, 0, Instruction.Create(OpCodes.Call, module.Hook(Scheduler, "EndOperation", module.Types.Void)));
+
+    // exception = SchedulerHooks.FailOperation(exception);
+    private void AnnounceFailure(MethodBody body)
+    {
+        ParameterDefinition exception = ParameterOf(body, "exception");
+        MethodReference hook = module.Hook(Scheduler, "FailOperation", exception.ParameterType, exception.ParameterType);
+        Insert(
+            body, 0, Instruction.Create(OpCodes.Ldarg, exception), Instruction.Create(OpCodes.Call, hook),
+            Instruction.Create(OpCodes.Starg, exception));
+    }
 
     // if (SchedulerHooks.IsControlled(thread)) return true;
     private void RecognizeThread(MethodBody body) => Insert(

@@ -1,4 +1,5 @@
 using SimGraph.Coyote;
+using SimGraph.Simulation.Testing;
 using Xunit;
 
 namespace SimGraph.Tests.CoyotePackage;
@@ -83,8 +84,63 @@ public sealed class LeakTests
         Assert.Contains("AllowsCancelledLoops", Failures.Of(_ => StartAsync(continues: true), schedules: 100), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("pool", "thread of *LeakTests.Block")]
+    [InlineData("loop", "thread of *LeakTests.Loop")]
+    [InlineData("timer", "thread of *LeakTests.Block")]
+    [InlineData("chain", "*LeakTests.Poll (a lambda in it)")]
+    public void A_callback_that_outlives_the_test_is_one_leak(string kind, string name)
+    {
+        async Task StartAsync()
+        {
+            using var timer = new Timer(Block, null, kind == "timer" ? 1 : Timeout.Infinite, Timeout.Infinite);
+            if (kind == "chain")
+            {
+                Poll();
+            }
+            else if (kind != "timer")
+            {
+                ThreadPool.QueueUserWorkItem(kind == "pool" ? Block : Loop);
+            }
+
+            await Task.Delay(2500);
+        }
+
+        // Without a stall, the function returns while all other work waits.
+        CoyoteTestOptions options = Failures.Few with { Schedules = 5, LongestStall = TimeSpan.Zero };
+        string report = Assert.Throws<SimulationFailedException>(() => CoyoteTest.Run(_ => StartAsync(), options)).Message;
+        Assert.Matches(@"still alive: .* at LeakTests\.cs:\d+", report);
+        CoyoteTest.Run(_ => StartAsync(), options with { Accept = [name] });
+    }
+
+    [Fact]
+    public void A_callback_of_a_static_constructor_belongs_to_the_process() => CoyoteTest.Run(
+        static async _ =>
+        {
+            Assert.True(Background.IsQueued);
+            await Task.Delay(2500);
+        },
+        Failures.Few with { Schedules = 5 });
+
     [Fact]
     public void An_accepted_leak_needs_a_name() => Assert.Throws<ArgumentException>(static () => new CoyoteTestOptions { Accept = ["*"] });
 
     private static async Task WaitAsync(CancellationToken stop) => await Task.Delay(Timeout.Infinite, stop);
+
+    private static void Block(object? state) => Thread.Sleep(Timeout.Infinite);
+
+    private static void Loop(object? state)
+    {
+        while (true)
+        {
+            Thread.Sleep(1000);
+        }
+    }
+
+    private static void Poll() => _ = Task.Delay(1000).ContinueWith(static _ => Poll(), TaskScheduler.Default);
+
+    private static class Background
+    {
+        internal static readonly bool IsQueued = ThreadPool.QueueUserWorkItem(Loop) && ThreadPool.UnsafeQueueUserWorkItem(Block, null);
+    }
 }

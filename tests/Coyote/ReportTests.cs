@@ -119,6 +119,34 @@ public sealed class ReportTests
     }
 
     [Fact]
+    public void A_deadlock_says_where_each_task_and_thread_waits()
+    {
+        string report = Failures.Of(static async _ =>
+        {
+            using var never = new SemaphoreSlim(0);
+            void Block() => Assert.True(never.Wait(Timeout.Infinite));
+            async Task WaitAsync() => await never.WaitAsync();
+            await Task.WhenAll(Task.Run(Block), WaitAsync());
+        });
+        Assert.Matches($@"a thread, which waits in \S*ReportTests\S*\.Block at {Failures.Above(4)}", report);
+        Assert.Matches($@"async method \S*\.WaitAsync, which waits at {Failures.Above(4)}", report);
+        Assert.Matches($"async method .*, which waits at {Failures.Above(4)}", report);
+    }
+
+    [Fact]
+    public void A_step_without_a_line_names_an_explicit_implementation()
+    {
+        string report = Failures.Of(static async _ =>
+        {
+            var counter = new Counter();
+            void Add() => ((IProgress<int>)counter).Report(1);
+            await Task.WhenAll(Task.Run(Add), Task.Run(Add));
+            Assert.Equal(0, counter.Count);
+        });
+        Assert.Matches(@" Counter\.Report +writes", report);
+    }
+
+    [Fact]
     public void The_words_of_an_exception_do_not_change_its_class() => Assert.Equal(
         ViolationClass.Safety,
         Assert.Throws<SimulationFailedException>(static () => CoyoteTest.Run(static _ => throw new IOException("TestEnds: a liveness bug")))
@@ -152,5 +180,16 @@ public sealed class ReportTests
             string output = await Failures.RunAgainAsync("SIMGRAPH_COYOTE_SEED", "1");
             Assert.Contains("No two threads ever ran concurrently", output, StringComparison.Ordinal);
         }
+    }
+
+    private sealed class Counter : IProgress<int>
+    {
+        private int _count;
+
+        internal int Count => _count;
+
+#line hidden
+        void IProgress<int>.Report(int value) => _count += value;
+#line default
     }
 }

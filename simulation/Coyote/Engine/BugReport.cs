@@ -10,6 +10,7 @@ internal static partial class BugReport
 {
     internal const string Hang = "The schedule hangs";
 
+    private const int WaitsShown = 12;
     private const string Workaround = " As a workaround, ";
 
     [GeneratedRegex(@"^   at SimGraph\.(Coyote\.(?!Tests\.)|Simulation\.Kernel\.)")]
@@ -27,12 +28,13 @@ internal static partial class BugReport
         {
             lines[0] = $"{lines[0][..end]} {Refusal.Advice}";
         }
-        else if (lines[0].StartsWith("Deadlock detected.", StringComparison.Ordinal))
+        else if (lines[0].StartsWith(Schedule.Deadlock, StringComparison.Ordinal))
         {
             lines[0] = Schedule.Latest?.Locks.HasDeadlock == true ? "Deadlock: threads wait for each other's locks."
                 : Schedule.Latest?.Classes.AwaitedName is { } type
                     ? $"Deadlock: a thread needs the class {type}, whose static constructor waits."
                 : "Deadlock: every task waits, and no timer is set.";
+            lines.InsertRange(1, WaitsOf(Schedule.Latest?.Deadlocked ?? []));
         }
         else if (lines[0].Contains($"{nameof(TestEnds)} detected ", StringComparison.Ordinal))
         {
@@ -59,6 +61,13 @@ internal static partial class BugReport
         }
 
         return string.Join(Environment.NewLine, lines);
+    }
+
+    private static string[] WaitsOf(object[] waiters)
+    {
+        string[] lines = [.. waiters.CountBy(static one => $"   {one}", StringComparer.Ordinal)
+            .Select(static same => same.Value > 1 ? $"{same.Key} ({same.Value} times)" : same.Key)];
+        return lines.Length > WaitsShown ? [.. lines[..WaitsShown], $"   and {lines.Length - WaitsShown} more"] : lines;
     }
 
     // Frames without a source line are those of .NET, of Coyote and of other packages.

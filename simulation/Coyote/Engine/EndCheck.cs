@@ -53,20 +53,20 @@ internal sealed class EndCheck(Schedule schedule, CoyoteClock clock, CoyotePlatf
     private static string MessageOf(IReadOnlyList<Leftover> alive) => "The function of the test has returned; still alive: "
         + string.Join('\n', alive.Select(static one => $"{one}").Distinct().Take(ShownMax));
 
-    // The timer of a timeout needs a step to unwind.
+    // The timer of a timeout needs a step to unwind, and nothing can await a callback.
     private static bool MustAwait(Leftover left) => left.Subject switch
     {
         WaitingMethod method => StopRule.IsUnawaited(method),
         RunningWork work => !TaskInternals.IsAwaited(work.Task),
-        _ => left.Subject is not ScheduleTimer,
+        _ => left.Subject is not (ScheduleTimer or BlockedThread),
     };
 
     private static bool IsRunning(Task task) => !task.IsCompleted
         && (task.Status == TaskStatus.Running || (TaskInternals.StateMachineOf(task) is { } machine && TaskInternals.IsRunning(machine)));
 
     // The platform reports the tasks of scopes itself.
-    private static bool IsJudged(MethodBase code) => code.Module != typeof(EndCheck).Module
-        && code.Module != typeof(Microsoft.Coyote.Configuration).Module && code.DeclaringType?.DeclaringType != typeof(TaskScope);
+    private static bool IsJudged(MethodBase code) =>
+        !BlockedThread.IsOfEngine(code) && code.DeclaringType?.DeclaringType != typeof(TaskScope);
 
     private static Leftover? LeftoverOf(Task running, LeftoverOwners owners)
     {
@@ -77,6 +77,12 @@ internal sealed class EndCheck(Schedule schedule, CoyoteClock clock, CoyotePlatf
             : owners.OfThread(new RunningWork(running, code), code, running, body?.Target, RuntimeMembers.Read(machine, "<>4__this"))
                 with { Name = WaitingMethod.NameOf(code) };
     }
+
+    // Such a thread runs a callback, as of the thread pool or of a timer.
+    private static bool IsUnlisted(BlockedThread blocked, StartedThread[] threads, Leftover[] running) => !blocked.BelongsToProcess
+        && !Array.Exists(threads, started => started.Thread == blocked.Thread)
+        && blocked.Methods is [_, ..] methods && Array.TrueForAll(methods, method => IsJudged(method)
+            && !Array.Exists(running, work => ((RunningWork)work.Subject).Code.HasSameMetadataDefinitionAs(method)));
 
     private Leftover[] Find()
     {
@@ -90,12 +96,15 @@ internal sealed class EndCheck(Schedule schedule, CoyoteClock clock, CoyotePlatf
         var owners = new LeftoverOwners(
             methods, timers.Select(static timer => timer.State), schedule.Statics, component: null,
             schedule.Tasks.All.Skip(_tasksAtReturn).ToHashSet().Contains);
+        Leftover[] running = [.. tasks.Where(IsRunning).Select(task => LeftoverOf(task, owners)).OfType<Leftover>()];
         return
         [
             .. platform.Alive.Select(static task => new Leftover(
                 $"task {ViolationSignature.WithoutNumbers(task.Path.Split('/')[^1])}", LeftoverKind.OfUser, $"the task {task}")),
             .. methods.Select(owners.Of).OfType<Leftover>(),
-            .. tasks.Where(IsRunning).Select(task => LeftoverOf(task, owners)).OfType<Leftover>(),
+            .. running,
+            .. schedule.Waits.Blocked.Where(blocked => IsUnlisted(blocked, threads, running))
+                .Select(blocked => owners.OfThread(blocked, blocked.Methods[^1], blocked.Parts)),
             .. threads.Select(thread => owners.OfThread(thread, thread.Body.Method, thread.Thread, thread.Body.Target)),
             .. timers.Where(static timer => !timer.MayStay)
                 .Select(timer => owners.OfTimer(timer, timer.Timer, timer.Callback, timer.State)),

@@ -1,3 +1,4 @@
+using SimGraph.Coyote.Hooks;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Coyote.Engine;
@@ -8,7 +9,8 @@ internal static class ForgottenTasks
     /// <summary>Describes an exception that nothing has observed, or returns null.</summary>
     /// <param name="tasks">The tasks of a schedule in which nothing can run any more.</param>
     internal static string? ProblemOf(Task[] tasks) =>
-        tasks.Where(IsUnobserved).Select(static task => $"Nothing awaits a task that has failed. {task.Exception!.InnerException}")
+        tasks.Where(IsUnobserved)
+            .Select(static task => $"Nothing awaits a task that has failed. {FailureText.Of(task.Exception!.InnerException!)}")
             .Min(StringComparer.Ordinal);
 
     // .NET tells this only when the task is collected.

@@ -74,7 +74,7 @@ internal sealed class PlatformScenario
         Violation[] left = end.Conclude(leaks.Findings, options.AllowsCancelledLoops);
         leaks.Count(left);
         CheckForgottenTasks(schedule);
-        Specification.Assert(!schedule.Locks.HasDeadlock, "Deadlock detected.");
+        Specification.Assert(!schedule.Locks.HasDeadlock, Schedule.Deadlock);
         FinishStaticConstructors(schedule);
         string? leak = leaks.FailureOf(left)?.Message;
         Specification.Assert(leak is null, "{0}", leak);
@@ -151,7 +151,7 @@ internal sealed class PlatformScenario
         }
         catch (Exception exception) when (exception is not ThreadInterruptedException)
         {
-            Specification.Assert(false, "The callback of a timer failed: {0}", exception);
+            Specification.Assert(false, "The callback of a timer failed: {0}", FailureText.Of(exception));
         }
     }
 }

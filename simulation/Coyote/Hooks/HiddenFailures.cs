@@ -28,14 +28,16 @@ internal sealed class HiddenFailures
     }
 
     /// <summary>Describes the first one, or returns null.</summary>
-    internal string? Describe()
+    internal string? Describe() => First() is var (origin, exception) ? $"{origin} {FailureText.Of(exception)}" : null;
+
+    private (string Origin, Exception Exception)? First()
     {
         using ScheduleThread.Scope atomic = ScheduleThread.Current!.EnterScheduler();
         foreach (BackgroundServices.Started service in _services)
         {
             if (service.Failure is { } failure)
             {
-                return $"{service.Name} has failed. {failure}";
+                return ($"{service.Name} has failed.", failure);
             }
         }
 
@@ -44,7 +46,7 @@ internal sealed class HiddenFailures
         {
             if (SwallowedExceptions.SourceOf(exception) is { } source)
             {
-                return $"{source} has failed, and .NET has swallowed the exception. {exception}";
+                return ($"{source} has failed, and .NET has swallowed the exception.", exception);
             }
         }
 

@@ -2,12 +2,16 @@ using Microsoft.Coyote.Runtime;
 using SimGraph.Coyote.Hooks.Patched;
 using SimGraph.Coyote.Platform;
 using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Coyote.Hooks;
 
 /// <summary>What the hooks know about one schedule of a test. Its threads run one at a time, so its parts need no locks.</summary>
 internal sealed class Schedule
 {
+    /// <summary>How Coyote begins its report of a deadlock.</summary>
+    internal const string Deadlock = "Deadlock detected.";
+
     private const int UnwindingMillisecondsMax = 3000;
 
     private readonly object _gate = new();
@@ -21,6 +25,7 @@ internal sealed class Schedule
         Time = new ScheduleTime(this, clock, seed, options);
         (Timers, Waits, Locks, Handles, Threads, Classes) = (new(this), new(this), new(this), new(this), new(this), new(this));
         ((ICoyoteRuntime)Runtime).OnFailure += _ => IsRepeatable &= !Classes.IsInitializing;
+        ((ICoyoteRuntime)Runtime).OnFailure += NoteDeadlock;
     }
 
     /// <summary>Static, because rewritten code and Coyote have no other way to it. Tests run one at a time.</summary>
@@ -38,6 +43,9 @@ internal sealed class Schedule
 
     /// <summary>False if it has hung, or if its failure has interrupted a static constructor.</summary>
     internal bool IsRepeatable { get; set; } = true;
+
+    /// <summary>The threads and the async methods that wait in its deadlock, if it has ended with one.</summary>
+    internal object[] Deadlocked { get; private set; } = [];
 
     internal InterceptedRandom Random { get; }
 
@@ -102,6 +110,20 @@ internal sealed class Schedule
             {
                 Monitor.PulseAll(_gate);
             }
+        }
+    }
+
+    // The threads unwind after the failure, and that ends their async methods.
+    private void NoteDeadlock(Exception failure)
+    {
+        if (failure.Message.StartsWith(Deadlock, StringComparison.Ordinal))
+        {
+            Deadlocked =
+            [
+                .. Waits.Blocked,
+                .. Tasks.All.Select(static task => WaitingMethod.Of(task, owner: null)).OfType<WaitingMethod>()
+                    .Where(static method => !BlockedThread.IsOfEngine(method.Method)).Reverse(),
+            ];
         }
     }
 

@@ -22,8 +22,11 @@ internal sealed class ScheduleThread(Schedule schedule)
     /// <summary>The number of rewritten static constructors that it is in.</summary>
     internal int Initializers { get; set; }
 
+    /// <summary>Whether it formats the exception for which the schedule fails.</summary>
+    internal bool IsReporting { get; set; }
+
     /// <summary>Whether other threads may run only if this one waits.</summary>
-    internal bool IsAtomic => Initializers > 0 || CoyoteInternals.IsSuppressed(schedule.Runtime);
+    internal bool IsAtomic => Initializers > 0 || IsReporting || CoyoteInternals.IsSuppressed(schedule.Runtime);
 
     /// <summary>Whether rewritten code is about to call .NET, and no patched method has been reached since.</summary>
     internal bool IsCalledByUser { get; set; }
@@ -33,6 +36,12 @@ internal sealed class ScheduleThread(Schedule schedule)
 
     /// <summary>Whether it would be a thread of the pool outside of a schedule.</summary>
     internal bool IsOfPool { get; set; }
+
+    /// <summary>The work item or the timer that it executes, and the target of its callback. A static field may keep them.</summary>
+    internal (object? Item, object? Target) Work { get; set; }
+
+    /// <summary>Whether work of the process has queued that item. It may come without the context that says so.</summary>
+    internal bool IsForProcess { get; set; }
 
     /// <summary>The lock for which it waits without a limit, or null.</summary>
     internal object? AwaitedLock { get; set; }

@@ -38,6 +38,11 @@ internal static class SchedulerHooks
         }
     }
 
+    /// <summary>Receives the exception that ends an operation. Coyote formats the result after that end.</summary>
+    public static Exception FailOperation(Exception exception) =>
+        exception is not ThreadInterruptedException && ScheduleThread.Current is { Schedule.IsRunning: true }
+            ? FailureText.Freeze(exception) : exception;
+
     public static void EnterScheduler(bool takesLock) => ScheduleThread.Current?.SchedulerDepth += takesLock ? 1 : 0;
 
     public static void LeaveScheduler(bool tookLock) => ScheduleThread.Current?.SchedulerDepth -= tookLock ? 1 : 0;

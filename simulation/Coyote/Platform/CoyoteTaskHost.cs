@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Microsoft.Coyote.Specifications;
+using SimGraph.Coyote.Hooks;
 using SimGraph.Runtime.Tasks;
 
 namespace SimGraph.Coyote.Platform;
@@ -26,6 +27,9 @@ internal sealed class CoyoteTaskHost(TimeProvider clock, bool failuresExpected =
     public void ReportFailure(ScopedTask task, Exception exception)
     {
         Interlocked.Increment(ref _failures);
-        Specification.Assert(failuresExpected, "{0} failed: {1}", task, exception);
+        if (!failuresExpected)
+        {
+            Specification.Assert(false, "{0} failed: {1}", task, FailureText.Of(exception));
+        }
     }
 }

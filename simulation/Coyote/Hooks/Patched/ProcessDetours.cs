@@ -39,6 +39,9 @@ internal static class ProcessDetours
         }
     }
 
+    [Detour($"{Threading}.Tasks.Task", "ContinueWithCore")]
+    private static void ContinueWith(object task, object continuation) => CreateTask(continuation);
+
     [Detour(RuntimeTimers.TypeName, "Change")]
     private static bool ChangeTimer(object timer, uint dueMilliseconds, uint periodMilliseconds, out bool result)
     {

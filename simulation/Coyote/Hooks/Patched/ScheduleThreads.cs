@@ -22,9 +22,11 @@ internal sealed class ScheduleThreads(Schedule schedule)
             schedule.Tasks.Add((Task)item);
         }
 
+        bool isForProcess = schedule.Tasks.IsForProcess;
+
         // The item brings its own context.
         using AsyncFlowControl flow = ExecutionContext.SuppressFlow();
-        CoyoteInternals.StartOperation(schedule.Runtime, () => Execute(item), isContinuation: !isNewTask);
+        CoyoteInternals.StartOperation(schedule.Runtime, () => Execute(item, isForProcess), isContinuation: !isNewTask);
     }
 
     internal object? Start(ScheduleThread caller, Thread thread)
@@ -58,9 +60,16 @@ internal sealed class ScheduleThreads(Schedule schedule)
     /// <summary>A thread outlives its operation for a moment, which <see cref="Thread.IsAlive"/> must not show.</summary>
     internal void JoinEnded() => _started.ForEach(static started => started.JoinIfEnded());
 
-    private static void Execute(object item)
+    private static void Execute(object item, bool isForProcess)
     {
-        ScheduleThread.Current!.IsOfPool = item is not Task task || !task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning);
+        ScheduleThread thread = ScheduleThread.Current!;
+        if (item is not Task)
+        {
+            using ScheduleThread.Scope atomic = thread.EnterScheduler();
+            (thread.Work, thread.IsForProcess) = ((item, (RuntimeMembers.Read(item, "_callback") as Delegate)?.Target), isForProcess);
+        }
+
+        thread.IsOfPool = item is not Task task || !task.CreationOptions.HasFlag(TaskCreationOptions.LongRunning);
         LocalPoolQueue.Execute(item);
     }
 }

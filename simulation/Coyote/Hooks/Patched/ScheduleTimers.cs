@@ -29,7 +29,7 @@ internal sealed class ScheduleTimers(Schedule schedule)
         {
             IsOfDotNet = IdleTimers.IsOfDotNet(timer, state),
         };
-        ITimer backing = _timers[timer] = schedule.Time.CreateTimer(() => Fire(timer), schedule.Time.LongestStall, source);
+        ITimer backing = _timers[timer] = schedule.Time.CreateTimer(() => Fire(source), schedule.Time.LongestStall, source);
         return backing.Change(RuntimeTimers.TimeOf(dueMilliseconds), RuntimeTimers.TimeOf(periodMilliseconds));
     }
 
@@ -39,9 +39,11 @@ internal sealed class ScheduleTimers(Schedule schedule)
         backing?.Dispose();
     }
 
-    private static void Fire(object timer)
+    private static void Fire(ScheduleTimer source)
     {
-        RuntimeTimers.MarkQueued(timer);
-        LocalPoolQueue.Execute(timer);
+        ScheduleThread.Current?.Work = (source.Timer, source.Callback.Target);
+        ScheduleThread.Current?.IsForProcess = source.BelongsToProcess;
+        RuntimeTimers.MarkQueued(source.Timer);
+        LocalPoolQueue.Execute(source.Timer);
     }
 }

@@ -16,7 +16,11 @@ internal sealed class ScheduleWaits(Schedule schedule)
     // The limit of a blocking wait mostly guards a test against a hang, so only a tenth of a stall can make it expire.
     private const int StallsPerLimit = 10;
 
+    private readonly List<BlockedThread> _blocked = [];
     private int _progress;
+
+    /// <summary>The threads that wait or sleep. Those that the end of the schedule has interrupted stay in it.</summary>
+    internal IReadOnlyList<BlockedThread> Blocked => _blocked;
 
     /// <summary>Notes a step of the calling thread.</summary>
     internal void Count(ScheduleThread thread)
@@ -102,11 +106,24 @@ internal sealed class ScheduleWaits(Schedule schedule)
         bool hasExpired = false;
         using ITimer? limit = milliseconds == Timeout.Infinite ? null : schedule.Time.CreateTimer(() => hasExpired = true, stall);
         limit?.Change(TimeSpan.FromMilliseconds(milliseconds), Timeout.InfiniteTimeSpan);
-        while (!isDone && !hasExpired)
+        var blocked = new BlockedThread(ScheduleThread.Current!);
+        _blocked.Add(blocked);
+        try
         {
-            Operation.PauseUntil(() => hasExpired || isWoken());
-            schedule.ThrowIfEnded();
-            isDone = attempt();
+            while (!isDone && !hasExpired)
+            {
+                Operation.PauseUntil(() => hasExpired || isWoken());
+                schedule.ThrowIfEnded();
+                isDone = attempt();
+            }
+        }
+        finally
+        {
+            // The threads of an ended schedule unwind concurrently.
+            if (schedule.IsRunning)
+            {
+                _blocked.Remove(blocked);
+            }
         }
 
         return isDone;
