@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 
@@ -8,13 +7,21 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>Captures the user's frames of the current stack, omitting the simulator and the base library.</summary>
 internal static class CallSites
 {
-    private const int FramesMax = 12;
+    private const int FramesMax = 12, FramesOfPackageMax = 3;
 
-    /// <summary>Returns one line per frame, innermost first, from the caller's caller to the async method that has resumed.</summary>
-    public static string Capture() => string.Join('\n', OwnFramesOf(new StackTrace(2, fNeedFileInfo: true)).Take(FramesMax)
-        .Select(static frame => string.Create(
-            CultureInfo.InvariantCulture,
-            $"    {NameOf(frame.GetMethod()!)} ({SourceLines.NameOf(frame.GetFileName())}:{frame.GetFileLineNumber()})")));
+    /// <summary>
+    /// Returns one line per frame, innermost first, from the caller's caller to the async method that has resumed. Of a package, it has
+    /// only the innermost frames, so that its callers fit too.
+    /// </summary>
+    public static string Capture()
+    {
+        Dictionary<Assembly, int> counts = [];
+        bool Fits(Assembly assembly) =>
+            (counts[assembly] = counts.GetValueOrDefault(assembly) + 1) <= FramesOfPackageMax || CodeOwners.IsOfUser(assembly);
+
+        IEnumerable<StackFrame> frames = OwnFramesOf(new StackTrace(2, fNeedFileInfo: true));
+        return string.Join('\n', frames.Where(frame => Fits(frame.GetMethod()!.Module.Assembly)).Take(FramesMax).Select(TextOf));
+    }
 
     /// <summary>Returns the method with which the current step has begun. It is never inlined, so every process agrees.</summary>
     public static MethodBase? Outermost() => OwnFramesOf(new StackTrace()).LastOrDefault()?.GetMethod();
@@ -46,6 +53,9 @@ internal static class CallSites
         .TakeWhile(static frame => frame.GetMethod()?.DeclaringType?.Name != "AsyncStateMachineBox`1")
         .Where(static frame => !IsStubOfAsyncMethod(frame))
         .Where(static frame => frame.GetMethod()?.DeclaringType is { Namespace: not "SimGraph.Runtime.Pooling" } type && IsOwn(type));
+
+    private static string TextOf(StackFrame frame) => $"    {NameOf(frame.GetMethod()!)}"
+        + (frame.GetFileName() is { } file ? $" ({new SourceLines.Line(file, frame.GetFileLineNumber())})" : string.Empty);
 
     private static bool IsStubOfAsyncMethod(StackFrame frame) =>
         frame.GetFileLineNumber() == 0 && frame.GetMethod()?.IsDefined(typeof(AsyncStateMachineAttribute)) is true;

@@ -43,13 +43,10 @@ internal static class GracefulExit
         });
     }
 
-    /// <summary>Lists the resources in the ledger, and then the async methods that wait, innermost first.</summary>
-    /// <remarks>A method gets its task when it first waits, so a callee is older than its caller.</remarks>
-    public static string DescribeAlive(Incarnation process)
-    {
-        string?[] alive = [.. Shortened(EntriesOf(process)), .. Shortened(process.AsyncMethods.Waiting())];
-        return string.Join(Array.Exists(alive, static text => text!.Contains('\n', StringComparison.Ordinal)) ? "\n" : "; ", alive);
-    }
+    /// <summary>Lists what is alive in a process that hangs. Only the stacks of threads can explain that, so those come first.</summary>
+    public static string DescribeAlive(Incarnation process) => Describe(
+        process, [.. EntriesOf(process).OrderBy(static entry => entry.Kind != LedgerKind.Thread)
+            .Select(static entry => entry.Kind == LedgerKind.Thread ? (object)entry : entry.Headline)]);
 
     /// <summary>Fails the run if a process that is about to end has lost an exception.</summary>
     public static void CheckExceptions(Incarnation process)
@@ -71,7 +68,7 @@ internal static class GracefulExit
         }
         else if (HasLeftovers(process))
         {
-            string message = MessageOf(process, DescribeAlive(process));
+            string message = MessageOf(process, Describe(process, EntriesOf(process)));
             machine.Fail(machine == world.Harness ? ViolationClass.Harness : ViolationClass.Leak, Outlived, message);
         }
 
@@ -84,6 +81,13 @@ internal static class GracefulExit
 
     private static IReadOnlyList<LedgerEntry> EntriesOf(Incarnation process) => process.Machine.CallsAreAwaited
         ? process.Ledger.Snapshot() : [.. process.Ledger.Snapshot().Where(static entry => !StopRule.MayStay(entry))];
+
+    // A method gets its task when it first waits, so a callee is older than its caller, and comes first.
+    private static string Describe(Incarnation process, IReadOnlyList<object> resources)
+    {
+        string?[] alive = [.. Shortened(resources), .. Shortened(process.AsyncMethods.Waiting())];
+        return string.Join(Array.Exists(alive, static text => text!.Contains('\n', StringComparison.Ordinal)) ? "\n" : "; ", alive);
+    }
 
     private static string MessageOf(Incarnation process, string alive) => $"{process.Machine.Name} stopped, but still alive: {alive}";
 

@@ -53,10 +53,9 @@ internal sealed partial class LedgerEntry
     /// <summary>The stop token of a task in a scope. For other resources it is never cancelled.</summary>
     public CancellationToken Stopping { get; internal set; }
 
+    /// <summary>Its description without the stack.</summary>
+    internal string Headline => $"{Kind} {Name}{DescribeState?.Invoke()} (created by {CreatedBy} at {CreatedAt.TotalSeconds:0.000000} s)";
+
     /// <inheritdoc/>
-    public override string ToString()
-    {
-        string text = $"{Kind} {Name}{DescribeState?.Invoke()} (created by {CreatedBy} at {CreatedAt.TotalSeconds:0.000000} s)";
-        return CreationStack is null or "" ? text : $"{text}\n{CreationStack}";
-    }
+    public override string ToString() => CreationStack is null or "" ? Headline : $"{Headline}\n{CreationStack}";
 }

@@ -79,7 +79,13 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
         IReadOnlyList<WaitingMethod> methods = process.AsyncMethods.Waiting(includesDotNet: true);
         IEnumerable<object?> timers = entries.Select(static entry => entry.Timer?.Source.State);
         var owners = new LeftoverOwners(methods, timers, Statics, Component, task => _early?.Contains(task) is false);
-        return [.. methods.Where(JudgesMethod).Select(owners.Of).OfType<Leftover>(), .. judged.Select(entry => LeftoverOf(entry, owners))];
+        Leftover[] waiting = [.. methods.Where(JudgesMethod).Select(owners.Of).OfType<Leftover>()];
+
+        // A timer that may stay is shown with the leak that it will resume, because only it knows the stack that has scheduled the work.
+        IEnumerable<Leftover> resuming = entries.Except(judged).Where(static entry => entry is { Timer: not null, CreationStack: [_, ..] })
+            .Select(entry => LeftoverOf(entry, owners))
+            .Where(timer => Array.Exists(waiting, one => one.IsLeak && (one.Name, one.Kind) == (timer.Name, timer.Kind)));
+        return [.. waiting, .. resuming, .. judged.Select(entry => LeftoverOf(entry, owners))];
     }
 
     private static Leftover LeftoverOf(LedgerEntry entry, LeftoverOwners owners) => entry switch

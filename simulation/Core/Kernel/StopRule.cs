@@ -14,7 +14,6 @@
 using System.Diagnostics;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel.Interception;
-using SimGraph.Simulation.Kernel.Leaks;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel;

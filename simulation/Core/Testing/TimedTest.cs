@@ -4,6 +4,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Simulation.Reports;
@@ -118,7 +119,8 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         ShownFailure shown = analysis.Show(found);
         string? steps = scenario is IDescribedTest described
             ? described.DescribePlan((shown.Smallest ?? analysis.CaseOf(found)).Plan)
-            : shown.Smallest is { } smallest ? RegressionTest.PlanOf(smallest).Trim() : null;
+            : shown.Smallest is { Plan: not RandomFaultPlan { Faults: [], Triggers: [], Next: null } } smallest
+                ? RegressionTest.PlanOf(smallest).Trim() : null;
         string plan = steps is null ? string.Empty : $"\n\nThe plan:\n  {steps.Replace("\n", "\n  ", StringComparison.Ordinal)}";
         shown = gap is null ? shown : shown.With("not checked", gap);
         return new SimulationFailedException($"{shown.ToReport()}{plan}{others}", shown.Run.Violation, group.FirstSeed);

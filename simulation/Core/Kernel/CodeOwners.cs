@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Simulation.Kernel.Interception;
 
-namespace SimGraph.Simulation.Kernel.Leaks;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Tells the code that the user can repair from that of packages and of .NET.</summary>
 internal static class CodeOwners
