@@ -73,6 +73,17 @@ public sealed class LockedInvariantTests
         Assert.False(IsBalanced());
     });
 
+    [Fact]
+    public void A_half_done_update_that_survives_a_restart_fails() => Assert.Equal("invariant.balanced", Runs.Of(async (world, _) =>
+    {
+        StateBalance(world);
+        Machine bank = world.AddMachine("bank", new());
+        bank.Boot((_, stop) => Task.Run(() => With("monitor", null, () => Move(arrives: 1)), stop));
+        await Task.Delay(50);
+        bank.Crash();
+        await bank.Boot(static (_, _) => Task.CompletedTask).Exited;
+    }).Violation?.Name);
+
     private static RunResult Play(Action<World> state, Action transfer, ulong seed = 1) => Runs.Of(
         async (world, _) =>
         {

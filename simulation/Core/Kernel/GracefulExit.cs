@@ -61,12 +61,9 @@ internal static class GracefulExit
     private static void Conclude(Incarnation process, StopCheck? check, Action exit)
     {
         (World world, Machine machine) = (process.World, process.Machine);
+        check?.Conclude();
         CheckExceptions(process);
-        if (check is not null)
-        {
-            check.Conclude();
-        }
-        else if (HasLeftovers(process))
+        if (check is null && HasLeftovers(process))
         {
             string message = MessageOf(process, Describe(process, EntriesOf(process)));
             machine.Fail(machine == world.Harness ? ViolationClass.Harness : ViolationClass.Leak, Outlived, message);

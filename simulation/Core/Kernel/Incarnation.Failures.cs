@@ -1,3 +1,5 @@
+using System.ComponentModel;
+using System.Threading.Channels;
 using SimGraph.Runtime;
 
 namespace SimGraph.Simulation.Kernel;
@@ -12,7 +14,13 @@ public sealed partial class Incarnation
     internal ProcessExit? Exit { get; private set; }
 
     /// <summary>Whether a fault explains the exception. None explains a failed assertion, or a mistake such as a null reference.</summary>
-    internal bool IsExcused(Exception exception) => MayFail && !IsDefect(exception);
+    internal bool IsExcused(Exception exception) => MayFail && !IsDefect(exception) && !IsMisuse(exception.GetBaseException());
+
+    // .NET itself has rejected a call, as for a semaphore that the path of an error releases twice. A store that has closed itself after an
+    // error rightly refuses further calls.
+    private static bool IsMisuse(Exception cause) => cause.TargetSite is { } thrower && DotNetCode.Includes(thrower.Module.Assembly)
+        && cause is not (IOException or UnauthorizedAccessException or OperationCanceledException or TimeoutException
+            or ObjectDisposedException or ChannelClosedException or Win32Exception);
 
     internal static bool IsDefect(Exception? exception) => exception switch
     {

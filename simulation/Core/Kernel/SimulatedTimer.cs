@@ -100,10 +100,12 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
         }
 
         bool repeats = _period > TimeSpan.Zero;
+        string? stack = _entry?.CreationStack;
         Disarm();
         if (repeats)
         {
             Arm(_period);
+            _entry!.CreationStack = stack;
         }
 
         _process.World.Scheduler.Fold((ulong)_process.World.Scheduler.NowTicks);

@@ -15,7 +15,7 @@ internal sealed class StepInvariants(World world)
     private readonly List<Entry> _entries = [];
 
     // The turn in which each thread that is parked with a lock has last run. That of a crashed process stays.
-    private readonly List<(object Thread, long Turn)> _lockHolders = [];
+    private readonly List<(object Thread, long Turn, Incarnation? Process)> _lockHolders = [];
     private (long Turn, SimulatedTask Task, object? Continuation) _step;
     private bool _hasWaited;
 
@@ -29,7 +29,7 @@ internal sealed class StepInvariants(World world)
 
     public void NoteStep(in ReadyItem item) => _step = (world.Scheduler.Turn, item.Task, item.State);
 
-    public void NoteParkedWithLock(object thread) => _lockHolders.Add((thread, world.Scheduler.Turn));
+    public void NoteParkedWithLock(object thread, Incarnation? process) => _lockHolders.Add((thread, world.Scheduler.Turn, process));
 
     public void NoteResumed(object thread) => _lockHolders.RemoveAll(holder => holder.Thread == thread);
 
@@ -63,6 +63,20 @@ internal sealed class StepInvariants(World world)
         SynchronizationContext.SetSynchronizationContext(context);
     }
 
+    /// <summary>Reports an update that a crash has interrupted, and that the next process has not repaired by the end of the run.</summary>
+    public void Conclude()
+    {
+        foreach (Entry entry in _entries.Where(static one => one is { IsBroken: true, IsReported: false }))
+        {
+            Incarnation?[] holders = [.. _lockHolders.Where(one => one.Turn > entry.HeldTurn).Select(static one => one.Process)];
+            if (holders is [{ } crashed, ..] && Array.TrueForAll(holders, static one => one?.Machine.Boots > one?.Number))
+            {
+                string statement = $"the invariant \"{entry.Name}\" has not held since {crashed.Machine.Name} crashed under a lock";
+                world.FailUnlessAccepted(new Violation(ViolationClass.Safety, NameOf(entry), statement));
+            }
+        }
+    }
+
     private static string NameOf(Entry entry)
     {
         char[] separators = [' ', .. entry.Name.Where(static letter => !char.IsLetterOrDigit(letter))];
@@ -73,6 +87,7 @@ internal sealed class StepInvariants(World world)
     {
         (uint, int) work = world.Scheduler.QueuedWork;
         (bool holds, Exception? failure) = Evaluate(entry);
+        entry.IsBroken = !holds && !_hasWaited;
         if (world.Scheduler.QueuedWork != work)
         {
             world.Fail(
@@ -136,6 +151,9 @@ internal sealed class StepInvariants(World world)
     {
         /// <summary>The latest turn after which it has held; negative if there is none.</summary>
         public long HeldTurn { get; set; } = -1;
+
+        /// <summary>Whether it was broken at its latest check, perhaps by a half-done update.</summary>
+        public bool IsBroken { get; set; }
 
         /// <summary>A run goes on after a violation that its scenario accepts.</summary>
         public bool IsReported { get; set; }

@@ -47,12 +47,12 @@ internal sealed class StopRule(Incarnation process)
             [.. process.AsyncMethods.Unobserved().Select(static one => one.Exception), .. process.World.Tasks?.Unobserved.Suspects ?? []];
     }
 
-    /// <summary>Whether an exception that nothing has observed is only how the stop has ended a task of a package.</summary>
+    /// <summary>Whether an exception that nothing has observed is only how a stop or a disposal has ended a task of a package.</summary>
     public bool IsEndOfPackage(Exception exception)
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        return process.Intercepted is StaticFields statics && _earlierFailures?.Contains(exception) is false
-            && !Incarnation.IsDefect(exception)
+        return process.Intercepted is StaticFields statics && !Incarnation.IsDefect(exception)
+            && (exception is ObjectDisposedException || _earlierFailures?.Contains(exception) is false)
             && !new StackTrace(exception).GetFrames().Any(static frame => frame.GetMethod() is { } method
                 && CallSites.IsOwn(method.DeclaringType) && CodeOwners.IsOfUser(method.Module.Assembly))
             && !statics.Calls.All.Any(call => TaskInternals.UnobservedExceptionOf(call.Task) == exception && CodeOwners.IsOfUser(call));

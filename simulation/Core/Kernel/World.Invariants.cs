@@ -35,4 +35,10 @@ public sealed partial class World
             return true;
         });
     }
+
+    /// <summary>Keeps a function that returns a task from being taken for one that asserts.</summary>
+    /// <param name="name">The name of the invariant.</param>
+    /// <param name="check">The function.</param>
+    [Obsolete("An invariant is checked between two steps, so it cannot be async.", error: true)]
+    public void AddInvariant(string name, Func<Task> check) => throw new ArgumentException($"{name} cannot be async", nameof(check));
 }

@@ -51,10 +51,19 @@ public sealed partial class World
 
     internal void FailUnlessAccepted(Violation violation)
     {
-        if (!Findings.Accepts(violation))
+        if (Findings.Accepts(violation))
         {
-            Fail(violation);
+            return;
         }
+
+        // One stop may find several lost exceptions.
+        if (Violation is not null && !_ended && _found is [.., ({ Class: ViolationClass.Unhandled } first, _)]
+            && (first.Step, first.At) == (Scheduler.Steps, Now))
+        {
+            _found.Add((Stamped(violation), Scheduler.CurrentCause));
+        }
+
+        Fail(violation);
     }
 
     private Violation Stamped(Violation violation)

@@ -150,7 +150,11 @@ internal sealed class SimulatedListener : IListener
     {
         Ledger ledger = _process.Ledger;
         string name = $"{end.LocalAddress} from {end.RemoteAddress}";
-        end.HandOut(ledger.Add(LedgerKind.Connection, name, _acceptor ?? ledger.CurrentCreator()));
+        LedgerEntry entry = ledger.Add(LedgerKind.Connection, name, _acceptor ?? ledger.CurrentCreator());
+
+        // Behind a Socket of .NET, the entry of that socket stands for the connection.
+        entry.BelongsToProcess |= _entry.BelongsToProcess;
+        end.HandOut(entry);
         return end;
     }
 

@@ -1,6 +1,7 @@
 // The moment of a garbage collection is not part of a run, so nothing may show it. A finalizer would also run outside the run, and for a
 // process that has crashed.
 
+using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using SimGraph.Simulation.Interception.Native;
@@ -11,9 +12,10 @@ using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Processes;
 
-/// <summary>Hides the garbage collector from a run.</summary>
+/// <summary>Hides the garbage collector from a run, and what the real process uses.</summary>
 internal static class MemoryDetours
 {
+    private const string ProcessType = "System.Diagnostics.Process, System.Diagnostics.Process";
     private const long Installed = 8L << 30, Used = 64 << 20;
 
     private static readonly Type MemoryData = RuntimeMembers.Type("System.GCMemoryInfoData");
@@ -67,12 +69,22 @@ internal static class MemoryDetours
     [Replaces("System.GC", "GetTotalMemory")]
     [Replaces("System.GC", "GetTotalAllocatedBytes")]
     [Replaces("System.Environment", "get_WorkingSet")]
+    [Replaces(ProcessType, "get_WorkingSet64")]
+    [Replaces(ProcessType, "get_PrivateMemorySize64")]
+    [Replaces(ProcessType, "get_VirtualMemorySize64")]
     private static long GetUsed() => Used;
 
     [Replaces("System.GC", "CollectionCount")]
+    [Replaces(ProcessType, "get_HandleCount")]
     private static int CountCollections() => 0;
 
+    [Replaces(ProcessType, "get_Threads")]
+    private static ProcessThreadCollection GetThreads() => new([]);
+
     [Replaces("System.GC", "GetTotalPauseDuration")]
+    [Replaces(ProcessType, "get_TotalProcessorTime")]
+    [Replaces(ProcessType, "get_UserProcessorTime")]
+    [Replaces(ProcessType, "get_PrivilegedProcessorTime")]
     private static TimeSpan GetPauses() => TimeSpan.Zero;
 
     [Replaces("System.GC", "GetGCMemoryInfo")]

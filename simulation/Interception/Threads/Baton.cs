@@ -53,7 +53,7 @@ internal sealed class Baton(InterceptedRun run)
         RunThread self = Self;
         if (World.Scheduler.Invariants is { } invariants && self.Locks.IsAnyHeld)
         {
-            invariants.NoteParkedWithLock(self);
+            invariants.NoteParkedWithLock(self, self.Process);
         }
 
         SwitchTo(TakeSpare());

@@ -16,6 +16,10 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
 {
     public void Insert(MethodDefinition method)
     {
+        // A lambda often returns its task to .NET, as in urls.Select(url => http.GetAsync(url)).
+        bool IsUnawaited(Instruction call) => ReturnsNewTask(call) && !IsAwaited(call)
+            && (call.Next.OpCode != OpCodes.Ret || (method.Name.StartsWith('<') && CodeInsertion.StartOf(call).OpCode != OpCodes.Tail));
+
         if (!method.Body.Instructions.Any(IsUnawaited))
         {
             return;
@@ -35,17 +39,19 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
     }
 
     // A property only shows a task that exists already.
-    public static bool IsUnawaited(Instruction call) =>
+    private static bool ReturnsNewTask(Instruction call) =>
         call is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference { ReturnType.Name: "Task" or "Task`1" } called }
-        && called.ReturnType.Namespace == "System.Threading.Tasks" && !called.Name.StartsWith("get_", StringComparison.Ordinal)
-        && call.Next is not (null or { OpCode.Code: Code.Ret } or { Operand: MethodReference { Name: "GetAwaiter" } })
-        && call.Next.Next is not { Operand: MethodReference { Name: "ConfigureAwait" } };
+        && called.ReturnType.Namespace == "System.Threading.Tasks" && !called.Name.StartsWith("get_", StringComparison.Ordinal);
+
+    private static bool IsAwaited(Instruction call) => call.Next is null or { Operand: MethodReference { Name: "GetAwaiter" } }
+        or { Next.Operand: MethodReference { Name: "ConfigureAwait" } };
 
     private MethodDefinition DefineCall(TypeDefinition owner)
     {
         TypeSystem types = bridge.Module.TypeSystem;
         MethodDefinition note = HookBridge.AddMethod(owner, "NoteCallHere", types.Void, types.Object, types.String);
-        HookBridge.Append(note, Create(OpCodes.Ldarg_0), Create(OpCodes.Ldtoken, owner), Create(OpCodes.Ldarg_1), bridge.Call(Hook.NoteCall));
+        HookBridge.Append(
+            note, Create(OpCodes.Ldarg_0), Create(OpCodes.Ldtoken, owner), Create(OpCodes.Ldarg_1), bridge.Call(Hook.NoteCall));
         return note;
     }
 }

@@ -71,7 +71,7 @@ public sealed class InvariantTests
     {
         RunResult acting = Play(static world => world.AddInvariant("boots", () => world.AddMachine("c", new()).Boot(IdleAsync).IsAlive));
 #pragma warning disable VSTHRD101 // This is the mistake.
-        RunResult waiting = Play(static world => world.AddInvariant("yields", static async () => await Task.Yield()));
+        RunResult waiting = Play(static world => world.AddInvariant("yields", check: (Action)(static async () => await Task.Yield())));
 #pragma warning restore VSTHRD101
 
         Assert.Equal("harness.invariant-acts", acting.Violation?.Name);

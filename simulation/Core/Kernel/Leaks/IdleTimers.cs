@@ -23,7 +23,7 @@ internal static class IdleTimers
     public static bool CallsUser(object? state)
     {
         object? node = RuntimeMembers.Read(RuntimeMembers.Read(state as CancellationTokenSource, "_registrations"), "Callbacks");
-        while (node is not null && !CallSites.IsOwn(CallbackOf(node)?.Method.DeclaringType))
+        while (node is not null && !Resumptions.IsOfProgram(CallbackOf(node)?.Method))
         {
             node = RuntimeMembers.Read(node, "Next");
         }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Simulation.Kernel.Leaks;
@@ -11,9 +12,16 @@ internal sealed record Leftover(string Name, LeftoverKind Kind, object Subject)
     /// <summary>The place of the call that has started it, if that is known and is not part of its own code.</summary>
     public string? Caller { get; init; }
 
+    /// <summary>The method that a timer calls.</summary>
+    public MethodInfo? Callback { get; init; }
+
     public bool IsLeak => Kind is LeftoverKind.OfUser or LeftoverKind.Resource or LeftoverKind.OfPackage;
 
-    private string Text => field ??= Caller is null ? $"{Subject}" : $"{Subject}, called by {Caller}";
+    private string Text => field ??=
+        $"{Subject}".Split('\n', 2) is [var head, .. var stack] ? string.Join('\n', [head + Origin, .. stack]) : "";
+
+    private string? Origin => Caller is not null ? $", called by {Caller}"
+        : Callback is null ? null : $", which calls {WaitingMethod.NameOf(Callback)}";
 
     public override string ToString() => Text;
 }

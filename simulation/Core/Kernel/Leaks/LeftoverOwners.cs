@@ -54,14 +54,16 @@ internal sealed class LeftoverOwners
             return null;
         }
 
-        LeftoverKind kind = Array.Exists(chain, IsKept) ? LeftoverKind.OfProcess
+        LeftoverKind kind = Array.Exists(chain, one => IsKept(one, resumed)) ? LeftoverKind.OfProcess
             : ofUser is not null || (calls is [var first, ..] && CodeOwners.IsOfUser(first)) ? LeftoverKind.OfUser
             : _resumable.Contains(method.Task) ? LeftoverKind.OfPackage
             : LeftoverKind.Dormant;
-        return new Leftover(outermost.Name, kind, method)
-        {
-            Caller = outermost == method && ofUser is null && calls is [var call, ..] ? call.Place : null,
-        };
+        string? caller = ofUser is null && calls is [var call, ..] ? call.Place : null;
+
+        // A call that the user has forgotten must not be accepted with the package's own work, or with other calls of that method.
+        string name = kind == LeftoverKind.OfUser && caller is not null ? $"call of {outermost.Name} in {caller.Split(" (")[0]}"
+            : outermost.Name;
+        return new Leftover(name, kind, method) { Caller = outermost == method ? caller : null };
     }
 
     /// <summary>Classifies a timer. That of a delay is part of the method that waits for it.</summary>
@@ -80,7 +82,7 @@ internal sealed class LeftoverOwners
 
         MethodBase code = own ?? resumed.LastOrDefault()?.Method ?? callback.Method;
         LeftoverKind kind = own is null ? LeftoverKind.Resource : KindOf(own, _process.KeepsTimer(own.Module.Assembly, timer));
-        return new Leftover($"timer of {WaitingMethod.NameOf(code)}", kind, subject);
+        return new Leftover($"timer of {WaitingMethod.NameOf(code)}", kind, subject) { Callback = own };
     }
 
     /// <summary>Classifies a thread. Even one that nothing can wake is a leak, because its memory is never freed.</summary>
@@ -89,7 +91,9 @@ internal sealed class LeftoverOwners
     /// <param name="parts">The objects that a static field may keep: the thread, and the target of its delegate.</param>
     public Leftover OfThread(object subject, MethodBase? code, params object?[] parts) => code is null
         ? new Leftover("thread", LeftoverKind.Resource, subject)
-        : new Leftover($"thread of {WaitingMethod.NameOf(code)}", KindOf(code, _process.KeepsWork(code.Module.Assembly, parts)), subject);
+        : new Leftover(
+            $"thread of {WaitingMethod.NameOf(code)}",
+            KindOf(code, _process.KeepsWork(code.Module.Assembly, [.. parts.Select(ThisOf)])), subject);
 
     private static bool IsOwn(WaitingMethod method) => CallSites.IsOwn(method.Method.DeclaringType);
 
@@ -104,16 +108,20 @@ internal sealed class LeftoverOwners
             || (TaskInternals.StateMachineOf(method.Task) is { } machine && IsOfNetwork(TaskInternals.AwaitedBy(machine)?.GetType()));
     }
 
-    // The workers of Parallel.ForEachAsync complete the task of their caller through a variable.
-    private static IEnumerable<object?> ResultsOf(WaitingMethod method) =>
-        IsOwn(method) || TaskInternals.StateMachineOf(method.Task) is not { } machine ? []
-            : ObjectGraph.PartsOf(machine).OfType<TaskCompletionSource>().Select(static source => source.Task);
+    // The workers of Parallel.ForEachAsync complete the task of their caller through a variable, and a block of a dataflow continues the
+    // task that its function has returned.
+    private static IEnumerable<object?> ResultsOf(WaitingMethod method) => IsOwn(method) ? []
+        : TaskInternals.StateMachineOf(method.Task) is not { } machine ? [RuntimeMembers.Read(method.Task, "m_antecedent")]
+        : ObjectGraph.PartsOf(machine).OfType<TaskCompletionSource>().Select(static source => source.Task);
+
+    // A lambda reaches its object through the closure.
+    private static object? ThisOf(object? code) => RuntimeMembers.Read(code, "<>4__this") is { } outer ? ThisOf(outer) : code;
 
     private bool IsOfUser(Assembly assembly) => !_knowsCallers || CodeOwners.IsOfUser(assembly);
 
     private LeftoverKind KindOf(MethodBase code, bool isKept) =>
         isKept ? LeftoverKind.OfProcess : IsOfUser(code.Module.Assembly) ? LeftoverKind.OfUser : LeftoverKind.OfPackage;
 
-    private bool IsKept(WaitingMethod method) => IsOwn(method) && _process.KeepsWork(
-        AssemblyOf(method), method.Task, RuntimeMembers.Read(TaskInternals.StateMachineOf(method.Task), "<>4__this"));
+    private bool IsKept(WaitingMethod method, Task[] resumed) =>
+        IsOwn(method) && _process.KeepsWork(AssemblyOf(method), [ThisOf(TaskInternals.StateMachineOf(method.Task)), .. resumed]);
 }

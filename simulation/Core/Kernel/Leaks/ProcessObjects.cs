@@ -2,7 +2,8 @@
 // component happens to cause that, but cannot end it.
 //
 // Only the fields and objects of the work's own assembly count. A collection may be a registry, in which each component leaves its own
-// work. So it keeps only timers, as pools of connections need. Work of the user needs a static Lazy, which runs once by construction.
+// work. So it keeps only timers, as pools of connections need. Work of the user needs a static Lazy, which runs once by construction,
+// or is a timer that a static field holds itself.
 
 using System.Reflection;
 using SimGraph.Simulation.Kernel.Interception;
@@ -23,10 +24,20 @@ internal sealed class ProcessObjects(StaticFields? statics, object? component)
     public bool KeepsWork(Assembly assembly, params object?[] parts) => Array.Exists(parts, part => part is not null && part != component
         && part.GetType().Name is not "<>c" && KeptBy(assembly, isForTimer: false).Contains(part));
 
-    /// <summary>Returns the tasks, channels and similar objects that any code of an assembly can signal at any time.</summary>
-    public IEnumerable<object> SignalsOf(Assembly assembly) =>
-        KeptBy(assembly, isForTimer: true).Where(static one => one is not Delegate && !IsCollection(one.GetType()))
-            .Where(static one => Resumptions.PassesSignals(one.GetType()));
+    /// <summary>
+    /// Returns the tasks, channels and similar objects that the code of an assembly can signal at any time: those that the process keeps,
+    /// and those of the subscribers of its events.
+    /// </summary>
+    public IEnumerable<object> SignalsOf(Assembly assembly)
+    {
+        IEnumerable<object?> PartsOf(object value) => value is Delegate handlers
+            ? handlers.GetInvocationList().Select(static handler => handler.Target).Where(target => target?.GetType().Name is not "<>c")
+            : value.GetType().Assembly == assembly ? ObjectGraph.PartsOf(value).Where(static part => part is not Delegate) : [];
+
+        HashSet<object> kept = KeptBy(assembly, isForTimer: true);
+        return kept.Concat(ObjectGraph.From(kept.OfType<Delegate>(), PartsOf))
+            .Where(static one => one is not Delegate && !IsCollection(one.GetType()) && Resumptions.PassesSignals(one.GetType()));
+    }
 
     private static bool IsCollection(Type type) =>
         type.IsArray || type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) is true;
@@ -41,9 +52,9 @@ internal sealed class ProcessObjects(StaticFields? statics, object? component)
     {
         if (!_kept.TryGetValue((assembly, isForTimer), out HashSet<object>? kept))
         {
-            bool needsLazy = !isForTimer && CodeOwners.IsOfUser(assembly);
+            bool needsLazy = CodeOwners.IsOfUser(assembly);
             IEnumerable<object?> roots = (statics?.ValuesIn(assembly) ?? []).OfType<object>()
-                .Where(root => !needsLazy || IsLazy(root.GetType()));
+                .Where(root => !needsLazy || IsLazy(root.GetType()) || IsTimer(root.GetType()));
             _kept[(assembly, isForTimer)] = kept = new(ObjectGraph.From(roots, PartsOf), ReferenceEqualityComparer.Instance);
         }
 

@@ -25,7 +25,11 @@ internal static class Resumptions
     /// <summary>Returns the first callback of the user or of a package that a signal would call; null if there is none.</summary>
     public static MethodInfo? CallbackOf(params IEnumerable<object?> signals) =>
         ObjectGraph.From(signals, static part => part is Task ? [] : PartsOf(part)).OfType<Delegate>()
-            .Select(static callback => callback.Method).FirstOrDefault(static method => CallSites.IsOwn(method.DeclaringType));
+            .Select(static callback => callback.Method).FirstOrDefault(IsOfProgram);
+
+    /// <summary>A callback of the platform only ends a wait, such as that for a connection.</summary>
+    public static bool IsOfProgram(MethodInfo? callback) =>
+        CallSites.IsOwn(callback?.DeclaringType) && callback!.Module != typeof(Runtime.IPlatform).Module;
 
     public static bool PassesSignals(Type type) => DotNetCode.Includes(type.Assembly) && !Array.Exists(Contexts, type.IsAssignableTo)
         && Array.Exists(Namespaces, name => type.Namespace?.StartsWith(name, StringComparison.Ordinal) is true);

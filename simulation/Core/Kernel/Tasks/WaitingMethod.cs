@@ -26,7 +26,7 @@ internal sealed record WaitingMethod(Task Task, SimulatedTask? Owner, MethodBase
             IsListed(machine.GetType(), includesDotNet) ? OfStateMachine(task, owner, machine) : null,
         _ when RuntimeAsyncFrame.IsTask(task.GetType()) => OfRuntimeTask(task, owner, includesDotNet),
         { Status: TaskStatus.WaitingToRun or TaskStatus.WaitingForActivation }
-            when TaskInternals.DelegateOf(task)?.Method is { } body && CallSites.IsOwn(body.DeclaringType)
+            when TaskInternals.DelegateOf(task)?.Method is { } body && IsListed(body.DeclaringType, includesDotNet)
                 && !IsMereObserver(task, owner) =>
             new WaitingMethod(task, owner, body, () => SourceLines.Of(body, 0))
             {

@@ -11,9 +11,26 @@ public sealed class Bus
     private readonly Channel<int> _messages = Channel.CreateUnbounded<int>();
     private readonly CancellationTokenSource _stop = new();
 
+    public static event EventHandler? Changed;
+
     public int Rounds { get; private set; }
 
     public static void UseClock() => _ = Clock.Value;
+
+    public static void Change() => Changed?.Invoke(null, EventArgs.Empty);
+
+    /// <summary>Starts work, and disposes its semaphore before that has run.</summary>
+    public static void Discard()
+    {
+        using var work = new SemaphoreSlim(0);
+        _ = Task.Delay(1).ContinueWith(_ => work.Release(), TaskScheduler.Default);
+    }
+
+    public void Follow()
+    {
+        Changed += (_, _) => _messages.Writer.TryWrite(1);
+        _ = FollowAsync();
+    }
 
     public void Receive() => _ = ReceiveAsync();
 
@@ -30,6 +47,8 @@ public sealed class Bus
     }
 
     private async Task ReceiveAsync() => await _messages.Reader.ReadAsync();
+
+    private async Task FollowAsync() => await ReceiveAsync();
 
     private async Task PollAsync(CancellationToken cancellation)
     {

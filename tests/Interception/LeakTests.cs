@@ -1,0 +1,91 @@
+using System.Diagnostics;
+using System.Threading.Tasks.Dataflow;
+using Postbox;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Interception;
+
+/// <summary>The rule for stops on work whose owner is hard to tell. The common cases are in the shared table.</summary>
+public sealed class LeakTests
+{
+    private static readonly Lazy<Task> Refresh = new(static () => Task.Run(static () => RepeatAsync()));
+    private static readonly List<Timer> Registry = [];
+
+    [Fact]
+    public void A_static_Lazy_keeps_the_loop_of_its_Task_Run() => Assert.Contains(
+        After(static () => GC.KeepAlive(Refresh.Value)).Counters.Keys,
+        static name => name.EndsWith("(belongs to the process)", StringComparison.Ordinal));
+
+    [Fact]
+    public void A_static_list_does_not_excuse_a_timer_of_the_user() => Assert.StartsWith(
+        "timer of", After(static () => Registry.Add(new Timer(static _ => { }, null, 500, 500))).Violation?.Leak, StringComparison.Ordinal);
+
+    [Fact]
+    public void The_backlog_of_a_block_is_a_leak() => Assert.StartsWith("call of System.Threading.Tasks.Dataflow", After(static () =>
+    {
+        var block = new ActionBlock<int>(static _ => Task.Delay(700));
+        Assert.All(Enumerable.Range(0, 10), item => Assert.True(block.Post(item)));
+    }).Violation?.Leak, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_subscriber_of_a_static_event_of_its_package_can_act() =>
+        Assert.Equal("Postbox.Bus.FollowAsync", After(static () => new Bus().Follow()).Violation?.Leak);
+
+    [Fact]
+    public void A_disposal_may_end_a_task_of_a_package_with_an_exception() => Assert.Null(After(static () => Bus.Discard()).Violation);
+
+    [Fact]
+    public void A_lost_exception_hides_neither_a_leak_nor_another_exception()
+    {
+        RunResult result = After(static () => _ = (FailAsync(new FormatException()), FailAsync(new IOException()), RepeatAsync()));
+
+        Assert.EndsWith(nameof(RepeatAsync), result.Violation?.Leak, StringComparison.Ordinal);
+        Assert.Equal(["unhandled.FormatException", "unhandled.IOException"], result.Further.Select(static one => one.Name));
+    }
+
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, "unhandled.SemaphoreFullException")]
+    public void A_disk_error_excuses_no_mistake_on_the_path_of_the_error(bool releasesTwice, string? found) => Assert.Equal(
+        found,
+        Runs.Of(async (world, _) =>
+        {
+            Incarnation process = world.AddMachine("server", new()).Boot((_, _) =>
+            {
+                using var gate = new SemaphoreSlim(0, 1);
+                gate.Release(releasesTwice ? 2 : 1);
+                return File.ReadAllTextAsync("/data/missing.txt");
+            });
+            process.MayFail = true;
+            await process.Exited;
+        }).Violation?.Name);
+
+    [Fact]
+    public void Metrics_do_not_show_what_the_real_process_uses() => Runs.Passing(static _ =>
+    {
+        using var process = Process.GetCurrentProcess();
+        Assert.Equal((Environment.WorkingSet, 0, TimeSpan.Zero), (process.WorkingSet64, process.Threads.Count, process.TotalProcessorTime));
+        return Task.CompletedTask;
+    });
+
+    private static RunResult After(Action start) => Runs.Of(async _ =>
+    {
+        start();
+        await Task.Delay(1000);
+    });
+
+    private static async Task FailAsync(Exception failure)
+    {
+        await Task.Delay(10);
+        throw failure;
+    }
+
+    private static async Task RepeatAsync()
+    {
+        while (true)
+        {
+            await Task.Delay(300);
+        }
+    }
+}
