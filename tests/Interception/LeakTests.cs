@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Threading.Channels;
 using System.Threading.Tasks.Dataflow;
 using Postbox;
 using SimGraph.Simulation.Kernel;
@@ -20,6 +21,33 @@ public sealed class LeakTests
     [Fact]
     public void A_static_list_does_not_excuse_a_timer_of_the_user() => Assert.StartsWith(
         "timer of", After(static () => Registry.Add(new Timer(static _ => { }, null, 500, 500))).Violation?.Leak, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_singleton_does_not_excuse_a_forgotten_call() => Assert.EndsWith(
+        nameof(Mailer.SendAsync), After(static () => _ = Mailer.One.Value.SendAsync()).Violation?.Leak, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_forgotten_call_counts_in_any_form()
+    {
+        static IAsyncEnumerable<int> Idle() => Channel.CreateUnbounded<int>().Reader.ReadAllAsync();
+
+#pragma warning disable CA2012 // This is the mistake.
+        Assert.StartsWith("call of", After(static () => _ = Idle().ToListAsync()).Violation?.Leak, StringComparison.Ordinal);
+#pragma warning restore CA2012
+        RunResult configured = After(static () => _ = Parallel.ForEachAsync(Idle(), static (_, _) => default).ConfigureAwait(false));
+        Assert.StartsWith("call of", configured.Violation?.Leak, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_forgotten_call_fails_on_a_machine_that_still_runs() => Assert.Equal("unhandled.FormatException", Runs.Of((world, harness) =>
+    {
+        world.AddMachine("server", new()).Boot(static (platform, stop) =>
+        {
+            _ = FailAsync(new FormatException());
+            return Task.Delay(Timeout.Infinite, stop);
+        });
+        return Task.Delay(1000);
+    }).Violation?.Name);
 
     [Fact]
     public void The_backlog_of_a_block_is_a_leak() => Assert.StartsWith("call of System.Threading.Tasks.Dataflow", After(static () =>
@@ -86,6 +114,19 @@ public sealed class LeakTests
         while (true)
         {
             await Task.Delay(300);
+        }
+    }
+
+    private sealed class Mailer
+    {
+        public static readonly Lazy<Mailer> One = new();
+
+        public int Sent { get; private set; }
+
+        public async Task SendAsync()
+        {
+            await Task.Delay(10_000);
+            Sent++;
         }
     }
 }

@@ -34,6 +34,38 @@ public sealed class PreemptionTests
     public void Its_repair_passes(Type component) => CheckStop(component, isRepaired: true);
 
     [Fact]
+    public void A_crash_does_not_tear_a_transaction_under_a_lock_of_the_scenario()
+    {
+        long preemptions = 0;
+        for (ulong seed = 1; seed <= 60; seed++)
+        {
+            preemptions += Runs.Passing(
+                static async (world, _) =>
+                {
+                    (object gate, int[] accounts, TaskCompletionSource begun) = (new(), new int[2], new());
+                    Machine bank = world.AddMachine("bank", new());
+                    bank.Boot((_, stop) =>
+                    {
+                        lock (gate)
+                        {
+                            Interlocked.Decrement(ref accounts[0]);
+                            begun.SetResult();
+                            Interlocked.Increment(ref accounts[1]);
+                        }
+
+                        return Task.Delay(Timeout.Infinite, stop);
+                    });
+                    await begun.Task;
+                    bank.Crash();
+                    Assert.Equal(0, accounts.Sum());
+                },
+                seed).Preemptions;
+        }
+
+        Assert.NotEqual(0, preemptions);
+    }
+
+    [Fact]
     public void A_loop_that_is_preempted_after_its_last_signal_is_no_leak() =>
         StopTest.Run(static _ => new SignallingLoop(), new() { Plans = Seeds });
 

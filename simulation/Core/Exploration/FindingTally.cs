@@ -22,7 +22,7 @@ internal sealed class FindingTally
     }
 
     private static (string Name, string? Source) KeyOf(Violation violation) =>
-        (RunFindings.NameOf(violation), CodeFrame.CulpritOf(violation.Frames)?.Source);
+        (RunFindings.NameOf(violation), violation.Thrower?.Source);
 }
 
 /// <param name="First">Its violation in the first run that has it.</param>

@@ -26,6 +26,16 @@ internal static class CallSites
     /// <summary>Returns the method with which the current step has begun. It is never inlined, so every process agrees.</summary>
     public static MethodBase? Outermost() => OwnFramesOf(new StackTrace()).LastOrDefault()?.GetMethod();
 
+    /// <summary>Returns the innermost frame of the user's code in an exception, or else of a package; null if it has neither.</summary>
+    public static CodeFrame? ThrowerOf(Exception exception) =>
+        new[] { exception.GetBaseException(), exception }.SelectMany(static one => new StackTrace(one).GetFrames())
+            .Where(static frame => frame.GetMethod() is { } method && IsOwn(method.DeclaringType)
+                && method.Module != typeof(Runtime.IPlatform).Module)
+            .OrderByDescending(static frame => CodeOwners.IsOfUser(frame.GetMethod()!.Module.Assembly))
+            .Select(static frame =>
+                new CodeFrame(NameOf(frame.GetMethod()!), SourceLines.Of(frame.GetMethod()!, frame.GetILOffset())?.ToString()))
+            .FirstOrDefault();
+
     /// <summary>Whether a type is the user's or that of a package: neither .NET nor the simulator.</summary>
     public static bool IsOwn(Type? type) => type?.FullName is { } name && !DotNetCode.Includes(type.Assembly)
         && !name.StartsWith("SimGraph.Simulation.", StringComparison.Ordinal)

@@ -14,8 +14,6 @@ internal static class CodeOwners
     /// <summary>The work of SimGraph.Runtime counts as that of its user. So does code whose origin is not known.</summary>
     public static bool IsOfUser(Assembly assembly) => !DotNetCode.Includes(assembly) && Known.GetValue(assembly, Find).Value;
 
-    public static bool IsOfUser(UnawaitedCall call) => IsOfUser(Type.GetTypeFromHandle(call.Caller)!.Assembly);
-
     private static StrongBox<bool> Find(Assembly assembly)
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);

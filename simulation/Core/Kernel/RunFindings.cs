@@ -15,8 +15,15 @@ internal sealed class RunFindings(Action<string, long> count)
     public bool AcceptsAny => _accepted.Count > 0;
 
     /// <summary>A leak has the name of its work. Another finding has that of its check, and of the method that has thrown.</summary>
-    public static string NameOf(Violation violation) => violation.Leak
-        ?? $"{ViolationSignature.Of(violation)}{(CodeFrame.CulpritOf(violation.Frames) is { } frame ? $" in {frame.StableName}" : null)}";
+    public static string NameOf(Violation violation) => violation switch
+    {
+        { Leak: { } work, Detail: StopRule.CancelledWork } => NameOfCancelled(work),
+        { Leak: { } work } => work,
+        _ => $"{ViolationSignature.Of(violation)}{(violation.Thrower is { } frame ? $" in {frame.Method}" : null)}",
+    };
+
+    /// <summary>This name does not accept the same work if it continues.</summary>
+    public static string NameOfCancelled(string work) => $"cancelled {work}";
 
     /// <summary>Is lower for a worse violation. A leak of the user comes before exceptions, because it often causes them.</summary>
     public static int RankOf(Violation violation) => violation switch

@@ -30,7 +30,7 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
     public bool Begin(bool couldWait)
     {
         _atReturn = Find();
-        IEnumerable<Task> called = Statics?.Calls.Pending.Select(static call => call.Task) ?? [];
+        IEnumerable<Task> called = process.Calls?.Pending.Select(static call => call.Task) ?? [];
         _early = [.. process.AsyncMethods.Tasks().Where(static task => !task.IsCompleted), .. called];
 
         // A thread may have been preempted between its signal to the stop and its end. The runs without preemptions judge such work.
@@ -70,7 +70,7 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
     {
         IReadOnlyList<LedgerEntry> entries = process.Ledger.Snapshot();
         LedgerEntry[] judged = [.. entries.Where(JudgesEntry)];
-        if (judged is [] && Statics?.Calls.Pending.Any() != true && !process.AsyncMethods.Waiting().Any(JudgesMethod))
+        if (judged is [] && process.Calls?.Pending.Any() != true && !process.AsyncMethods.Waiting().Any(JudgesMethod))
         {
             return [];
         }

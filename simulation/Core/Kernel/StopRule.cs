@@ -51,11 +51,11 @@ internal sealed class StopRule(Incarnation process)
     public bool IsEndOfPackage(Exception exception)
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        return process.Intercepted is StaticFields statics && !Incarnation.IsDefect(exception)
+        return process.Calls is { } calls && !Incarnation.IsDefect(exception)
             && (exception is ObjectDisposedException || _earlierFailures?.Contains(exception) is false)
             && !new StackTrace(exception).GetFrames().Any(static frame => frame.GetMethod() is { } method
                 && CallSites.IsOwn(method.DeclaringType) && CodeOwners.IsOfUser(method.Module.Assembly))
-            && !statics.Calls.All.Any(call => TaskInternals.UnobservedExceptionOf(call.Task) == exception && CodeOwners.IsOfUser(call));
+            && !calls.IsOfUser(exception);
     }
 
     public bool WasInBackground(WaitingMethod method) => _background!.Contains(method.Task);

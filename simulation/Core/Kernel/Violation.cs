@@ -41,6 +41,9 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
     /// <summary>The stack of the exception or of the offending call, innermost frame first.</summary>
     internal IReadOnlyList<CodeFrame> Frames { get; init; } = [];
 
+    /// <summary>The innermost frame of the user's code in the exception, or else of a package. It is not recorded.</summary>
+    internal CodeFrame? Thrower { get; init; }
+
     /// <summary>What distinguishes this defect from others that fail the same check. See <see cref="ViolationSignature"/>.</summary>
     internal string? Detail { get; init; }
 
@@ -91,7 +94,8 @@ public sealed record Violation(ViolationClass Class, string Name, string Message
     internal Violation Without(params SectionKind[] kinds) =>
         this with { Sections = [.. Sections.Where(section => !kinds.Contains(section.Kind))] };
 
-    internal Violation WithException(Exception exception) => WithException(exception.GetType().ToString(), exception.ToString());
+    internal Violation WithException(Exception exception) =>
+        WithException(exception.GetType().ToString(), exception.ToString()) with { Thrower = CallSites.ThrowerOf(exception) };
 
     /// <summary>Sets the exception's type, and the frames from a stack as .NET prints it. The message stays unchanged.</summary>
     internal Violation WithException(string? type, string? stack) =>

@@ -54,7 +54,7 @@ internal static class FindingList
             yield return $"    {(line.Length > LineLengthMax ? $"{line[..LineLengthMax]}…" : line).Trim()}";
         }
 
-        if (CodeFrame.CulpritOf(violation.Frames)?.Source is { } source)
+        if (violation.Thrower?.Source is { } source)
         {
             yield return $"    at {source}";
         }

@@ -103,6 +103,7 @@ internal sealed class Baton(InterceptedRun run)
             {
                 RunUntilEnd(() => ExecutionContext.Run(context ?? _context!, static action => ((Action)action!)(), body));
                 self.HasEnded = true;
+                self.Locks.Forget();
                 run.Waits.NoteSignal();
                 run.Waits.Poll();
             }
@@ -202,6 +203,7 @@ internal sealed class Baton(InterceptedRun run)
     // This runs on the thread of the test, which may itself be in the middle of a step.
     private void EndOthers()
     {
+        _live.ForEach(static thread => thread.Locks.Forget());
         if (World.IsUnwinding || (_live.Count < 2 && _holder?.Process is null))
         {
             return;

@@ -1,5 +1,5 @@
 // Locks are the real ones, and nothing reports their release. So a thread remembers those that it has lately asked for, and tests them
-// when it parks. It does so only in a run with invariants.
+// when it parks. It does so only in a run with invariants or preemptions.
 
 using SimGraph.Simulation.Kernel.Interception;
 
@@ -25,11 +25,14 @@ internal sealed class HeldLocks
     public static void Note(object? gate)
     {
         InterceptedRun run = InterceptedRun.Current;
-        if (run.World.Scheduler.Invariants is { IsChecking: false } && gate is not null)
+        if (gate is not null && (run.World.Scheduler.Invariants is { } invariants ? !invariants.IsChecking : run.World.PreemptsThreads))
         {
             run.Baton.Self.Locks.Add(gate);
         }
     }
+
+    /// <summary>A task locks a part of itself when it fails, and the verdict must see whether anything else keeps that task.</summary>
+    public void Forget() => _gates.Clear();
 
     private static bool IsHeld(object gate) =>
         gate is Lock { IsHeldByCurrentThread: true } or ReaderWriterLockSlim { IsWriteLockHeld: true } || Monitor.IsEntered(gate);

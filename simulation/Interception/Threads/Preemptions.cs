@@ -34,8 +34,9 @@ internal sealed class Preemptions(InterceptedRun run)
         uint drawn = World.Scheduler.HasPicks ? 0 : World.ChooseOptional(PreemptionSites.OfRun, PreemptionSites.Bound);
         (World.PreemptsThreads, _salt) = (drawn % 2 == 1, StableHash.Mix(drawn));
 
-        // One point in 2, 4, 8 or 16.
-        _selectedBelow = World.PreemptsThreads ? ulong.MaxValue >> (1 + (int)(_salt % 4)) : 0;
+        // One point in 2, 4, 8 or 16. Shrinking gives the largest answer, which selects all, and then fixes the single preemptions.
+        _selectedBelow = drawn == PreemptionSites.Bound - 1 ? ulong.MaxValue
+            : World.PreemptsThreads ? ulong.MaxValue >> (1 + (int)(_salt % 4)) : 0;
     }
 
     [Replaces(PatchedFiles.HookType, "Preempt")]

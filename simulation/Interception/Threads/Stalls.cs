@@ -4,6 +4,9 @@
 // - All stalls together take less than a millisecond, and a hundredth of the time that passes. The timers of .NET count milliseconds, so
 //   a program that only waits for those keeps its exact times.
 // - No stall outlasts a timer that was set to less than that. So a check that waits for an instant finds every step complete.
+//
+// The scenario takes no step while a thread is preempted under a lock. It may share that lock with its machines, as for a store in memory
+// that stands for a database, and a crash or a pause must not tear such a transaction.
 
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports.Stories;
@@ -21,6 +24,7 @@ internal sealed class Stalls(InterceptedRun run)
 
     // Oldest first.
     private readonly List<Stall> _stalls = [];
+    private readonly List<ReadyItem> _deferred = [];
     private (long Ticks, long At) _spare = (SpareTicksMax, 0);
 
     public bool HasAny => _stalls.Count > 0;
@@ -42,7 +46,11 @@ internal sealed class Stalls(InterceptedRun run)
     {
         run.World.Preemptions++;
         Note(process, PreemptionItems.Begins + place);
-        Suspend(new Stall(run.Baton.Self, process, EndOf(length), IsPreempted: true), length == StallLength.Steps ? FewTurns : TurnsMax);
+        var stall = new Stall(run.Baton.Self, process, EndOf(length), IsPreempted: true, run.Baton.Self.Locks.IsAnyHeld);
+        Scheduler.Defers ??= stall.HoldsLock ? Defer : null;
+        Suspend(stall, length == StallLength.Steps ? FewTurns : TurnsMax);
+        Scheduler.Defers = _stalls.Exists(static one => one.HoldsLock) ? Scheduler.Defers : null;
+        ReleaseScenario();
         run.Baton.Self.ResumedIn = Scheduler.Turn;
         Note(process, PreemptionItems.Ends + place);
     }
@@ -58,7 +66,7 @@ internal sealed class Stalls(InterceptedRun run)
         }
 
         List<Stall> preempted = _stalls.FindAll(static one => one.IsPreempted);
-        if (!preempted.Exists(static one => one.Process is { IsAlive: true, IsStarving: false, Machine.IsPaused: false }))
+        if (!preempted.Exists(static one => one.CanRun))
         {
             return false;
         }
@@ -95,12 +103,38 @@ internal sealed class Stalls(InterceptedRun run)
         Resumptions++;
     }
 
+    private bool Defer(ReadyItem item)
+    {
+        if (item.Task.Incarnation.Machine != run.World.Harness
+            || _stalls.FindAll(static one => one is { HoldsLock: true, CanRun: true }) is not [_, ..] holders)
+        {
+            return false;
+        }
+
+        _deferred.Add(item);
+        holders.ForEach(one => run.Waits.Wake(one.Thread));
+        return true;
+    }
+
+    private bool ReleaseScenario()
+    {
+        bool hasAny = _deferred.Count > 0;
+        _deferred.ForEach(item => Scheduler.Requeue(in item));
+        _deferred.Clear();
+        return hasAny;
+    }
+
     // Returns false if the next event may come first. A thread of a paused machine has been woken, and waits for the end of the pause.
     private bool WakeOne()
     {
         if (!HasAny)
         {
             return false;
+        }
+
+        if (ReleaseScenario())
+        {
+            return true;
         }
 
         _stalls.RemoveAll(static one => !one.Process.IsAlive);
@@ -127,5 +161,8 @@ internal sealed class Stalls(InterceptedRun run)
         }
     }
 
-    private sealed record Stall(RunThread Thread, Incarnation Process, long End, bool IsPreempted);
+    private sealed record Stall(RunThread Thread, Incarnation Process, long End, bool IsPreempted, bool HoldsLock = false)
+    {
+        public bool CanRun => Process is { IsAlive: true, IsStarving: false, Machine.IsPaused: false };
+    }
 }

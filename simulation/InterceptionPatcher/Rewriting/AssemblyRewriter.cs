@@ -33,6 +33,8 @@ internal static class AssemblyRewriter
 
         foreach (MethodDefinition method in ofProgram)
         {
+            // A failed assertion is named after its method, which must not depend on when the runtime optimizes the code.
+            method.NoInlining |= isOfTests && !method.AggressiveInlining;
             ShiftThreadIds(method, bridge);
             if (method is { IsConstructor: true, IsStatic: false, DeclaringType.IsValueType: false }
                 && method.DeclaringType.Methods.Any(IsCalledByFinalizer))

@@ -17,8 +17,14 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
     public void Insert(MethodDefinition method)
     {
         // A lambda often returns its task to .NET, as in urls.Select(url => http.GetAsync(url)).
-        bool IsUnawaited(Instruction call) => ReturnsNewTask(call) && !IsAwaited(call)
-            && (call.Next.OpCode != OpCodes.Ret || (method.Name.StartsWith('<') && CodeInsertion.StartOf(call).OpCode != OpCodes.Tail));
+        bool IsUnawaited(Instruction call) => (ResultOf(call)?.Name.Split('`')[0], UseOf(call)) switch
+        {
+            (null, _) or (_, null or { Operand: MethodReference { Name: "GetAwaiter" } }) => false,
+            ("Task", { OpCode.Code: Code.Ret }) => method.Name.StartsWith('<') && CodeInsertion.StartOf(call).OpCode != OpCodes.Tail,
+            ("Task", var use) => use == call.Next || use.OpCode == OpCodes.Pop,
+            ("ValueTask", var use) => use.OpCode == OpCodes.Pop,
+            _ => false,
+        };
 
         if (!method.Body.Instructions.Any(IsUnawaited))
         {
@@ -32,6 +38,11 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
         {
             code.InsertAfter(call, Create(OpCodes.Call, bridge.MethodOf("NoteCallHere", DefineCall)));
             code.InsertAfter(call, Create(OpCodes.Ldstr, places.Of(call)));
+            if (call.Operand is MethodReference { ReturnType.IsValueType: true } called)
+            {
+                code.InsertAfter(call, Create(OpCodes.Box, Closed(called.ReturnType, called)));
+            }
+
             code.InsertAfter(call, Create(OpCodes.Dup));
         }
 
@@ -39,12 +50,32 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
     }
 
     // A property only shows a task that exists already.
-    private static bool ReturnsNewTask(Instruction call) =>
-        call is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference { ReturnType.Name: "Task" or "Task`1" } called }
-        && called.ReturnType.Namespace == "System.Threading.Tasks" && !called.Name.StartsWith("get_", StringComparison.Ordinal);
+    private static TypeReference? ResultOf(Instruction call) =>
+        call is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference called }
+        && called.ReturnType is { Namespace: "System.Threading.Tasks", IsByReference: false }
+        && !called.Name.StartsWith("get_", StringComparison.Ordinal) ? called.ReturnType : null;
 
-    private static bool IsAwaited(Instruction call) => call.Next is null or { Operand: MethodReference { Name: "GetAwaiter" } }
-        or { Next.Operand: MethodReference { Name: "ConfigureAwait" } };
+    private static Instruction? UseOf(Instruction call) =>
+        call.Next?.Next is { Operand: MethodReference { Name: "ConfigureAwait" } } configured ? configured.Next : call.Next;
+
+    // The signature of a generic method, or of one in a generic class, has only the positions of its type arguments.
+    private static TypeReference Closed(TypeReference type, MethodReference called)
+    {
+        switch (type)
+        {
+            case GenericParameter parameter:
+                object owner = parameter.Type == GenericParameterType.Method ? called : called.DeclaringType;
+                return (owner as IGenericInstance)?.GenericArguments[parameter.Position] ?? type;
+            case GenericInstanceType generic:
+                var closed = new GenericInstanceType(generic.ElementType);
+                generic.GenericArguments.ToList().ForEach(one => closed.GenericArguments.Add(Closed(one, called)));
+                return closed;
+            case ArrayType array:
+                return array.ContainsGenericParameter ? new ArrayType(Closed(array.ElementType, called), array.Rank) : array;
+            default:
+                return type;
+        }
+    }
 
     private MethodDefinition DefineCall(TypeDefinition owner)
     {

@@ -60,6 +60,20 @@ public sealed class FindingsTests
     }
 
     [Fact]
+    public void Two_assertions_are_two_findings()
+    {
+        static async Task PlayAsync(World world, IPlatform harness)
+        {
+            world.Accept("scenario.EqualException in *.CheckStockAsync");
+            await (harness.Random.Get("check").Next(2) == 0 ? CheckStockAsync() : CheckMoneyAsync());
+        }
+
+        string message = Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(PlayAsync, options: Few)).Message;
+
+        Assert.EndsWith($"{nameof(CheckMoneyAsync)}\");", message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void The_story_of_a_leak_ends_at_its_stop()
     {
         SimulationFailedException failure = Assert.Throws<SimulationFailedException>(() => SimulationTest.Run(
@@ -116,6 +130,10 @@ public sealed class FindingsTests
         _ = KnownAsync();
         await Worlds.UntilStoppedAsync(platform.Random.Get("hang").Next(10) == 9 ? CancellationToken.None : stop);
     }
+
+    private static async Task CheckStockAsync() => Assert.Equal(1, await Task.FromResult(0));
+
+    private static async Task CheckMoneyAsync() => Assert.Equal(2, await Task.FromResult(0));
 
     private static async Task KnownAsync() => await new TaskCompletionSource().Task;
 }

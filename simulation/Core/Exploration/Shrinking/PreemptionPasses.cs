@@ -8,6 +8,8 @@ namespace SimGraph.Simulation.Exploration.Shrinking;
 /// <summary>Removes the preemptions of threads that a failure does not need.</summary>
 internal static class PreemptionPasses
 {
+    private const int SeedsMax = 16;
+
     /// <summary>Runs the passes for the plan, and those for the preemptions around them.</summary>
     public static void Apply(ShrinkLoop loop, IShrinkPasses ofPlan)
     {
@@ -32,12 +34,23 @@ internal static class PreemptionPasses
 
         long stepsMax = SameFailure.StepsOfVariant(loop.Last.Result.Steps);
         var none = whole.Fixed.RemoveRange(taken.Sites).SetItem(PreemptionSites.Group, FixedAnswer.Least);
-        TrialResult Run(IReadOnlyList<string> kept) => loop.TryWithin(
-            stepsMax, whole with { Fixed = none.SetItems(kept.Select(static site => KeyValuePair.Create(site, FixedAnswer.Largest))) });
+        FailingCase Keeping(IEnumerable<string> kept) =>
+            whole with { Fixed = none.SetItems(kept.Select(static site => KeyValuePair.Create(site, FixedAnswer.Largest))) };
+        TrialResult Run(IReadOnlyList<string> kept) => loop.TryWithin(stepsMax, Keeping(kept));
 
         var search = new FaultSearch<string>(taken.Sites, Run, () => loop.CanContinue);
         search.RemoveLate();
         search.RemoveEarly(PreemptionSites.PointOf);
+
+        // The other preemptions may only have put the threads into their order, which another seed can do too.
+        IEnumerable<ShrinkCandidate> reordered =
+            from seed in Enumerable.Range(1, search.Kept.Count > 1 ? SeedsMax : 0)
+            from site in search.Kept
+            let alone = Keeping([site])
+            select new ShrinkCandidate(
+                $"{site} with seed {seed}",
+                alone with { Seed = (ulong)seed, Fixed = alone.Fixed.SetItem(PreemptionSites.OfRun, FixedAnswer.Largest) });
+        loop.TryFirst(reordered, tried: []);
     }
 
     private sealed class TakenPreemptions(IChoiceSource inner) : IChoiceSource

@@ -36,7 +36,9 @@ internal sealed class LeakVerdict(RunFindings findings, string check, Func<IRead
     // Each has the message of all, with its own work first.
     private Violation[] ViolationsOf(IEnumerable<Leftover> leaks, bool isCancelled)
     {
-        Leftover[] open = [.. leaks.Where(one => !findings.Accepts(one.Name)).OrderBy(static one => one.Kind)];
+        bool IsAccepted(string name) => findings.Accepts(name) || (isCancelled && findings.Accepts(RunFindings.NameOfCancelled(name)));
+
+        Leftover[] open = [.. leaks.Where(one => !IsAccepted(one.Name)).OrderBy(static one => one.Kind)];
         return
         [
             .. from first in open.DistinctBy(static one => one.Name)

@@ -46,7 +46,7 @@ internal sealed class LeftoverOwners
     {
         Task[] resumed = [.. Resumptions.Of([method.Task, .. ResultsOf(method)])];
         WaitingMethod[] chain = [.. resumed.Select(_waiting.GetValueOrDefault).OfType<WaitingMethod>()];
-        UnawaitedCall[] calls = [.. resumed.SelectMany(task => _calls[task]).OrderByDescending(CodeOwners.IsOfUser)];
+        UnawaitedCall[] calls = [.. resumed.SelectMany(task => _calls[task]).OrderByDescending(static call => call.IsOfUser)];
         WaitingMethod? ofUser = chain.LastOrDefault(one => IsOwn(one) && IsOfUser(AssemblyOf(one)));
         WaitingMethod? outermost = ofUser ?? chain.LastOrDefault(IsOwn) ?? (calls is [] ? null : chain[^1]);
         if (outermost is null || (outermost != method && !IsOwn(method)))
@@ -54,16 +54,19 @@ internal sealed class LeftoverOwners
             return null;
         }
 
-        LeftoverKind kind = Array.Exists(chain, one => IsKept(one, resumed)) ? LeftoverKind.OfProcess
-            : ofUser is not null || (calls is [var first, ..] && CodeOwners.IsOfUser(first)) ? LeftoverKind.OfUser
+        // Any component may call a singleton. Of the user's work, the singleton has only what its constructor or its timer has started.
+        bool isOfUser = ofUser is not null || calls is [{ IsOfUser: true }, ..];
+        bool mayBeOfSingleton = !isOfUser || (method.Owner is { } owner && owner == owner.Incarnation.TimerTask)
+            || (calls is [_, ..] && Array.TrueForAll(calls, static call => call.Method.EndsWith("..ctor", StringComparison.Ordinal)));
+        LeftoverKind kind = Array.Exists(chain, one => IsKept(one, resumed, mayBeOfSingleton)) ? LeftoverKind.OfProcess
+            : isOfUser ? LeftoverKind.OfUser
             : _resumable.Contains(method.Task) ? LeftoverKind.OfPackage
             : LeftoverKind.Dormant;
-        string? caller = ofUser is null && calls is [var call, ..] ? call.Place : null;
+        UnawaitedCall? caller = ofUser is null && calls is [var first, ..] ? first : null;
 
         // A call that the user has forgotten must not be accepted with the package's own work, or with other calls of that method.
-        string name = kind == LeftoverKind.OfUser && caller is not null ? $"call of {outermost.Name} in {caller.Split(" (")[0]}"
-            : outermost.Name;
-        return new Leftover(name, kind, method) { Caller = outermost == method ? caller : null };
+        string name = kind == LeftoverKind.OfUser && caller is { } call ? $"call of {outermost.Name} in {call.Method}" : outermost.Name;
+        return new Leftover(name, kind, method) { Caller = outermost == method ? caller?.Place : null };
     }
 
     /// <summary>Classifies a timer. That of a delay is part of the method that waits for it.</summary>
@@ -122,6 +125,6 @@ internal sealed class LeftoverOwners
     private LeftoverKind KindOf(MethodBase code, bool isKept) =>
         isKept ? LeftoverKind.OfProcess : IsOfUser(code.Module.Assembly) ? LeftoverKind.OfUser : LeftoverKind.OfPackage;
 
-    private bool IsKept(WaitingMethod method, Task[] resumed) =>
-        IsOwn(method) && _process.KeepsWork(AssemblyOf(method), [ThisOf(TaskInternals.StateMachineOf(method.Task)), .. resumed]);
+    private bool IsKept(WaitingMethod method, Task[] resumed, bool byItsObject) => IsOwn(method)
+        && _process.KeepsWork(AssemblyOf(method), [byItsObject ? ThisOf(TaskInternals.StateMachineOf(method.Task)) : null, .. resumed]);
 }

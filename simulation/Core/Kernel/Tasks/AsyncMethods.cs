@@ -77,6 +77,7 @@ internal sealed class AsyncMethods(Incarnation process)
         }
 
         _tasks.RemoveAll(entry => entry.Task.IsCompleted && Forget(entry.Task));
+        process.Calls?.ForgetEnded();
     }
 
     private bool Forget(Task task)
