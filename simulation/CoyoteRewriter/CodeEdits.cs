@@ -21,20 +21,6 @@ internal static class CodeEdits
     internal static Instruction CallHook(ModuleDefinition module, string name, params TypeReference[] parameters) =>
         Instruction.Create(OpCodes.Call, CoyoteModule.HookOf(module, "CodeHooks", name, module.TypeSystem.Void, parameters));
 
-    /// <summary>Replaces the type parameters in the signature of a method by the type arguments of a call.</summary>
-    internal static TypeReference Close(TypeReference type, MethodReference called) => type switch
-    {
-        GenericParameter parameter =>
-            ((IGenericInstance)(parameter.Type == GenericParameterType.Type ? called.DeclaringType : (MemberReference)called))
-                .GenericArguments[parameter.Position],
-        ByReferenceType reference => new ByReferenceType(Close(reference.ElementType, called)),
-        IModifierType modified => Close(modified.ElementType, called),
-        ArrayType array => new ArrayType(Close(array.ElementType, called)),
-        GenericInstanceType generic =>
-            generic.ElementType.MakeGenericInstanceType([.. generic.GenericArguments.Select(argument => Close(argument, called))]),
-        _ => type,
-    };
-
     /// <summary>Inserts code directly after calls, and not before the next instruction, to which a branch may lead.</summary>
     internal static void InsertAfter(MethodBody body, IReadOnlyList<(Instruction Call, Instruction[] Added)> insertions)
     {

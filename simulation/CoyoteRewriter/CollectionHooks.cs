@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.InterceptionPatcher.Rewriting;
 
 namespace SimGraph.CoyoteRewriter;
 
@@ -50,7 +51,7 @@ internal static class CollectionHooks
 
         // The instance lies on the stack below the arguments.
         VariableDefinition[] arguments =
-            [.. called.Parameters.Select(one => new VariableDefinition(CodeEdits.Close(one.ParameterType, called)))];
+            [.. called.Parameters.Select(one => new VariableDefinition(CallSignatures.Close(one.ParameterType, called)))];
         Array.ForEach(arguments, method.Body.Variables.Add);
         bool changesFirst = called is { HasThis: false, DeclaringType.Namespace: Collections } && Changes(called);
         return

@@ -29,12 +29,11 @@ internal static class EndHooks
             CodePlaces? places = null;
             Instruction[] HookOf(Instruction call) =>
             [
-                Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Ldtoken, method.DeclaringType),
+                .. UnawaitedCallPoints.CopyOfResult(call), Instruction.Create(OpCodes.Ldtoken, method.DeclaringType),
                 Instruction.Create(OpCodes.Ldstr, (places ??= new(method)).Of(call)),
                 CodeEdits.CallHook(module, "NoteCall", types.Object, handle, types.String),
             ];
-            CodeEdits.InsertAfter(
-                method.Body, [.. method.Body.Instructions.Where(UnawaitedCallPoints.IsUnawaited).Select(call => (call, HookOf(call)))]);
+            CodeEdits.InsertAfter(method.Body, [.. UnawaitedCallPoints.CallsIn(method).Select(call => (call, HookOf(call)))]);
         }
     }
 
@@ -61,7 +60,7 @@ internal static class EndHooks
         {
             Tasks + "Task" or Tasks + "Task`1" => [Instruction.Create(OpCodes.Dup), Hook()],
             Tasks + "ValueTask" or Tasks + "ValueTask`1" when IsBuilder(called.DeclaringType) =>
-                [Instruction.Create(OpCodes.Dup), Instruction.Create(OpCodes.Box, CodeEdits.Close(result, called)), Hook()],
+                [.. UnawaitedCallPoints.CopyOfResult(call), Hook()],
             _ => [],
         };
     }

@@ -14,19 +14,16 @@ namespace SimGraph.InterceptionPatcher.Rewriting;
 /// <summary>Lets the methods of one module report the tasks that they keep or drop.</summary>
 internal sealed class UnawaitedCallPoints(HookBridge bridge)
 {
+    /// <summary>Returns the calls of a method whose tasks it keeps or drops.</summary>
+    public static Instruction[] CallsIn(MethodDefinition method) => [.. method.Body.Instructions.Where(call => IsUnawaited(method, call))];
+
+    /// <summary>Creates code that follows a call, and loads its result once more, as an object.</summary>
+    public static Instruction[] CopyOfResult(Instruction call) => call.Operand is MethodReference { ReturnType.IsValueType: true } called
+        ? [Create(OpCodes.Dup), Create(OpCodes.Box, CallSignatures.Close(called.ReturnType, called))] : [Create(OpCodes.Dup)];
+
     public void Insert(MethodDefinition method)
     {
-        // A lambda often returns its task to .NET, as in urls.Select(url => http.GetAsync(url)).
-        bool IsUnawaited(Instruction call) => (ResultOf(call)?.Name.Split('`')[0], UseOf(call)) switch
-        {
-            (null, _) or (_, null or { Operand: MethodReference { Name: "GetAwaiter" } }) => false,
-            ("Task", { OpCode.Code: Code.Ret }) => method.Name.StartsWith('<') && CodeInsertion.StartOf(call).OpCode != OpCodes.Tail,
-            ("Task", var use) => use == call.Next || use.OpCode == OpCodes.Pop,
-            ("ValueTask", var use) => use.OpCode == OpCodes.Pop,
-            _ => false,
-        };
-
-        if (!method.Body.Instructions.Any(IsUnawaited))
+        if (CallsIn(method) is not ([_, ..] and var calls))
         {
             return;
         }
@@ -34,20 +31,28 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
         var places = new CodePlaces(method);
         method.Body.SimplifyMacros();
         ILProcessor code = method.Body.GetILProcessor();
-        foreach (Instruction call in method.Body.Instructions.Where(IsUnawaited).ToArray())
+        foreach (Instruction call in calls)
         {
-            code.InsertAfter(call, Create(OpCodes.Call, bridge.MethodOf("NoteCallHere", DefineCall)));
-            code.InsertAfter(call, Create(OpCodes.Ldstr, places.Of(call)));
-            if (call.Operand is MethodReference { ReturnType.IsValueType: true } called)
-            {
-                code.InsertAfter(call, Create(OpCodes.Box, Closed(called.ReturnType, called)));
-            }
-
-            code.InsertAfter(call, Create(OpCodes.Dup));
+            Instruction[] note =
+            [
+                .. CopyOfResult(call), Create(OpCodes.Ldstr, places.Of(call)),
+                Create(OpCodes.Call, bridge.MethodOf("NoteCallHere", DefineCall)),
+            ];
+            Array.ForEach([.. Enumerable.Reverse(note)], next => code.InsertAfter(call, next));
         }
 
         method.Body.UseShortForms();
     }
+
+    // A lambda often returns its task to .NET, as in urls.Select(url => http.GetAsync(url)).
+    private static bool IsUnawaited(MethodDefinition method, Instruction call) => (ResultOf(call)?.Name.Split('`')[0], UseOf(call)) switch
+    {
+        (null, _) or (_, null or { Operand: MethodReference { Name: "GetAwaiter" } }) => false,
+        ("Task", { OpCode.Code: Code.Ret }) => method.Name.StartsWith('<') && call.Previous?.OpCode.OpCodeType != OpCodeType.Prefix,
+        ("Task", var use) => use == call.Next || use.OpCode == OpCodes.Pop,
+        ("ValueTask", var use) => use.OpCode == OpCodes.Pop,
+        _ => false,
+    };
 
     // A property only shows a task that exists already.
     private static TypeReference? ResultOf(Instruction call) =>
@@ -57,25 +62,6 @@ internal sealed class UnawaitedCallPoints(HookBridge bridge)
 
     private static Instruction? UseOf(Instruction call) =>
         call.Next?.Next is { Operand: MethodReference { Name: "ConfigureAwait" } } configured ? configured.Next : call.Next;
-
-    // The signature of a generic method, or of one in a generic class, has only the positions of its type arguments.
-    private static TypeReference Closed(TypeReference type, MethodReference called)
-    {
-        switch (type)
-        {
-            case GenericParameter parameter:
-                object owner = parameter.Type == GenericParameterType.Method ? called : called.DeclaringType;
-                return (owner as IGenericInstance)?.GenericArguments[parameter.Position] ?? type;
-            case GenericInstanceType generic:
-                var closed = new GenericInstanceType(generic.ElementType);
-                generic.GenericArguments.ToList().ForEach(one => closed.GenericArguments.Add(Closed(one, called)));
-                return closed;
-            case ArrayType array:
-                return array.ContainsGenericParameter ? new ArrayType(Closed(array.ElementType, called), array.Rank) : array;
-            default:
-                return type;
-        }
-    }
 
     private MethodDefinition DefineCall(TypeDefinition owner)
     {
