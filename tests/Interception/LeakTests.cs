@@ -1,8 +1,12 @@
 using System.Diagnostics;
 using System.Threading.Channels;
 using System.Threading.Tasks.Dataflow;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Postbox;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Testing;
 using Xunit;
 
 namespace SimGraph.Tests.Interception;
@@ -90,6 +94,23 @@ public sealed class LeakTests
         }).Violation?.Name);
 
     [Fact]
+    public void A_disk_error_may_end_the_service_of_a_host() => SimulationTest.Run(
+        static async (world, harness) =>
+        {
+            Machine server = world.AddMachine("server", new());
+            server.Boot(static (_, stop) =>
+            {
+                HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(settings: null);
+                builder.Services.AddHostedService(static _ => new Journal());
+                return builder.Build().RunAsync(stop);
+            });
+            MachineFaultKind[] kinds = [MachineFaultKind.DiskFull, MachineFaultKind.WriteError, MachineFaultKind.Stop];
+            await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(5), [server], new() { Kinds = kinds });
+            await server.StopAsync(TimeSpan.FromSeconds(30));
+        },
+        options: new() { Seeds = 25, RepeatsInNewProcess = false });
+
+    [Fact]
     public void Metrics_do_not_show_what_the_real_process_uses() => Runs.Passing(static _ =>
     {
         using var process = Process.GetCurrentProcess();
@@ -114,6 +135,20 @@ public sealed class LeakTests
         while (true)
         {
             await Task.Delay(300);
+        }
+    }
+
+    private sealed class Journal : BackgroundService
+    {
+        protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+        {
+            using var file = new StreamWriter("log", append: true);
+            while (true)
+            {
+                await file.WriteLineAsync("x");
+                await file.FlushAsync(CancellationToken.None);
+                await Task.Delay(300, stoppingToken);
+            }
         }
     }
 

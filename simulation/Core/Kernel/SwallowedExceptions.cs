@@ -37,7 +37,7 @@ internal static class SwallowedExceptions
             using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
             if (process.IsAlive && SourceOf(exception) is { } source)
             {
-                process.World.ReportCaught(process.Machine, source, exception);
+                process.World.ReportCaught(process, source, exception);
             }
         };
     }

@@ -15,25 +15,26 @@ internal sealed class UncaughtMistakes(World world)
     private const int CountMax = 1000;
 
     // Each mistake, with the latest exception that contains it.
-    private readonly OrderedDictionary<Exception, (Exception Outer, Machine Machine)> _mistakes = new(ReferenceEqualityComparer.Instance);
+    private readonly OrderedDictionary<Exception, (Exception Outer, Incarnation Process)> _mistakes =
+        new(ReferenceEqualityComparer.Instance);
 
-    public void NoteThrown(Machine machine, Exception exception)
+    public void NoteThrown(Incarnation process, Exception exception)
     {
         if (world.IsIntercepted && MistakeIn(exception) is { } mistake && (_mistakes.Count < CountMax || _mistakes.ContainsKey(mistake)))
         {
-            _mistakes[mistake] = (exception, machine);
+            _mistakes[mistake] = (exception, process);
         }
     }
 
     public void Conclude()
     {
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
-        foreach ((Exception mistake, (Exception outer, Machine machine)) in _mistakes.ToArray())
+        foreach ((Exception mistake, (Exception outer, Incarnation process)) in _mistakes.ToArray())
         {
             if (MethodsOf(mistake).FirstOrDefault(static method => CallSites.IsOwn(method.DeclaringType)) is { } own
                 && MethodsOf(outer).LastOrDefault() is { } catcher && !Handles(catcher))
             {
-                world.ReportCaught(machine, CallSites.NameOf(own), mistake);
+                world.ReportCaught(process, CallSites.NameOf(own), mistake);
             }
         }
     }

@@ -39,10 +39,11 @@ public sealed partial class World
     }
 
     /// <summary>Reports an exception that a framework has caught, unless the scenario expects it.</summary>
-    internal void ReportCaught(Machine machine, string source, Exception exception)
+    internal void ReportCaught(Incarnation process, string source, Exception exception)
     {
+        Machine machine = process.Machine;
         if (!machine.ExpectsTaskFailure(exception) && (machine == Harness || !machine.ExpectsFailure(exception))
-            && machine.Process?.IsExcused(exception) is not true)
+            && !process.IsExcused(exception))
         {
             FailUnlessAccepted(Violation.OfUnhandled(exception, machine.Name, $"{source} on {machine.Name} failed"));
         }

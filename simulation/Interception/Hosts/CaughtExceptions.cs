@@ -122,7 +122,7 @@ internal sealed class CaughtExceptions
 
         if (process.IsAlive && (endsHost || !(escaped.IsCausedByClient || IsExplained(process, escaped.Exception))))
         {
-            _world.ReportCaught(process.Machine, escaped.Source, escaped.Exception);
+            _world.ReportCaught(process, escaped.Source, escaped.Exception);
         }
     }
 

@@ -49,7 +49,7 @@ internal sealed class BackgroundServices(Incarnation process)
         {
             if (EndHost && service.Failure is { } failure)
             {
-                process.World.ReportCaught(process.Machine, service.Name, failure);
+                process.World.ReportCaught(process, service.Name, failure);
             }
         }
     }
