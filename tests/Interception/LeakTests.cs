@@ -14,7 +14,9 @@ namespace SimGraph.Tests.Interception;
 /// <summary>The rule for stops on work whose owner is hard to tell. The common cases are in the shared table.</summary>
 public sealed class LeakTests
 {
+#pragma warning disable VSTHRD011 // Nothing blocks on the task.
     private static readonly Lazy<Task> Refresh = new(static () => Task.Run(static () => RepeatAsync()));
+#pragma warning restore VSTHRD011
     private static readonly List<Timer> Registry = [];
 
     [Fact]
@@ -43,7 +45,7 @@ public sealed class LeakTests
     }
 
     [Fact]
-    public void A_forgotten_call_fails_on_a_machine_that_still_runs() => Assert.Equal("unhandled.FormatException", Runs.Of((world, harness) =>
+    public void A_forgotten_call_fails_on_a_running_machine() => Assert.Equal("unhandled.FormatException", Runs.Of((world, harness) =>
     {
         world.AddMachine("server", new()).Boot(static (platform, stop) =>
         {
@@ -87,7 +89,7 @@ public sealed class LeakTests
             {
                 using var gate = new SemaphoreSlim(0, 1);
                 gate.Release(releasesTwice ? 2 : 1);
-                return File.ReadAllTextAsync("/data/missing.txt");
+                return File.ReadAllTextAsync("/data/missing.txt", CancellationToken.None);
             });
             process.MayFail = true;
             await process.Exited;

@@ -6,7 +6,7 @@ namespace SimGraph.Simulation.Exploration;
 /// </summary>
 internal static class Premises
 {
-    public const string Prefix = "premise: ";
+    public const string Prefix = Kernel.World.PremisePrefix;
 
     public static KeyValuePair<string, long> Of(bool isMet, string otherwise) => new(Prefix + otherwise, isMet ? 1 : 0);
 

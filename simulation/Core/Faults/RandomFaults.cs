@@ -52,10 +52,9 @@ public static class RandomFaults
         player.HealAll();
         if (options.Kinds.All(FaultKinds.IsOfDisk))
         {
-            (string premise, long count) = Premises.Of(
+            world.CountPremise(
                 machines.Any(static machine => machine.Disk.Changes > 0),
                 "no machine has written a file, so no fault of a disk could strike");
-            world.Count(premise, count);
         }
     }
 

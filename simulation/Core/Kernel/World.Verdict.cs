@@ -4,8 +4,8 @@ namespace SimGraph.Simulation.Kernel;
 
 public sealed partial class World
 {
-    /// <summary>A premise, in the sense of the campaign's counters.</summary>
-    private const string Uninterrupted = "premise: every run has ended at an accepted finding: this proves nothing";
+    /// <summary>Begins the name of a counter that some run of a campaign must raise, or the campaign proves nothing.</summary>
+    internal const string PremisePrefix = "premise: ";
 
     private readonly List<(Violation Violation, long Cause)> _found = [];
     private bool _hasEndedAtAccepted;
@@ -22,6 +22,8 @@ public sealed partial class World
 
     /// <summary>Reports a violation and ends the run. Only the first violation is kept.</summary>
     public void Fail(ViolationClass violationClass, string name, string message) => Fail(new Violation(violationClass, name, message));
+
+    internal void CountPremise(bool isMet, string otherwise) => Count(PremisePrefix + otherwise, isMet ? 1 : 0);
 
     /// <summary>Reports a violation at the current step and time.</summary>
     internal void Fail(Violation violation)
@@ -89,7 +91,7 @@ public sealed partial class World
 
         if (Findings.AcceptsAny)
         {
-            Count(Uninterrupted, _hasEndedAtAccepted ? 0 : 1);
+            CountPremise(!_hasEndedAtAccepted, "every run has ended at an accepted finding: this proves nothing");
         }
     }
 

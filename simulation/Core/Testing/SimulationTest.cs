@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Kernel.Interception;
 using SimGraph.Simulation.Strategies;
 
 namespace SimGraph.Simulation.Testing;
@@ -13,10 +14,6 @@ namespace SimGraph.Simulation.Testing;
 /// </summary>
 public static class SimulationTest
 {
-    /// <summary>Whether Coyote controls this thread.</summary>
-    [field: ThreadStatic]
-    internal static bool IsInCoyoteTest { get; set; }
-
     /// <summary>Tests a scenario.</summary>
     /// <param name="scenario">The scenario. Its runs execute on several threads, so they must not share state.</param>
     /// <param name="time">The time after which no new run starts. Default: a fixed amount of work, the same on every computer.</param>
@@ -142,7 +139,7 @@ public static class SimulationTest
     // Coyote would take the threads and the clock of the campaign for those of the tested code, and wait for them.
     private static void RequireNoCoyoteTest()
     {
-        if (IsInCoyoteTest)
+        if (PatchedRuntime.IsInSchedule)
         {
             throw new InvalidOperationException("StopTest and SimulationTest cannot run inside a CoyoteTest. Call them from the test "
                 + "method itself: with the package SimGraph.Interception, they preempt threads too");

@@ -1,4 +1,4 @@
-using SimGraph.Simulation.Testing;
+using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Coyote.Hooks;
 
@@ -9,7 +9,7 @@ internal sealed class ScheduleThread(Schedule schedule)
     internal static ScheduleThread? Current
     {
         get;
-        set => (field, SimulationTest.IsInCoyoteTest) = (value, value is not null);
+        set => (field, PatchedRuntime.IsInSchedule) = (value, value is not null);
     }
 
     internal Schedule Schedule => schedule;
