@@ -67,8 +67,7 @@ internal sealed class NodePortVisitor : IMachineProgram
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         Random random = platform.Random.Get("workload");
-        while (await platform.Clock.TryDelayAsync(
-            World.Now < _plan.SafetyTime ? PauseMax * random.NextDouble() : Timeout.InfiniteTimeSpan, stop))
+        while (await platform.Clock.TryDelayAsync(PauseMax * random.NextDouble(), stop))
         {
             string role = HttpTokens.Roles[random.Next(HttpTokens.Roles.Length)];
             Credential? credential = role != HttpTokens.Roles[0] ? Credential.FromToken(HttpTokens.TokenOf(Name, role))
