@@ -3,6 +3,9 @@
 // end of the run, and the disk must then meet the expectation. At the end, a second process also continues before the power fails.
 // Each run starts on an empty disk or on one left by an interrupted workload, so that recovery operations fail too. What a recovery has
 // to repair differs from crash to crash, so the first operations also fail after each of several power losses that tore a write.
+//
+// A sample of all operations consists of the commonest ones, and hardly ever has a deletion. So each task also has its first call of each
+// kind fail. These cases leave out the crashes, which are most of the cost, and rely on the checks of the running workload.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
@@ -65,19 +68,23 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
             return workload;
         }
 
-        List<(DiskFaultKind Kind, int Nth)> failures = ListFailures(Continued(), disk);
+        List<(DiskFaultKind Kind, long Nth)> firstCalls = [];
+        List<(DiskFaultKind Kind, int Nth)> failures = ListFailures(Continued(), disk, firstCalls);
         double share = before is null ? 1 : 1 - RecoveryShare;
         if (!worlds.HasEnded
-            && worlds.Sample(failures, limits, share).All(one => Fail(Continued(), create, disk, one.Kind, one.Nth, MomentsMax)))
+            && worlds.Sample(failures, limits, share).All(one => Fail(Continued(), create, disk, one.Kind, one.Nth, MomentsMax))
+            && worlds.Sample(firstCalls, limits).All(one => FailWithoutCrash(Continued(), disk, one.Kind, one.Nth)))
         {
             worlds.Reached(UnharmedProbe);
         }
     }
 
-    // Runs the workload without a failure, to count the operations that each kind can affect.
-    private List<(DiskFaultKind Kind, int Nth)> ListFailures(IStorageWorkload workload, DiskSnapshot disk)
+    // Runs the workload without a failure, to count the operations that each kind can affect, and to list the first calls of each task.
+    private List<(DiskFaultKind Kind, int Nth)> ListFailures(
+        IStorageWorkload workload, DiskSnapshot disk, List<(DiskFaultKind Kind, long Nth)> firstCalls)
     {
         List<(DiskFaultKind Kind, int Nth)> failures = [];
+        HashSet<(ulong? Task, DiskFaultKind Kind, bool OnlyReads)> seen = [];
         worlds.Run(
             new WorldSetting(disk, workload.RunAsync)
             {
@@ -85,6 +92,13 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                 Script = async (_, machine, _) =>
                 {
                     Array.ForEach(Kinds, kind => machine.Disk.FailAt(kind, long.MaxValue));
+                    machine.Disk.CallMayFail = call =>
+                    {
+                        if (seen.Add((call.Owner?.KindKey, call.Error, call.OnlyReads)))
+                        {
+                            firstCalls.Add((call.Error, machine.Disk.OpportunitiesOf(call.Error) + 1));
+                        }
+                    };
                     await machine.Process!.Exited;
                     failures.AddRange(Kinds.SelectMany(kind => FailuresOf(kind, machine.Disk.OpportunitiesOf(kind))));
                 },
@@ -127,6 +141,18 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
 
     private int DrawDistance(DiskFaultKind kind, int nth) =>
         1 + (int)(Seeds.Derive(seed, ((ulong)kind << 32) | (uint)nth) % (ulong)(1 + (nth / OneByOne)));
+
+    private bool FailWithoutCrash(IStorageWorkload workload, DiskSnapshot disk, DiskFaultKind kind, long nth) => worlds.Run(
+        new WorldSetting(disk, workload.RunAsync)
+        {
+            FaultsBefore = _faultsBefore,
+            Script = async (_, machine, _) =>
+            {
+                machine.Disk.FailAt(kind, nth);
+                await machine.Process!.Exited;
+            },
+        },
+        () => new($"with {kind} injected at eligible operation {nth}", workload));
 
     private bool Fail(
         IStorageWorkload workload, Func<IStorageWorkload> create, DiskSnapshot disk, DiskFaultKind kind, int nth, int momentsMax)

@@ -7,6 +7,9 @@ namespace SimGraph.Simulation.Disk;
 /// <content>Reports whether faults affect the disk, so that native programs can skip calls that Linux answers from its caches.</content>
 public sealed partial class SimulatedDisk
 {
+    /// <summary>Called before a call becomes the next opportunity for its kind of error.</summary>
+    internal Action<DiskOperation>? CallMayFail { get; set; }
+
     /// <summary>Whether the disk is full or stalled, or fails every call of some kind.</summary>
     internal bool IsFaulty => IsFull || _requests.HasLasting || _stalls.UntilTicks(string.Empty) > _world.Scheduler.NowTicks;
 
@@ -36,6 +39,12 @@ public sealed partial class SimulatedDisk
     internal bool IsUndisturbed(DiskFaultKind error, string path) =>
         !MayStrike(error) && !MayStrike(DiskFaultKind.BitRot) && !MayStrike(DiskFaultKind.Stall)
         && _stalls.UntilTicks(path) <= _world.Scheduler.NowTicks && !_world.Trace.Triggers.CountsSites;
+
+    internal bool Fails(DiskOperation operation)
+    {
+        CallMayFail?.Invoke(operation);
+        return Strikes(operation.Error, operation.Path, operation.MustFail);
+    }
 
     /// <summary>Reads at once and without faults.</summary>
     internal int ReadCached(DiskInode inode, string path, long offset, Span<byte> buffer)

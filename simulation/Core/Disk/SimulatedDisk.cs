@@ -265,8 +265,6 @@ public sealed partial class SimulatedDisk : MachineDevice
         return true;
     }
 
-    internal bool Fails(DiskOperation operation) => Strikes(operation.Error, operation.Path, operation.MustFail);
-
     internal void FillIfStruck(string path)
     {
         if (Strikes(DiskFaultKind.Full, path))

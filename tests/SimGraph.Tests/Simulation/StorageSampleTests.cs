@@ -30,7 +30,7 @@ public sealed class StorageSampleTests
         Assert.NotEqual(WorldSeries.Unlimited, plan.Limits.WorkMax);
         Assert.Equal((null, null), (whole.Violation, sample.Violation));
         Assert.DoesNotContain(WorldSeries.LeftOutCounter, whole.Counters.Keys);
-        Assert.InRange(sample.Counters[WorldSeries.TriedCounter], 1, 2);
+        Assert.InRange(sample.Counters[WorldSeries.TriedCounter], 1, mode == nameof(StorageMode.Failures) ? 3 : 2);
         Assert.True(sample.Counters[WorldSeries.LeftOutCounter] > 0 && sample.Steps < whole.Steps);
     }
 
