@@ -1,13 +1,7 @@
-// Most mistakes in a stop path have an effect only in a rare state. These checks find them in any run that executes the line:
+// Besides the checks of StopObligations, these find a missing await in any run that executes the line:
 //
-// - A wait that has lost its token fails when it is called, whether or not it has to wait.
-// - What must be released, such as a lock, a snapshot or a connection, is a lease. None may be left at the end of the run.
 // - Some inner stops and closings take longer than all other work of the stop. If one is not awaited, its timer outlives the outer stop.
 // - Before and after the stop too, some closings take a moment. If their task does other work meanwhile, it has not awaited them.
-//
-// The ledger cannot list leases, because it must be empty when the stop returns, and a caller may still hold a lease then. The checks also
-// reject some mistakes that would do no harm, such as a lost token at a wait that something else ends, or an empty scope that nobody
-// stops.
 
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
@@ -18,7 +12,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Simulation.Stops;
 
 /// <summary>Observes the stop paths of one machine.</summary>
-internal sealed class StopPathChecks(StopLab lab, Machine machine) : TokenChecks(machine)
+internal sealed class StopPathChecks(StopLab lab, Machine machine) : StopObligations(machine)
 {
     /// <summary>Longer than a user's pause between two calls, but short enough for a pending call to end soon after a stop.</summary>
     public static readonly TimeSpan SlowClosing = TimeSpan.FromMilliseconds(3);
@@ -27,7 +21,6 @@ internal sealed class StopPathChecks(StopLab lab, Machine machine) : TokenChecks
     private static readonly ulong[] OneSlowStopIn = [1, 4, 4];
     private static readonly TimeSpan SlowStop = TimeSpan.FromMilliseconds(50);
 
-    private readonly LinkedList<Lease> _leases = new();
     private readonly HashSet<object> _stopped = new(ReferenceEqualityComparer.Instance);
     private ulong _draws;
 
@@ -35,13 +28,6 @@ internal sealed class StopPathChecks(StopLab lab, Machine machine) : TokenChecks
 
     /// <summary>The time that slow inner stops have added. It does not count towards a bound.</summary>
     public TimeSpan AddedTime { get; private set; }
-
-    public override IDisposable BeginLease(string what, CancellationToken expiry)
-    {
-        var lease = new Lease(what, CurrentTask, expiry);
-        _leases.AddLast(lease.Place);
-        return lease;
-    }
 
     public override Task ProlongAsync(object stopped)
     {
@@ -57,16 +43,6 @@ internal sealed class StopPathChecks(StopLab lab, Machine machine) : TokenChecks
         }
 
         return MustWaitFor(task, stopped) && DrawsSlow() ? DelayAsync(task, stopped, SlowClosing) : Task.CompletedTask;
-    }
-
-    /// <summary>Call it when the component and its supporting parts have stopped.</summary>
-    public void RequireAllReleased()
-    {
-        Lease[] held = [.. _leases.Where(static lease => lease.IsHeld).Take(8)];
-        if (held.Length > 0)
-        {
-            lab.World.Fail(ViolationClass.Leak, "stop.not-released", $"never released: {string.Join("; ", held.AsEnumerable())}");
-        }
     }
 
     private bool DrawsSlow() =>
@@ -93,16 +69,5 @@ internal sealed class StopPathChecks(StopLab lab, Machine machine) : TokenChecks
         bool hasWaited = task.ContinuationCount == resumed + 1;
         object name = stopped is TaskScope scope ? scope.Path : stopped;
         lab.Require(hasWaited || !mustWait, "stop.not-awaited", $"task {task.Path} goes on while it closes {name}");
-    }
-
-    private sealed class Lease(string what, string task, CancellationToken expiry) : IDisposable
-    {
-        public bool IsHeld => !expiry.IsCancellationRequested;
-
-        public LinkedListNode<Lease> Place => field ??= new LinkedListNode<Lease>(this);
-
-        public void Dispose() => Place.List?.Remove(Place);
-
-        public override string ToString() => $"{what} of task {task}";
     }
 }

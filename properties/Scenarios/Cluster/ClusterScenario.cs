@@ -51,6 +51,7 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
+        HasStandingRules = true,
         TracksTasks = TaskTracking.IsOn(options.Seed),
     };
 

@@ -40,6 +40,7 @@ public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>, IProtocolS
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
+        HasStandingRules = true,
         TracksTasks = TaskTracking.IsOn(options.Seed),
     };
 

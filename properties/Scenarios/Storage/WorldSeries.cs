@@ -124,6 +124,7 @@ internal sealed class WorldSeries(
         {
             Seed = Seeds.Derive(seed, (ulong)number),
             ChancePoints = chancePoints,
+            HasStandingRules = true,
             TracksTasks = TaskTracking.IsOn(seed),
             VirtualTimeMax = VirtualTimeMax,
             CaptureStacks = request.CaptureStacks,

@@ -97,7 +97,7 @@ public sealed class PlanProperties
 
     private static RunResult Run(PlanSubject subject, FailingCase run)
     {
-        var request = new ScenarioRequest { Seed = run.Seed, Choices = run.CreateChoices(), StopObserverOf = TokenChecks.OfStrict };
+        var request = new ScenarioRequest { Seed = run.Seed, Choices = run.CreateChoices() };
         return subject.Scenario.Run(request, run.Plan).Result;
     }
 }

@@ -19,6 +19,9 @@ internal abstract class DiskOperation(SimulatedDisk disk, string path) : Schedul
     /// <summary>The calling task; null for the harness.</summary>
     internal SimulatedTask? Owner { get; set; }
 
+    /// <summary>The time at which the call began, in ticks.</summary>
+    internal long BegunAt { get; set; }
+
     /// <summary>The owner's continuation count at the start of the call. It stays the same while the owner awaits the call.</summary>
     internal uint OwnerContinuations { get; set; }
 

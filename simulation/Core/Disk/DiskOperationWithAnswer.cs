@@ -32,11 +32,14 @@ internal abstract class DiskOperationWithAnswer<T>(SimulatedDisk disk, string pa
     {
         try
         {
-            _answer.SetResult(Apply());
+            T result = Apply();
+            Process!.Rules?.CallEnds(Owner, (GetType(), Path), BegunAt, failure: null);
+            _answer.SetResult(result);
         }
         catch (DiskException failure)
         {
             Disk.NoteFailure(Process!, failure);
+            Process!.Rules?.CallEnds(Owner, (GetType(), Path), BegunAt, failure);
             _answer.SetException(failure);
         }
     }

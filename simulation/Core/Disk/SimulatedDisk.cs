@@ -230,7 +230,9 @@ public sealed partial class SimulatedDisk : MachineDevice
         operation.Stack = operation.OnlyReads ? null : _world.Trace.StackOfCaller();
         operation.Owner = _world.Scheduler.Current;
         operation.OwnerContinuations = operation.Owner?.ContinuationCount ?? 0;
+        operation.BegunAt = _world.Scheduler.NowTicks;
         CheckChangesAreAwaited(operation);
+        process.Rules?.CallBegins(operation.Owner);
         _inFlight.Add(operation);
         Changes += operation.OnlyReads ? 0 : 1;
         _world.Scheduler.Schedule(operation, Duration(latency, operation.Path));

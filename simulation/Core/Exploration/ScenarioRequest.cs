@@ -1,4 +1,3 @@
-using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
@@ -48,9 +47,6 @@ public sealed record ScenarioRequest
     /// <summary>See <see cref="WorldOptions.StacksFromStep"/>.</summary>
     internal long StacksFromStep { get; init; }
 
-    /// <summary>See <see cref="WorldOptions.StopObserverOf"/>.</summary>
-    internal Func<Machine, IStopObserver?>? StopObserverOf { get; init; }
-
     /// <summary>Creates the world options for this request. A scenario adds its own limits with a <c>with</c> expression.</summary>
     public WorldOptions ToWorldOptions() => new()
     {
@@ -64,6 +60,5 @@ public sealed record ScenarioRequest
         Abort = Abort,
         Variation = Variation,
         Windows = Windows,
-        StopObserverOf = StopObserverOf,
     };
 }

@@ -69,6 +69,8 @@ internal static class GracefulExit
             machine.Fail(machine == world.Harness ? ViolationClass.Harness : ViolationClass.Leak, Outlived, message);
         }
 
+        process.Rules?.RequireAllReleased();
+        process.Rules?.RequireAllAnswered();
         exit();
     }
 

@@ -10,6 +10,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
     private readonly Incarnation _process;
     private readonly TimerCallback _callback;
     private readonly object? _state;
+    private readonly SimulatedTask? _creator;
     private LedgerEntry? _entry;
     private TimeSpan _period;
     private long _ticksLeft;
@@ -21,6 +22,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
         _process = process;
         _callback = callback;
         _state = state;
+        _creator = process.Rules is null ? null : process.World.Scheduler.Current;
         Source = (this, callback, state);
     }
 
@@ -99,6 +101,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
             return;
         }
 
+        _process.Rules?.TimerFires(_creator);
         bool repeats = _period > TimeSpan.Zero;
         string? stack = _entry?.CreationStack;
         Disarm();

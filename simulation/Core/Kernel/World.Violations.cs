@@ -130,7 +130,7 @@ public sealed partial class World
         };
     }
 
-    private void Fail(SimulatedTask task, ViolationClass violationClass, string name, string message) =>
+    internal void Fail(SimulatedTask task, ViolationClass violationClass, string name, string message) =>
         Fail(new Violation(violationClass, name, message) { Machine = task.Incarnation.Machine.Name, Task = task.Path });
 
     private void ReportNoEnd(string name, string? subject, string statement)

@@ -1,4 +1,3 @@
-using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
@@ -72,8 +71,8 @@ public sealed record WorldOptions
     /// <summary>Supplies the faults of <see cref="Faults.RandomFaults"/>; null to draw them.</summary>
     internal RandomFaultSource? RandomFaults { get; init; }
 
-    /// <summary>Creates the observer of each machine's stop paths.</summary>
-    internal Func<Machine, IStopObserver?>? StopObserverOf { get; init; }
+    /// <summary>Whether the <see cref="StandingRules"/> hold on the machines that require stop tokens.</summary>
+    internal bool HasStandingRules { get; init; }
 
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>

@@ -257,6 +257,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         {
             case FlightKind.Data:
                 Readable += flight.Length;
+                _receiver.Host.Machine.Process?.Rules?.Receives();
                 _network.World.Trace.Emit(TraceKind.Deliver, _receiver.Host.Machine, _sender.Id, flight.Length);
                 break;
             case FlightKind.End:

@@ -255,6 +255,32 @@ public abstract class PhasedRun : IFaultyMachines
         SortedDictionary<string, int> Inspect(Machine machine) => machine.Process is { IsAlive: true } process ? retained.Of(process) : [];
     }
 
+    /// <summary>
+    /// Waits until each machine has been quiet for one interval. Call it when the clients have stopped. It finds machines that keep each
+    /// other busy, which the <see cref="StandingRules"/> of one process take for input.
+    /// </summary>
+    /// <param name="interval">The time of a few heartbeats.</param>
+    /// <param name="activityMax">The <see cref="StandingRules.Activity"/> that an idle process may have in that time.</param>
+    internal async Task RequireQuietAsync(TimeSpan interval, int activityMax)
+    {
+        TimeSpan deadline = World.Now + Times.Recovery;
+        Incarnation[] busy = [.. Machines.Select(static one => one.Process).OfType<Incarnation>().Where(static one => one.Rules != null)];
+        while (busy.Length > 0)
+        {
+            long[] before = [.. busy.Select(static process => process.Rules!.Activity)];
+            await Harness.Clock.DelayAsync(interval, CancellationToken.None);
+            busy = [.. busy.Where((process, index) => process.Rules!.Activity - before[index] > activityMax)];
+            if (busy is [var first, ..] && World.Now > deadline)
+            {
+                first.Machine.Fail(
+                    ViolationClass.Liveness, "liveness.busy-while-idle",
+                    $"{first.Machine.Name} has no requests, but still handles more than {activityMax} messages, timers and calls in "
+                        + $"{interval.TotalMilliseconds:0} ms; {first.Rules!.DescribeBusiest()}");
+                return;
+            }
+        }
+    }
+
     /// <summary>Starts a phase and records it in the trace.</summary>
     protected void Enter(string phase)
     {

@@ -7,7 +7,7 @@ namespace SimGraph.Runtime.Probes;
 [SkipRewriting]
 internal static class StopObserver
 {
-    /// <summary>Null in production, under Coyote, and in most simulated runs.</summary>
+    /// <summary>Null in production, under Coyote, and on machines that do not run the database.</summary>
     public static IStopObserver? Current => (SynchronizationContext.Current as IStopObserverOwner)?.StopObserver;
 
     /// <summary>Call it before the fast path, so that a lost token shows even if the call need not wait.</summary>

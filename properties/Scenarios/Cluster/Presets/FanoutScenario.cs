@@ -22,6 +22,9 @@ public sealed class FanoutScenario : ScriptedScenario<FanoutPlan>, IProtocolSour
 
     IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
 
+    protected override WorldOptions Configure(WorldOptions options, FanoutPlan plan) =>
+        base.Configure(options, plan) with { HasStandingRules = true };
+
     protected override Task PlayAsync(World world, IPlatform harness, FanoutPlan plan)
     {
         // The outage hits one of the servers that the others do not need: a member of three, or a read replica.

@@ -23,6 +23,9 @@ public sealed class HttpScenario : ScriptedScenario<HttpPlan>, IProtocolSource
 
     IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
 
+    protected override WorldOptions Configure(WorldOptions options, HttpPlan plan) =>
+        base.Configure(options, plan) with { HasStandingRules = true };
+
     protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan)
     {
         ClusterPlan cluster = ScriptedPresets.ClusterOf(plan, plan.Members, plan.FlushEntries, plan.ServerDisk, plan.Outage);

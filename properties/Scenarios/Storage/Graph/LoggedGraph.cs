@@ -5,6 +5,7 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Graph;
@@ -96,7 +97,7 @@ internal sealed class LoggedGraph
         command.Encode(payload);
         return _log.AppendAsync(
             new LogBatch { Entries = [new LogEntry(++Logged, Term, LogEntryKind.Command, payload.WrittenMemory)] },
-            CancellationToken.None);
+            Uninterrupted.Token);
     }
 
     /// <summary>Applies the next command, which must be durable.</summary>
@@ -117,8 +118,8 @@ internal sealed class LoggedGraph
         ulong durable = Tree.DurableSequence;
         if (durable > 0)
         {
-            await _log.AppendAsync(new LogBatch { Start = new LogPosition(durable, Term) }, CancellationToken.None);
-            await _log.TruncatePrefixAsync(durable, CancellationToken.None);
+            await _log.AppendAsync(new LogBatch { Start = new LogPosition(durable, Term) }, Uninterrupted.Token);
+            await _log.TruncatePrefixAsync(durable, Uninterrupted.Token);
             _platform.Probes.Reachable("storage-graph.truncated");
         }
     }

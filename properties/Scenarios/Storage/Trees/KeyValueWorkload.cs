@@ -3,6 +3,7 @@
 // present.
 
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
@@ -293,9 +294,9 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
     {
         foreach (Func<Task> write in (Func<Task>[])
             [
-                () => store.PutAsync(TreeKeys.BytesOf("a"), default, CancellationToken.None),
-                () => store.DeleteAsync(TreeKeys.BytesOf("a"), CancellationToken.None),
-                () => store.SyncAsync(CancellationToken.None),
+                () => store.PutAsync(TreeKeys.BytesOf("a"), default, Uninterrupted.Token),
+                () => store.DeleteAsync(TreeKeys.BytesOf("a"), Uninterrupted.Token),
+                () => store.SyncAsync(Uninterrupted.Token),
             ])
         {
             try

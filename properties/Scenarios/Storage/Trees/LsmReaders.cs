@@ -1,4 +1,5 @@
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Lsm;
@@ -159,7 +160,7 @@ internal sealed class LsmReaders(LsmTree tree)
 
             try
             {
-                await cursor.MoveToFirstAsync(CancellationToken.None);
+                await cursor.MoveToFirstAsync(Uninterrupted.Token);
             }
             catch (LsmClosedException)
             {

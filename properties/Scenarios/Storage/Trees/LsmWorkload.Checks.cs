@@ -60,7 +60,7 @@ internal sealed partial class LsmWorkload
     {
         try
         {
-            await tree.GetAsync(TreeKeys.BytesOf("a"), null, CancellationToken.None);
+            await tree.GetAsync(TreeKeys.BytesOf("a"), null, Uninterrupted.Token);
         }
         catch (LsmClosedException)
         {

@@ -3,6 +3,7 @@
 
 using System.Globalization;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -195,7 +196,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotAfterCra
                 Post(log, new LogBatch { Start = new LogPosition(_accepted.Last + 1 + (ulong)operation.Distance, 1_000) });
                 break;
             case WalOperationKind.Truncate:
-                _appends.Add(FollowTruncationAsync(log.TruncatePrefixAsync(_accepted.Start.Index, CancellationToken.None)));
+                _appends.Add(FollowTruncationAsync(log.TruncatePrefixAsync(_accepted.Start.Index, Uninterrupted.Token)));
                 break;
             case WalOperationKind.Settle:
                 await SettleAsync();
@@ -219,12 +220,12 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotAfterCra
         return entries;
     }
 
-    private void Post(WriteAheadLog log, LogBatch batch, CancellationToken cancellationToken = default)
+    private void Post(WriteAheadLog log, LogBatch batch, CancellationToken? cancellationToken = null)
     {
         // Update the expectation before the call, because its first write may begin immediately.
         _expectation = _expectation with { Pending = _expectation.Pending.Add(batch) };
         _accepted = _accepted.After(batch);
-        _appends.Add(FollowAsync(log.AppendAsync(batch, cancellationToken), ++_posted));
+        _appends.Add(FollowAsync(log.AppendAsync(batch, cancellationToken ?? Uninterrupted.Token), ++_posted));
     }
 
     /// <summary>A cancellation can only end the wait for room in the queue, and the batch must then never appear in the log.</summary>
@@ -259,7 +260,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotAfterCra
         _accepted = _accepted.After(batch);
         _appends.Add(
             FollowAsync(
-                CheckIndexAsync(log.AppendNextAsync(entry.Term, entry.Kind, entry.Payload, CancellationToken.None), entry.Index),
+                CheckIndexAsync(log.AppendNextAsync(entry.Term, entry.Kind, entry.Payload, Uninterrupted.Token), entry.Index),
                 ++_posted));
     }
 
@@ -278,7 +279,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotAfterCra
         ulong index = _accepted.Last + 2 + (ulong)operation.Distance;
         try
         {
-            await log.AppendAsync(new LogBatch { State = State(operation), Entries = Entries(index, operation) }, CancellationToken.None);
+            await log.AppendAsync(new LogBatch { State = State(operation), Entries = Entries(index, operation) }, Uninterrupted.Token);
         }
         catch (ArgumentException)
         {
@@ -356,7 +357,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotAfterCra
         {
             await log.AppendAsync(
                 new LogBatch { Entries = [new LogEntry(_accepted.Last + 1, 1, LogEntryKind.Command, Payload(1, 8, 0xEE))] },
-                CancellationToken.None);
+                Uninterrupted.Token);
         }
         catch (WriteAheadLogException)
         {

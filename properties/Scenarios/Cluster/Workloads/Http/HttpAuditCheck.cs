@@ -22,7 +22,8 @@ internal sealed class HttpAuditCheck(World world, AuditOptions options, bool nee
 
     private async Task ReadAsync(IPlatform platform, CancellationToken stop)
     {
-        AuditLog log = await AuditLog.OpenAsync(platform, new TaskScope(platform.Tasks, "auditor"), options, stop);
+        await using var scope = new TaskScope(platform.Tasks, "auditor");
+        AuditLog log = await AuditLog.OpenAsync(platform, scope, options, stop);
         await log.ReadAsync(
             AuditFilter.All,
             record =>

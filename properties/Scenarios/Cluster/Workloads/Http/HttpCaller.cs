@@ -12,6 +12,8 @@ internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
     /// <summary>The maximum length of one part of a request or response.</summary>
     public const int MessageBytesMax = 1 << 24;
 
+    private static readonly TimeSpan RedialPause = TimeSpan.FromMilliseconds(1);
+
     /// <summary>Marks a complete response, like HTTP's last chunk: a crash can also close the connection cleanly.</summary>
     public static ReadOnlyMemory<byte> EndOfAnswer { get; } = new byte[] { 0 };
 
@@ -64,7 +66,8 @@ internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
         }
         catch (NetworkException)
         {
-            // Return the part that has arrived.
+            // Return the part that has arrived. Some checks ask many times in a row, and must not dial an absent server without a pause.
+            await platform.Clock.DelayAsync(wasSent ? TimeSpan.Zero : RedialPause, stop);
         }
         catch (OperationCanceledException) when (deadline.Expired)
         {

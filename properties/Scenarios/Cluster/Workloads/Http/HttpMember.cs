@@ -55,8 +55,8 @@ internal sealed class HttpMember(
         : MemberComponent
 #pragma warning restore CA1001
     {
-        private readonly ChangeFeed _changes = new(
-            platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = plan.ChangesMax });
+        private readonly TaskScope _changesOwner = new(platform.Tasks, "changes");
+        private readonly TaskScope _auditOwner = new(platform.Tasks, "audit");
         private readonly TaskScope _monitoring = new(platform.Tasks, "monitoring");
         private readonly TaskScope _pressure = new(platform.Tasks, "memory-pressure");
         private ReplicaNode? _node;
@@ -65,16 +65,19 @@ internal sealed class HttpMember(
         private HttpService? _service;
         private WireFront? _front;
 
-        public override IReplicaObserver Tap(IReplicaObserver inner) => new ChangeTap(_changes, inner);
+        private ChangeFeed Changes =>
+            field ??= new ChangeFeed(platform, _changesOwner, applied: 0, new ChangeFeedOptions { QueueMax = plan.ChangesMax });
+
+        public override IReplicaObserver Tap(IReplicaObserver inner) => new ChangeTap(Changes, inner);
 
         public override async Task OpenAsync(ReplicaNode node, CancellationToken stop)
         {
             _node = node;
-            member._audit = _log = await AuditLog.OpenAsync(platform, new TaskScope(platform.Tasks, "audit"), audit, stop);
+            member._audit = _log = await AuditLog.OpenAsync(platform, _auditOwner, audit, stop);
             TokenFile? file = _tokens = !plan.NeedsTokens ? null
                 : await new HttpTokenFile(member.Machine, tokens, platform.Random.Get("token-file"), member.Guest)
                     .OpenAsync(platform);
-            var parts = new HttpParts(node, _changes) { Audit = _log, Tokens = file is null ? null : () => file.Current };
+            var parts = new HttpParts(node, Changes) { Audit = _log, Tokens = file is null ? null : () => file.Current };
             _service = new HttpService(NodePortGuard.Protect(platform, parts, file is null ? MemberKey.None : HttpTokens.Key), parts, http);
             _front = new WireFront(platform, _service, member.Address, http.StopLimit);
             if (platform.Random.Get("task-leak").Next(8) == 1)
@@ -107,7 +110,9 @@ internal sealed class HttpMember(
             await (_log?.StopAsync() ?? Task.CompletedTask);
             await (_tokens?.StopAsync() ?? Task.CompletedTask);
             await _monitoring.StopAsync();
-            await _changes.DisposeAsync();
+            await Changes.DisposeAsync();
+            await _changesOwner.StopAsync();
+            await _auditOwner.StopAsync();
             if (_node is { Completion.IsCompletedSuccessfully: true })
             {
                 HttpMemoryPressure.RequireReturned(member.Machine, _node);

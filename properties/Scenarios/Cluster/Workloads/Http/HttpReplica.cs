@@ -27,7 +27,8 @@ internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, H
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
-        await using var changes = new ChangeFeed(platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions());
+        await using var scope = new TaskScope(platform.Tasks, "changes");
+        await using var changes = new ChangeFeed(platform, scope, applied: 0, new ChangeFeedOptions());
         var replica = new ReadReplica(platform, options, new FollowerTap(changes));
         var service = new HttpService(platform, new FollowerParts(replica, changes) { Tokens = () => _tokens }, http);
         var front = new WireFront(platform, service, Address, http.StopLimit);

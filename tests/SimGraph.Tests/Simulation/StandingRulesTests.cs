@@ -1,0 +1,128 @@
+using SimGraph.Runtime;
+using SimGraph.Runtime.Disk;
+using SimGraph.Runtime.Network;
+using SimGraph.Runtime.Probes;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
+using SimGraph.Simulation.Phases;
+using Xunit;
+
+namespace SimGraph.Tests.Simulation;
+
+/// <summary>Each test runs a program that breaks a rule, and a similar one that keeps it.</summary>
+public sealed class StandingRulesTests
+{
+    private static readonly TimeSpan Millisecond = TimeSpan.FromMilliseconds(1);
+    private static readonly MachineOptions Strict = new() { RequiresStopTokens = true };
+    private static readonly NetworkAddress Here = new("m", 1);
+
+    [Theory]
+    [InlineData(false, "stop.token-lost")]
+    [InlineData(true, null)]
+    public void A_wait_needs_a_token(bool hasToken, string? expected) => Assert.Equal(
+        expected, ViolationOf((platform, stop) => platform.Clock.DelayAsync(Millisecond, hasToken ? stop : CancellationToken.None)));
+
+    [Fact]
+    public void The_rules_hold_only_in_a_world_that_asks_for_them() => Assert.Null(
+        ViolationOf(static (platform, _) => platform.Clock.DelayAsync(Millisecond, CancellationToken.None), hasRules: false));
+
+    [Theory]
+    [InlineData(false, "stop.not-released")]
+    [InlineData(true, null)]
+    public void A_program_releases_what_it_took(bool releases, string? expected) => Assert.Equal(
+        expected, ViolationOf((platform, _) => new TaskScope(platform.Tasks, "empty") is var scope && releases
+            ? scope.StopAsync() : Task.CompletedTask));
+
+    [Theory]
+    [InlineData("answers another", "liveness.request-unanswered")]
+    [InlineData("answers", null)]
+    [InlineData("abandons", null)]
+    public void A_server_answers_what_it_accepted(string action, string? expected) => Assert.Equal(expected, ViolationOf((platform, _) =>
+    {
+        IStopObserver observer = StopObserver.Current!;
+        observer.Accepts(platform, request: 1, "read");
+        observer.Answers(platform, request: action == "answers" ? 1UL : 2);
+        if (action == "abandons")
+        {
+            observer.AbandonsRequests();
+        }
+
+        return Task.CompletedTask;
+    }));
+
+    [Theory]
+    [InlineData("connect", 0, "liveness.busy-retry")]
+    [InlineData("connect", 1, null)]
+    [InlineData("open", 0, "liveness.busy-retry")]
+    [InlineData("open", 1, null)]
+    [InlineData("open others", 0, null)]
+    public void A_retry_needs_a_pause(string call, int pause, string? check) => Assert.Equal(check, ViolationOf(async (platform, stop) =>
+    {
+        for (int attempt = 0; attempt <= StandingRules.FailuresWithoutPauseMax; attempt++)
+        {
+            try
+            {
+                await using IAsyncDisposable opened = call == "connect" ? await platform.Network.ConnectAsync(Here, stop)
+                    : await platform.Disk.OpenAsync(call == "open" ? "missing" : $"missing{attempt}", FileOpenMode.Existing, stop);
+            }
+            catch (Exception exception) when (exception is NetworkException or DiskException)
+            {
+                await platform.Clock.DelayAsync(Millisecond * pause, stop);
+            }
+        }
+    }));
+
+    [Theory]
+    [InlineData(1, true, "liveness.busy-without-input")]
+    [InlineData(10, true, null)]
+    [InlineData(1, false, null)]
+    public void A_process_without_input_seldom_wakes(int interval, bool usesNetwork, string? expected) =>
+        Assert.Equal(expected, ViolationOf(async (platform, stop) =>
+        {
+            if (usesNetwork)
+            {
+                await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
+            }
+
+            for (int round = 0; round <= StandingRules.WakeUpsWithoutInputMax; round++)
+            {
+                await platform.Clock.DelayAsync(Millisecond * interval, stop);
+            }
+        }));
+
+    [Theory]
+    [InlineData(0, "liveness.busy-while-idle")]
+    [InlineData(20, null)]
+    public void An_idle_system_becomes_quiet(int pause, string? expected)
+    {
+        RunResult result = Worlds.Run(
+            1, (world, harness) => new IdleRun(world, harness, Millisecond * pause).RunAsync(),
+            static options => options with { HasStandingRules = true });
+
+        Assert.Equal(expected, result.Violation?.Name);
+    }
+
+    private static string? ViolationOf(Func<IPlatform, CancellationToken, Task> program, bool hasRules = true) => Worlds.Run(
+        1, async (world, _) => await world.AddMachine("m", Strict).Boot(program).Exited,
+        options => options with { HasStandingRules = hasRules }).Violation?.Name;
+
+    /// <summary>One machine that polls its disk, so that it always has input.</summary>
+    private sealed class IdleRun(World world, IPlatform harness, TimeSpan pause)
+        : PhasedRun(world, harness, new PhaseTimes(Millisecond, Millisecond * 300, Worlds.StopTimeout))
+    {
+        public override IReadOnlyList<Machine> Machines { get; } = [world.AddMachine("m", Strict)];
+
+        public override void Boot(Machine machine) => machine.Boot(async (platform, stop) =>
+        {
+            while (!await platform.Disk.ExistsAsync("work", stop))
+            {
+                await platform.Clock.DelayAsync(pause, stop);
+            }
+        });
+
+        protected override void Start(TaskScope faults) => BootAll();
+
+        protected override Task RecoverAsync() => RequireQuietAsync(Millisecond * 100, activityMax: 20);
+    }
+}
