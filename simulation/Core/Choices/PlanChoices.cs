@@ -9,13 +9,18 @@ public sealed class PlanChoices(IChoiceSource choices)
     private readonly Dictionary<string, (ChoiceSite Site, ulong Count)> _drawn = new(StringComparer.Ordinal);
 
     /// <summary>Draws a number in [0, <paramref name="bound"/>).</summary>
-    public int Draw(string option, int bound)
+    public int Draw(string option, int bound) => Draw(option, bound, isOptional: false);
+
+    /// <summary>Draws an option that the recordings of earlier releases lack. In their replays it is 0.</summary>
+    internal int DrawOptional(string option, int bound) => Draw(option, bound, isOptional: true);
+
+    private int Draw(string option, int bound, bool isOptional)
     {
         ArgumentException.ThrowIfNullOrEmpty(option);
         ArgumentOutOfRangeException.ThrowIfLessThan(bound, 1);
         (ChoiceSite site, ulong count) = _drawn.TryGetValue(option, out (ChoiceSite Site, ulong Count) known)
             ? known
-            : (new ChoiceSite($"plan.{option}", index: 0), 0);
+            : (new ChoiceSite($"plan.{option}", index: 0) { IsOptional = isOptional }, 0);
         _drawn[option] = (site, count + 1);
         return (int)choices.Next(site, machine: 0, count, (uint)bound);
     }
