@@ -8,6 +8,9 @@ namespace SimGraph.Simulation.Network;
 /// <summary>An open port and its backlog. The kernel fills the backlog even while the process is paused.</summary>
 internal sealed class SimulatedListener : IListener
 {
+    /// <summary>How long a late cancellation lets an accept wait for a handshake in progress.</summary>
+    private static readonly TimeSpan CancellationDelay = TimeSpan.FromMilliseconds(5);
+
     private readonly SimulatedNetwork _network;
     private readonly Incarnation _process;
     private readonly LedgerEntry _entry;
@@ -16,6 +19,7 @@ internal sealed class SimulatedListener : IListener
 
     // A connection arrives in an event of the network, but belongs to the code that has called accept.
     private (string Task, string? Stack)? _acceptor;
+    private Alarm? _cancellation;
     private int _inHandshake;
     private bool _isClosed;
 
@@ -70,6 +74,7 @@ internal sealed class SimulatedListener : IListener
 
         Host.Machine.CheckStopToken("accept at", LocalAddress, cancellationToken);
         _acceptor = _process.Ledger.CurrentCreator();
+        ForgetCancellation();
 
         if (_backlog.TryDequeue(out SimulatedConnection? waiting))
         {
@@ -127,6 +132,11 @@ internal sealed class SimulatedListener : IListener
         }
         else if (_accepting.IsWaiting)
         {
+            if (_cancellation is not null)
+            {
+                _network.World.Count("network.cancelled-accept-succeeded");
+            }
+
             _accepting.Complete(HandOut(end));
         }
         else
@@ -161,6 +171,7 @@ internal sealed class SimulatedListener : IListener
     private void Close()
     {
         _isClosed = true;
+        ForgetCancellation();
         Host.Close(this);
         _network.World.Trace.Emit(TraceKind.Listen, Host.Machine, LocalAddress.Port, 0);
         while (_backlog.TryDequeue(out SimulatedConnection? waiting))
@@ -175,6 +186,23 @@ internal sealed class SimulatedListener : IListener
     }
 
     private void CancelAccept(CancellationToken cancellationToken)
+    {
+        if (_accepting.IsWaiting && _inHandshake > 0 && _network.LateCancellations.IsLate(_process))
+        {
+            _cancellation = new Alarm(_network.World, CancellationDelay, () => EndAccept(cancellationToken));
+            return;
+        }
+
+        EndAccept(cancellationToken);
+    }
+
+    private void ForgetCancellation()
+    {
+        _cancellation?.Dispose();
+        _cancellation = null;
+    }
+
+    private void EndAccept(CancellationToken cancellationToken)
     {
         if (_accepting.IsWaiting)
         {

@@ -25,6 +25,7 @@ public sealed class SimulatedNetwork : MachineDevice
         Options = options;
         Faults = new NetworkFaults(world, options.Faults);
         Names = new SimulatedNames(world);
+        LateCancellations = new LateCancellations(world);
     }
 
     /// <summary>The name service.</summary>
@@ -43,6 +44,8 @@ public sealed class SimulatedNetwork : MachineDevice
     internal World World { get; }
 
     internal NetworkFaults Faults { get; }
+
+    internal LateCancellations LateCancellations { get; }
 
     internal BufferPool Buffers { get; } = new();
 
