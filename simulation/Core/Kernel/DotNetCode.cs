@@ -29,5 +29,7 @@ internal static class DotNetCode
         return Known.GetValue(assembly, static one => new(ProductOf(one) is "Microsoft® .NET" or "Microsoft ASP.NET Core")).Value;
     }
 
-    private static string? ProductOf(Assembly assembly) => assembly.GetCustomAttribute<AssemblyProductAttribute>()?.Product;
+    // Another attribute of a user's assembly may come from one that is missing.
+    private static string? ProductOf(Assembly assembly) =>
+        MethodCode.IfLoadable(assembly.GetCustomAttribute<AssemblyProductAttribute>)?.Product;
 }

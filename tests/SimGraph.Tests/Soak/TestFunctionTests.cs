@@ -48,7 +48,7 @@ public sealed class TestFunctionTests : IDisposable
     public void A_recording_of_the_commands_fails_only_its_own_case_of_the_test()
     {
         CommandRun run = Run("run", "--scenario", "store-false", "--seeds", "30", "--shrink-time", "0s", "--artifacts", _folder.Path);
-        Assert.DoesNotContain("Not checked", run.Out, StringComparison.Ordinal);
+        Assert.False(run.Out.Contains("Not checked", StringComparison.Ordinal), run.Out);
         string found = Regex.Match(run.Out, "\n  recording +(.*)").Groups[1].Value;
         string shrunk = Regex.Match(Run("shrink", found, "--artifacts", _folder.Path).Out, "\n  recording +(.*)").Groups[1].Value;
 
