@@ -67,6 +67,20 @@ public sealed class LeakTests
         Assert.Equal("Postbox.Bus.FollowAsync", After(static () => new Bus().Follow()).Violation?.Leak);
 
     [Fact]
+    public void A_call_that_overlaps_the_stop_may_leave_a_method_of_a_package_that_nothing_resumes() => StopTest.Run(
+        static _ => new MemoryStream(),
+        new()
+        {
+            Call = static async (_, _) =>
+            {
+                await Task.Yield();
+                new Bus().Receive();
+            },
+            Plans = 40,
+            RunTime = TimeSpan.FromMilliseconds(10),
+        });
+
+    [Fact]
     public void A_disposal_may_end_a_task_of_a_package_with_an_exception() => Assert.Null(After(static () => Bus.Discard()).Violation);
 
     [Fact]

@@ -19,6 +19,9 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
     /// <summary>The object that has been stopped; null for a whole program.</summary>
     public object? Component { get; init; }
 
+    /// <summary>The tasks whose calls overlap the stop. What they begin afterwards does not show that a package works on.</summary>
+    public IReadOnlyList<SimulatedTask> Callers { get; init; } = [];
+
     public Func<WaitingMethod, bool> JudgesMethod { get; init; } = static _ => true;
 
     public Func<LedgerEntry, bool> JudgesEntry { get; init; } = static entry => !StopRule.MayStay(entry);
@@ -78,6 +81,7 @@ internal sealed class StopCheck(Incarnation process, string check, Func<IReadOnl
         using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
         IReadOnlyList<WaitingMethod> methods = process.AsyncMethods.Waiting(includesDotNet: true);
         IEnumerable<object?> timers = entries.Select(static entry => entry.Timer?.Source.State);
+        _early?.UnionWith(methods.Where(method => Callers.Contains(method.Owner)).Select(static method => method.Task));
         var owners = new LeftoverOwners(methods, timers, Statics, Component, task => _early?.Contains(task) is false);
         Leftover[] waiting = [.. methods.Where(JudgesMethod).Select(owners.Of).OfType<Leftover>()];
 
