@@ -71,7 +71,7 @@ internal sealed class RandomFaultPlayer(World world, TimeProvider clock, IReadOn
         }
     }
 
-    // Whoever has killed or stopped a process decides when its machine starts again.
+    // Restarts only a process that ended by itself. After a crash or a stop, the fault or the scenario restarts the machine.
     private void RestartAfter(Incarnation process)
     {
         if (process.Machine.Boots == process.Number && !process.StopRequest.IsCancellationRequested

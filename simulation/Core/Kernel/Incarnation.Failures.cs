@@ -16,7 +16,7 @@ public sealed partial class Incarnation
     /// <summary>Whether a fault explains the exception. None explains a failed assertion, or a mistake such as a null reference.</summary>
     internal bool IsExcused(Exception exception) => MayFail && !IsDefect(exception) && !IsMisuse(exception.GetBaseException());
 
-    // .NET itself has rejected a call, as for a semaphore that the path of an error releases twice. A store that has closed itself after an
+    // .NET itself has rejected a call, as when an error handler releases a semaphore twice. A store that has closed itself after an
     // error rightly refuses further calls.
     private static bool IsMisuse(Exception cause) => cause.TargetSite is { } thrower && DotNetCode.Includes(thrower.Module.Assembly)
         && cause is not (IOException or UnauthorizedAccessException or OperationCanceledException or TimeoutException

@@ -155,7 +155,7 @@ internal sealed class StepInvariants(World world)
         /// <summary>Whether it was broken at its latest check, perhaps by a half-done update.</summary>
         public bool IsBroken { get; set; }
 
-        /// <summary>A run goes on after a violation that its scenario accepts.</summary>
+        /// <summary>Keeps an accepted violation from being reported again at every later step.</summary>
         public bool IsReported { get; set; }
     }
 }

@@ -1,6 +1,6 @@
 // Most mistakes in a stop path have an effect only in a rare state. These checks find them in any run that executes the line, and change
 // nothing else in it. They also reject some mistakes that would do no harm, such as a lost token at a wait that something else ends, or an
-// empty scope that nobody stops.
+// empty scope that is never stopped.
 //
 // The ledger cannot list leases, because it must be empty when a stop returns, and a caller may still hold a lease then.
 

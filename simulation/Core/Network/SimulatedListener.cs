@@ -162,7 +162,7 @@ internal sealed class SimulatedListener : IListener
         string name = $"{end.LocalAddress} from {end.RemoteAddress}";
         LedgerEntry entry = ledger.Add(LedgerKind.Connection, name, _acceptor ?? ledger.CurrentCreator());
 
-        // Behind a Socket of .NET, the entry of that socket stands for the connection.
+        // An accepted .NET Socket has its own ledger entry, so this one must not be reported as a second leak.
         entry.BelongsToProcess |= _entry.BelongsToProcess;
         end.HandOut(entry);
         return end;

@@ -5,7 +5,7 @@ using SimGraph.Coyote.Hooks.Patched;
 
 namespace SimGraph.Coyote.Engine;
 
-/// <summary>Rewords Coyote's report for a user, who has neither its command nor its options, and adds the steps.</summary>
+/// <summary>Rewrites Coyote's report without its command-line options, which do not apply here, and adds the steps.</summary>
 internal static partial class BugReport
 {
     internal const string Hang = "The schedule hangs";

@@ -1,5 +1,5 @@
 // A leak does not end the search, because it would hide what the later schedules find. But only a failed schedule has a trace. So a
-// schedule fails if its leak is worse than all earlier ones, and the search then resumes behind it. Any other failure ends the search: it
+// schedule fails if its leak is worse than all earlier ones, and the search then resumes after it. Any other failure ends the search: it
 // can leave static state in any condition.
 
 using SimGraph.Simulation.Exploration;

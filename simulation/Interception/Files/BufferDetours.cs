@@ -69,6 +69,6 @@ internal static class BufferDetours
     private static FieldInfo[] FieldsOf(Type? type) => type is null ? []
         : [.. type.GetFields(Declared).Where(static one => Carriers.Any(one.FieldType.IsAssignableTo)), .. FieldsOf(type.BaseType)];
 
-    /// <summary>The streams behind one write. They may refer to each other.</summary>
+    /// <summary>The streams already visited for one write, because wrappers may form a cycle.</summary>
     private sealed class Reached : List<object>;
 }

@@ -31,7 +31,7 @@ internal sealed class HeldLocks
         }
     }
 
-    /// <summary>A task locks a part of itself when it fails, and the verdict must see whether anything else keeps that task.</summary>
+    /// <summary>Releases the references. One to the lock of a failed task would hide its unobserved exception.</summary>
     public void Forget() => _gates.Clear();
 
     private static bool IsHeld(object gate) =>

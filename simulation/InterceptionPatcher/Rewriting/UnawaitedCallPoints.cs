@@ -1,5 +1,5 @@
-// The task of a method does not say who has called it. But a stop must tell a download that the user has forgotten from the work that
-// .NET or a package keeps for itself. So this class marks each call whose task is not awaited or returned at once:
+// A task does not record its caller. But the leak check must distinguish a download that the user forgot to await from the background
+// work of .NET or of a package. So this class marks each call whose task is not awaited or returned at once:
 //
 //     _ = NoteCall(http.GetAsync(url), typeof(<SimGraph>), "Shop.Order (Shop.cs:12)");
 

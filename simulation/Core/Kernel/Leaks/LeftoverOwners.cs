@@ -115,7 +115,7 @@ internal sealed class LeftoverOwners
     // task that its function has returned.
     private static IEnumerable<object?> ResultsOf(WaitingMethod method) => IsOwn(method) ? []
         : TaskInternals.StateMachineOf(method.Task) is not { } machine ? [RuntimeMembers.Read(method.Task, "m_antecedent")]
-        : ObjectGraph.PartsOf(machine).OfType<TaskCompletionSource>().Select(static source => source.Task);
+        : References.PartsOf(machine).OfType<TaskCompletionSource>().Select(static source => source.Task);
 
     // A lambda reaches its object through the closure.
     private static object? ThisOf(object? code) => RuntimeMembers.Read(code, "<>4__this") is { } outer ? ThisOf(outer) : code;

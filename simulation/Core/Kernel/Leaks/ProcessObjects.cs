@@ -32,10 +32,10 @@ internal sealed class ProcessObjects(StaticFields? statics, object? component)
     {
         IEnumerable<object?> PartsOf(object value) => value is Delegate handlers
             ? handlers.GetInvocationList().Select(static handler => handler.Target).Where(target => target?.GetType().Name is not "<>c")
-            : value.GetType().Assembly == assembly ? ObjectGraph.PartsOf(value).Where(static part => part is not Delegate) : [];
+            : value.GetType().Assembly == assembly ? References.PartsOf(value).Where(static part => part is not Delegate) : [];
 
         HashSet<object> kept = KeptBy(assembly, isForTimer: true);
-        return kept.Concat(ObjectGraph.From(kept.OfType<Delegate>(), PartsOf))
+        return kept.Concat(References.From(kept.OfType<Delegate>(), PartsOf))
             .Where(static one => one is not Delegate && !IsCollection(one.GetType()) && Resumptions.PassesSignals(one.GetType()));
     }
 
@@ -55,13 +55,13 @@ internal sealed class ProcessObjects(StaticFields? statics, object? component)
             bool needsLazy = CodeOwners.IsOfUser(assembly);
             IEnumerable<object?> roots = (statics?.ValuesIn(assembly) ?? []).OfType<object>()
                 .Where(root => !needsLazy || IsLazy(root.GetType()) || IsTimer(root.GetType()));
-            _kept[(assembly, isForTimer)] = kept = new(ObjectGraph.From(roots, PartsOf), ReferenceEqualityComparer.Instance);
+            _kept[(assembly, isForTimer)] = kept = new(References.From(roots, PartsOf), ReferenceEqualityComparer.Instance);
         }
 
         return kept;
 
         IEnumerable<object?> PartsOf(object value) => value != component && value is not Delegate && value.GetType() is var type
             && (IsCollection(type) ? isForTimer : type.Assembly == assembly || IsLazy(type) || IsTimer(type))
-            ? ObjectGraph.PartsOf(value) : [];
+            ? References.PartsOf(value) : [];
     }
 }

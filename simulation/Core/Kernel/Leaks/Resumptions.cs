@@ -20,11 +20,11 @@ internal static class Resumptions
     ];
 
     /// <summary>Returns the nearest tasks first. A signal that is a task is among them.</summary>
-    public static IEnumerable<Task> Of(params IEnumerable<object?> signals) => ObjectGraph.From(signals, PartsOf).OfType<Task>();
+    public static IEnumerable<Task> Of(params IEnumerable<object?> signals) => References.From(signals, PartsOf).OfType<Task>();
 
     /// <summary>Returns the first callback of the user or of a package that a signal would call; null if there is none.</summary>
     public static MethodInfo? CallbackOf(params IEnumerable<object?> signals) =>
-        ObjectGraph.From(signals, static part => part is Task ? [] : PartsOf(part)).OfType<Delegate>()
+        References.From(signals, static part => part is Task ? [] : PartsOf(part)).OfType<Delegate>()
             .Select(static callback => callback.Method).FirstOrDefault(IsOfProgram);
 
     /// <summary>A callback of the platform only ends a wait, such as that for a connection.</summary>
@@ -39,8 +39,8 @@ internal static class Resumptions
         Task { IsCompleted: true } => [],
         Task task => [.. TaskInternals.ContinuationsOf(task), .. ConsumerOf(TaskInternals.StateMachineOf(task))],
         Delegate callback => callback.GetInvocationList().Select(static one => one.Target),
-        System.Timers.Timer timer => ObjectGraph.PartsOf(timer).OfType<Delegate>(),
-        _ => signal is Array || PassesSignals(signal.GetType()) ? ObjectGraph.PartsOf(signal) : [],
+        System.Timers.Timer timer => References.PartsOf(timer).OfType<Delegate>(),
+        _ => signal is Array || PassesSignals(signal.GetType()) ? References.PartsOf(signal) : [],
     };
 
     // An async iterator resumes its consumer through a struct in its state machine.

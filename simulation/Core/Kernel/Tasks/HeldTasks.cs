@@ -30,13 +30,8 @@ internal static class HeldTasks
     private static IEnumerable<object?> ReferencesOf(object owner) => owner switch
     {
         object?[] items => items,
-        Task or MemberInfo => [],
+        Task or MemberInfo or Array => [],
         _ when owner.GetType().IsPrimitive || owner.GetType().Assembly == typeof(World).Assembly => [],
-        _ => FieldsOf(owner.GetType()).Where(static field => !field.FieldType.IsPrimitive && !field.FieldType.IsPointer)
-            .Select(field => field.GetValue(owner)),
+        _ => References.PartsOf(owner),
     };
-
-    private static IEnumerable<FieldInfo> FieldsOf(Type? type) => type is null ? []
-        : type.GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
-            .Concat(FieldsOf(type.BaseType));
 }

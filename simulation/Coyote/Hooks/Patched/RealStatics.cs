@@ -10,7 +10,7 @@ internal static class RealStatics
     private const BindingFlags Declared = BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
     private const int InitializedFlag = 1;
 
-    // No public member tells whether a static constructor has run. The first word behind this pointer of the runtime has a flag for it.
+    // No public member tells whether a static constructor has run. The runtime keeps a flag in the word that this field points to.
     private static readonly int StateOffset =
         RuntimeMembers.Field(RuntimeMembers.Type("System.Runtime.CompilerServices.MethodTable"), "AuxiliaryData")
             .GetCustomAttribute<FieldOffsetAttribute>()!.Value;

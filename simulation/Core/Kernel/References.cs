@@ -1,9 +1,9 @@
 using System.Reflection;
 
-namespace SimGraph.Simulation.Kernel.Leaks;
+namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Follows the references between objects.</summary>
-internal static class ObjectGraph
+internal static class References
 {
     private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
