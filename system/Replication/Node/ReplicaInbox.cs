@@ -72,4 +72,14 @@ internal sealed class ReplicaInbox
 
     /// <summary>Refuses new events; queued ones can still be received.</summary>
     public void Close() => _events.Close();
+
+    /// <summary>Closes the queue when its reader ends. Queued inspections are refused, because their callers wait for them.</summary>
+    public void Abandon()
+    {
+        Close();
+        while (TryReceive(out ReplicaEvent dropped))
+        {
+            dropped.Inspection?.Refuse();
+        }
+    }
 }
