@@ -182,6 +182,49 @@ public sealed class TrialsTests(DatabaseServers servers)
         Assert.Contains("has a lost update if it overlaps with POST /restock", finding.Message, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(429)]
+    [InlineData(400)]
+    public async Task The_trials_wait_for_a_rate_limiter(int refusal)
+    {
+        int permits = 2;
+        await using Shop shop = await StartAsync(async (ShopDb db) =>
+            Interlocked.Decrement(ref permits) < 0 ? Results.StatusCode(refusal) : await ShopRoutes.ReadThenWriteAsync(db));
+        var options = new TrialOptions { Wait = time => permits = time >= TimeSpan.FromSeconds(10) ? 2 : permits };
+
+        FindingException finding = await Assert.ThrowsAsync<FindingException>(() => shop.TryAsync("/custom", options));
+
+        Assert.Equal(["lost-update"], finding.Rules);
+    }
+
+    [Fact]
+    public async Task Larger_amounts_reach_the_end_of_a_large_stock()
+    {
+        await using Shop shop = await StartAsync(async (int count, ShopDb db) =>
+            await db.Products.AnyAsync(one => one.Id == 2 && one.Stock >= count)
+                ? Results.Ok(await ShopRoutes.AddAsync(db, -count, product: 2))
+                : Results.Conflict());
+
+        FindingException finding =
+            await Assert.ThrowsAsync<FindingException>(() => Trials.RunAsync("POST /custom", () => shop.PostAsync("/custom?count=2")));
+
+        Assert.Contains("Stock 2 → -2", finding.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_request_overlaps_with_one_that_it_excludes()
+    {
+        await using Shop shop = await StartAsync(async (int id, ShopDb db) =>
+            await db.Products.AnyAsync(one => one.Id != id && one.Stock > 0)
+                ? Results.Ok(await db.Products.Where(one => one.Id == id).ExecuteUpdateAsync(set => set.SetProperty(one => one.Stock, 0)))
+                : Results.Conflict());
+
+        FindingException finding = await Assert.ThrowsAsync<FindingException>(() =>
+            Trials.RunAsync("POST /custom", () => shop.PostAsync("/custom?id=1", "/custom?id=2"), new() { OverlapsWith = "POST /custom" }));
+
+        Assert.Contains("if it overlaps with another request of this route", finding.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_failed_call_throws_a_DbException_and_a_mistake_in_its_handler_is_reported()
     {

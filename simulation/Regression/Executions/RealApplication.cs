@@ -27,6 +27,9 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
 
     private SavedState _state = request.Before;
 
+    /// <summary>See <see cref="TrialOptions.Wait"/>.</summary>
+    public required Action<TimeSpan> Wait { get; init; }
+
     public RequestMessage? Request => request.Observed.Message;
 
     public ApplicationStatus Status => new() { SharesContext = group.SharesContext };
@@ -45,7 +48,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
             return true;
         }
 
-        bool isReached = Enumerable.Range(0, state.Count).All(number => Statuses.IsSuccess(Repeat(state, job.Plan, number).Status));
+        bool isReached = state.Factors().Index().All(one => Statuses.IsSuccess(Repeat(state, job.Plan, one.Index, one.Item).Status));
         _state = _state.Advance();
         return isReached;
     }
@@ -53,6 +56,7 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
     public TrialResult Execute(RequestTrial trial, RequestPlan plan)
     {
         group.WalksStacks = job is ConfirmJob || plan.References is [];
+        Wait(plan.Cooldown);
         if (trial.SeeksState)
         {
             return FindBoundary(trial, plan);
@@ -69,7 +73,8 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
             return null;
         }
 
-        RequestOutcome control = Run(trial: null, static execution => execution.SendCopy([], number: 0, readsRows: true));
+        Wait(job.Plan.Cooldown);
+        RequestOutcome control = Run(trial: null, static execution => execution.SendCopy(copy: null, readsRows: true));
         var usual = new RequestJudge(job.Plan).Expected;
         if (control.Status != usual.Alone.Status || !usual.Reader.Read(control).Is(usual.Once))
         {
@@ -82,12 +87,6 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
         _state.Restore();
         return Execute(job.Trial, job.Plan);
     }
-
-    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => Run(trial: null, execution =>
-    {
-        execution.SendCopy([], number: 0, readsRows: false);
-        return execution.SendCopy(places, number: 1, readsRows: true);
-    });
 
     public TrialResult? FindStandstill(TrialResult latest) => null;
 
@@ -118,22 +117,15 @@ internal sealed class RealApplication(TestRequest request, RequestJob job, Actor
     private string ConditionOf(RequestTrial trial) => TrialText.ConditionOf(trial, call: null, TrialText.PartnerOf(trial, job.Plan))
         + (trial.Call is [] ? null : $" at '{new CallText().Shorten(trial.Call)}'");
 
-    private RequestOutcome Repeat(TrialState state, RequestPlan plan, int number)
-    {
-        IReadOnlyList<string> keys = state.Partner is { } index ? plan.Partners[index].Keys : [];
-        return Run(trial: null, execution => execution.SendCopy(keys, PairMessages.FirstSpareKey + number, readsRows: false));
-    }
+    private RequestOutcome Repeat(TrialState state, RequestPlan plan, int number, int factor) =>
+        Run(trial: null, execution => execution.SendCopy(state.Repetition(Request, plan.Partners, number, factor), readsRows: false));
 
     private TrialResult FindBoundary(RequestTrial trial, RequestPlan plan)
     {
         var probe = new BoundaryProbe(trial, plan);
-        while (probe.Continues)
-        {
-            probe.Add(Repeat(trial.State!, plan, probe.Successes));
-        }
-
+        bool isRefused = probe.Execute((number, factor) => Repeat(trial.State!, plan, number, factor));
         _state.Restore();
-        RequestOutcome? again = probe.IsRefused ? Repeat(trial.State! with { Partner = null }, plan, number: 0) : null;
+        RequestOutcome? again = isRefused ? Repeat(trial.State! with { Partner = null }, plan, number: 0, factor: 1) : null;
         return probe.Conclude(again, Gaps.Add);
     }
 

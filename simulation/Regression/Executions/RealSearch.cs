@@ -36,7 +36,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
     private IEnumerable<RequestFinding> Findings => _search.Explain().Select(static cause => cause.Finding!);
 
     /// <summary>Blocks. Its results go into the report, even if it throws.</summary>
-    public void Execute(RequestJournal journal, SideEffects effects)
+    public void Execute(RequestJournal journal, SideEffects effects, Action<TimeSpan> wait)
     {
         using IDisposable closed = events.Gate.Close([.. Requests.SelectMany(static one => one.Before.Databases)]);
         SavedState[] current = SavedState.SaveAgain([.. Requests.Select(static one => one.Before)]);
@@ -51,7 +51,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         try
         {
             effects.GuardWorkers();
-            Search(rewound, effects);
+            Search(rewound, effects, wait);
             Array.ForEach(current, effects.CheckThoroughly);
         }
         finally
@@ -63,14 +63,14 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         }
     }
 
-    private void Search(TestRequest[] requests, SideEffects effects)
+    private void Search(TestRequest[] requests, SideEffects effects, Action<TimeSpan> wait)
     {
         var observed = new ObserveReport { Requests = [.. Requests.Select(static one => one.Observed)] };
         _search.Add([new ObservedTest(TestRequest.TestName, observed)], areLast: true);
         while (_search.Next(Findings.Any(report.Fails) ? Pass.Second : Pass.Last) is { } run)
         {
             TestRequest request = requests.Single(one => one.Observed.Number == run.Job.Plan.Target);
-            var application = new RealApplication(request, run.Job, _group, gaps, effects);
+            var application = new RealApplication(request, run.Job, _group, gaps, effects) { Wait = wait };
             run.Complete(run.Job is ConfirmJob job ? Confirm(job, application) : Screen((ScreenJob)run.Job, application, request));
         }
 

@@ -55,14 +55,10 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
     }
 
     /// <summary>Sends a copy without a fault.</summary>
-    /// <param name="places">See <see cref="RequestValues.WithFresh"/>.</param>
-    /// <param name="number">Selects the fresh values.</param>
+    /// <param name="copy">Null for the request as it is.</param>
     /// <param name="readsRows">Whether the outcome needs its rows.</param>
-    public RequestOutcome SendCopy(IReadOnlyList<string> places, int number, bool readsRows)
-    {
-        RequestMessage own = request.Observed.Message!;
-        return Finish(Start(CallOwners.Request, places is [] ? own : RequestValues.WithFresh(own, places, number)), null, readsRows);
-    }
+    public RequestOutcome SendCopy(RequestMessage? copy, bool readsRows) =>
+        Finish(Start(CallOwners.Request, copy ?? request.Observed.Message!), null, readsRows);
 
     public void Dispose() => _scheduler.Dispose();
 

@@ -47,12 +47,15 @@ internal sealed class RequestChoice(string route, string? partnerRoute)
     {
         ObservedRequest observed = request.Observed with { Number = _all.Count };
         List(observed);
+        request = request with { Observed = observed };
         if (observed is { Message: null } or { Calls: [] } || !Statuses.IsSuccess(observed.Status))
         {
-            return null;
+            // A request that its predecessor has excluded may succeed if the two overlap.
+            bool isExcluded = observed.Calls is not [] && observed.Route == _target?.Observed.Route
+                && RoutePattern.Matches(partnerRoute!, observed.Route);
+            return isExcluded && ++_pairs <= PairsMax ? (_target!, request) : null;
         }
 
-        request = request with { Observed = observed };
         bool isComparable = request.HasChanges || RealTimeTrials.ComparesOnlyResponses(observed.Route, observed.Calls);
         if (IsTarget(observed.Route))
         {

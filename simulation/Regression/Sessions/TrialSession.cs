@@ -241,7 +241,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
                     && _choice.Add(settled) is var (target, partner))
                 {
                     _report.Worker ??= worker;
-                    new RealSearch(target, partner, events, _gaps, _report).Execute(_journal, effects);
+                    new RealSearch(target, partner, events, _gaps, _report).Execute(_journal, effects, options.Wait);
                 }
 
                 return null;

@@ -34,6 +34,9 @@ public sealed record TrialOptions
     /// <summary>Receives the report of a test that passes. By default, it goes to the console.</summary>
     public Action<string>? Output { get; init; }
 
+    /// <summary>Lets the window of a rate limiter pass before a trial.</summary>
+    internal Action<TimeSpan> Wait { get; init; } = Thread.Sleep;
+
     private static string[] Validate(IReadOnlyList<string> value)
     {
         string[] known = [.. RequestRules.All.Select(static rule => rule.Name).Order(StringComparer.Ordinal)];

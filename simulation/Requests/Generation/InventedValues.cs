@@ -11,7 +11,6 @@ internal static partial class InventedValues
     private const string User = InputValue.User, Letters = InputValue.Letters, Digits = InputValue.Digits;
     private const string OwnMail = $"{User}@example.com", OtherMail = $"{User}.{Letters}@example.com";
     private const string NewGuid = $"00000000-0000-4000-8000-00000000{Digits}";
-    private const string EndOfPeriod = @"\b(end|ends|until|to|out|expir\w*|due|return|deadline|close|closing|max)\b";
     private const int LengthMax = 500;
 
     // The length of a text such as "annaabc", with which each invented one begins.
@@ -35,8 +34,6 @@ internal static partial class InventedValues
         ("zip|postal", ["12345"]),
         ("colou?r", ["#336699"]),
         ("time ?zone", ["UTC"]),
-        (@"\bdate\b", [Day(7)]),
-        ("time$", ["10:00", "11:00"]),
         ("card number", ["4242424242424242"]),
         ("cv[vc]", ["123"]),
         ("isbn", ["9780306406157"]),
@@ -68,8 +65,8 @@ internal static partial class InventedValues
         refusal = Secrets.Hide(refusal);
         double[] numbers =
             [.. Number().Matches(refusal).Select(static one => double.Parse(one.Value, CultureInfo.InvariantCulture)).Take(4)];
-        bool isEnd = EndsPeriod(step, input);
-        string time = isEnd ? "11:00:00" : "10:00:00";
+        int rank = Periods.RankOf(input, step.Route!);
+        string hour = FormattableString.Invariant($"{10 + (rank % 4)}:00"), time = $"{hour}:00";
         IEnumerable<InputValue> examples = ExamplesOf(step, input).Select(static json => new InputValue(json));
         return input.Kind switch
         {
@@ -77,10 +74,14 @@ internal static partial class InventedValues
             InputKind.Integer or InputKind.Decimal => examples.Concat(NumbersFor(step, input, numbers)),
             InputKind.Guid => Texts(NewGuid),
             InputKind.Time => Texts(time),
-            InputKind.Date => Texts(DaysFor(input, isEnd).Select(Day)),
-            InputKind.DateTime => Texts(DaysFor(input, isEnd).Select(days => $"{Day(days)}T{time}Z").Append($"{Day(7)}T{time}")),
+            InputKind.Date => Texts(DaysFor(input, rank).Select(Day)),
+            InputKind.DateTime => Texts(DaysFor(input, rank).Select(days => $"{Day(days)}T{time}Z").Append($"{Day(7)}T{time}")),
             InputKind.File => Texts("a.png image/png", "a.pdf application/pdf", "a.csv text/csv"),
-            InputKind.Text => TextsFor(step, input, examples, refusal, numbers),
+            InputKind.Text => TextsFor(step, input, examples.Concat(Periods.KindOf(input) switch
+            {
+                InputKind.Date => Texts(Day(DaysFor(input, rank)[0])),
+                var kind => kind == InputKind.Time ? Texts(hour, "15:00") : [],
+            }), refusal, numbers),
             _ when input.Place != InputPlace.Body => Texts("1", $"{User}{Letters}", NewGuid, Day(7)),
             _ => [InputValue.EmptyObject, .. Texts($"{User}{Letters}"), new("1"), .. Texts(Day(7), $"{Day(7)}T{time}Z")],
         };
@@ -90,18 +91,9 @@ internal static partial class InventedValues
 
     private static string Day(int offset) => FormattableString.Invariant($"{{{{$datetime 'yyyy-MM-dd' {offset} d}}}}");
 
-    // An empty period conflicts with no other, and would hide a double booking. Few names say which of two dates is the later one: an
-    // arrival ends a flight, but begins a stay. So their order in the request decides if the names do not.
-    private static bool EndsPeriod(RequestStep step, RouteInput input)
-    {
-        static bool IsNamedAsEnd(RouteInput one) => InputNames.Has(one.Name, EndOfPeriod);
-        RouteInput[] ofKind = [.. step.Route!.Inputs.Where(one => one.Kind == input.Kind)];
-        return ofKind.Any(IsNamedAsEnd) ? IsNamedAsEnd(input) : Array.IndexOf(ofKind, input) % 2 == 1;
-    }
-
     // The guess of which date is the end can be wrong. Day 10 lets the search reverse the period by changing only its start.
-    private static int[] DaysFor(RouteInput input, bool isEnd) =>
-        InputNames.Has(input.Name, "birth|dob") ? [-11_000] : isEnd ? [9, 7, -1, 60] : [7, -2, 10, 0];
+    private static int[] DaysFor(RouteInput input, int rank) =>
+        InputNames.Has(input.Name, "birth|dob") ? [-11_000] : rank > 0 ? [7 + (2 * rank), 7, -1, 60] : [7, -2, 10, 0];
 
     // A row begins in its first state, so an update to that state would change nothing.
     private static List<string> ExamplesOf(RequestStep step, RouteInput input) =>

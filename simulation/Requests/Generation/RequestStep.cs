@@ -22,7 +22,7 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
 
     public bool IsOfSecondUser { get; init; }
 
-    /// <summary>Gives the steps of a route different values: 0 to 2 are its successes, 3 an alternative, and 4 a repetition.</summary>
+    /// <summary>Gives the steps of a route different values: 0 to 2 are its successes, 3 an alternative, and others repetitions.</summary>
     public int Variant { get; init; }
 
     /// <summary>Its name in a file.</summary>
@@ -47,26 +47,10 @@ internal sealed record RequestStep(string Name, SearchedRoute? Route)
     public RequestStep ForOtherUser() => Route is null ? this : this with { IsOfSecondUser = !IsOfSecondUser };
 
     /// <summary>Returns a second step of this kind, such as the one that opens a second account.</summary>
-    public RequestStep Again() => Route is null ? this : this with { Name = $"{Name}_again", Variant = 4 };
+    public RequestStep Again() => Route is null ? this : this with { Name = $"{Name}_again", Variant = Math.Max(Variant + 1, 4) };
 
     /// <summary>Renames a changed step, so that a sequence can have it beside the original.</summary>
     public RequestStep AsAlternative(int number) => this with { Name = $"{Name}_other{number}", Variant = Math.Max(Variant, 3) };
-
-    /// <summary>Returns the step with which the other user competes for the same rows, for example buys the same product.</summary>
-    /// <param name="ownsSources">Whether the rows to which it refers are the rival's own too, as a cart is. Only theirs are shared.</param>
-    public RequestStep AsRival(bool ownsSources = false)
-    {
-        // The rival resolves each reference to the other user. So swapping it here leads back to the step that is meant.
-        return !HasLogin ? ForOtherUser() : ForOtherUser() with
-        {
-            Name = $"{Name}_rival",
-            Preconditions = [.. Preconditions.Select(static step => step.AsRival().ForOtherUser())],
-            Values = Values.ToImmutableDictionary(static one => one.Key, one => one.Key == Route!.Login ? one.Value : Shared(one.Value)),
-        };
-
-        InputValue Shared(InputValue value) =>
-            value with { Source = (ownsSources ? value.Source?.AsRival() : value.Source)?.ForOtherUser() };
-    }
 
     /// <summary>A step refers to others as the first user sees them. For the second user, the two swap their roles.</summary>
     public RequestStep Resolve(RequestStep reference) => IsOfSecondUser ? reference.ForOtherUser() : reference;

@@ -219,7 +219,7 @@ internal sealed class RouteSearch
 
             if (attempt.Reaches)
             {
-                Accept(_delivery.Completed(Shrink(attempt), _proposals.First(route)));
+                Accept(Periods.Exclusive(_delivery.Completed(Shrink(attempt), _proposals.First(route)), Try));
                 return;
             }
 
@@ -281,7 +281,7 @@ internal sealed class RouteSearch
         _catalog.Add(success);
         if (route is { Successes: [_], Shape.IsInPackage: false })
         {
-            AddRival(success.Step);
+            _withRivals[success.Step.Name] = new SecondRequests(_runner, new InputChoices(_catalog), Try).After(success);
         }
 
         IEnumerable<string> loginTables = _routes.Where(static one => one.IsEntrance).SelectMany(static one => one.Successes)
@@ -293,7 +293,6 @@ internal sealed class RouteSearch
 
     private Attempt Shrink(Attempt success)
     {
-        SearchedRoute route = success.Step.Route!;
         Attempt shortest = success;
         foreach (RequestStep precondition in success.Step.Preconditions)
         {
@@ -301,13 +300,7 @@ internal sealed class RouteSearch
             shortest = Try(shorter) is { Reaches: true } attempt ? attempt : shortest;
         }
 
-        // A route that admits guests may treat a member differently.
-        bool mayAdmitGuest = shortest.Step.HasLogin && !route.Shape.NeedsLogin;
-        Attempt? asGuest = mayAdmitGuest ? Try(shortest.Step.With([route.Login, route.Grant], InputValue.Omitted)) : null;
-
-        // The cookie jar may have the login of an earlier step.
-        bool admitsGuest = asGuest is { Reaches: true } && !asGuest.Exchange.Request.ValuesOf("Cookie").Any();
-        return admitsGuest && asGuest!.Statements.SequenceEqual(shortest.Statements) ? asGuest : shortest;
+        return shortest;
     }
 
     // Branches with a new statement come first. Others only lack one, such as the insert of a row that exists already.
@@ -337,17 +330,5 @@ internal sealed class RouteSearch
         {
             Accept(renamed);
         }
-    }
-
-    // Both users prepare their requests before either sends it, so that a trial can overlap the two.
-    private void AddRival(RequestStep own)
-    {
-        bool mayShareRow = own.Sequence()
-            .Any(static step => step.GivenInputs().Any(input => input != step.Route!.Login && step[input].Source is not null));
-        IEnumerable<RequestStep> sequences =
-            from rival in (RequestStep[])[own.AsRival(), own.AsRival(ownsSources: true)]
-            where own.HasLogin && own.Route!.Shape.Method == "POST" && mayShareRow
-            select rival with { Earlier = [.. own.Sequence()[..^1], .. rival.Sequence()[..^1], own] };
-        _withRivals[own.Name] = sequences.FirstOrDefault(both => Try(both) is { Reaches: true }, own);
     }
 }

@@ -130,6 +130,9 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             .. Priced(Likely, writers.Select(writer => OnRowsOf(writer.Step, refused.Step).After(writer.Step))),
             .. Priced(Unlikely, writers.Select(writer => refused.Step.After(writer.Step.ForOtherUser()))),
             .. Priced(Possible, [refused.Step.After(creators)]),
+
+            // The last row of its kind may have to stay.
+            .. Priced(Possible, from one in refused.Step.Sources() where one.Route!.Writes select refused.Step.After(one.Again())),
         ];
     }
 

@@ -25,7 +25,8 @@ internal static class StepText
         string query = string.Join('&', shape.FixedQuery.Concat(given[InputPlace.Query].Select(one => $"{one.Field}={InUrl(step, one)}")));
         IEnumerable<string> lines =
         [
-            string.Empty, "###", $"# @name {step.FullName}", .. step.IsOfSecondUser ? ["# @no-cookie-jar"] : (string[])[],
+            string.Empty, "###", $"# @name {step.FullName}",
+            .. step.IsOfSecondUser ? ["# @no-cookie-jar", "# @cookie-jar bert"] : (string[])[],
             $"{shape.Method} {{{{host}}}}{path}{(query is [] ? null : "?")}{query}",
             .. shape.FixedHeaders,
             .. given[InputPlace.Header].Select(input => input.Name is [] ? Json(step, input) : $"{input.Name}: {Bare(step, input)}"),

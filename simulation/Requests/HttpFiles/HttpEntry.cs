@@ -12,7 +12,8 @@ internal sealed record HttpEntry(int Line, string Method, string Target)
     /// <summary>The name by which later requests refer to its answer.</summary>
     public string? Name { get; init; }
 
-    public bool KeepsCookies { get; init; } = true;
+    /// <summary>The name of the jar that keeps its cookies; null for none.</summary>
+    public string? CookieJar { get; init; } = string.Empty;
 
     /// <summary>Each has the form <c>Name: value</c>.</summary>
     public List<string> Headers { get; } = [];

@@ -91,14 +91,14 @@ internal sealed partial class HttpParser
             _index > 0 && Directive().Match(_lines[_index - 1].Trim()) is { Groups: [_, { Value: "name" }, var given] }
                 ? given.Value
                 : null;
-        bool keepsCookies = true, isUnderstood = true;
+        (string? jar, bool isUnderstood) = (string.Empty, true);
         List<ScriptAssignment> preparations = [];
         while (IsInBlock)
         {
             if (Directive().Match(Line) is { Groups: [_, var directive, var value] })
             {
                 name = directive.Value == "name" ? value.Value : name;
-                keepsCookies &= directive.Value != "no-cookie-jar";
+                jar = directive.Value switch { "no-cookie-jar" => null, "cookie-jar" => value.Value, _ => jar };
             }
             else if (Line is ['<' or '>', ..])
             {
@@ -125,7 +125,7 @@ internal sealed partial class HttpParser
             _index++;
         }
 
-        HttpEntry Annotate(HttpEntry entry) => entry with { Name = name, KeepsCookies = keepsCookies, Preparations = preparations };
+        HttpEntry Annotate(HttpEntry entry) => entry with { Name = name, CookieJar = jar, Preparations = preparations };
     }
 
     private void ReadCurl(Func<HttpEntry, HttpEntry> annotate)

@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Requests.HttpFiles;
 
 // An .http file has no assertions, and people keep requests in it that are meant to be refused. So no answer ends a file. Only a request
 // that cannot be built is left out, with a message.
-/// <summary>Sends the requests of <c>.http</c> files in their order, as one client with one set of cookies.</summary>
+/// <summary>Sends the requests of <c>.http</c> files in their order, and keeps their cookies.</summary>
 /// <param name="application">Receives every request, whatever host it names.</param>
 /// <param name="environment">See <see cref="HttpEnvironment"/>.</param>
 internal sealed partial class HttpPlayer(IWebApplication application, string? environment)
@@ -14,7 +14,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
     private const int EntriesMax = 1000;
 
     private readonly HttpVariables _variables = new(application, environment);
-    private readonly List<string> _cookies = [];
+    private readonly List<(string? Jar, string Cookie)> _cookies = [];
     private readonly Stack<string> _running = [];
     private int _entries;
 
@@ -111,7 +111,7 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         };
         Problems.AddRange(_variables.Undefined.Select(name => $"{exchange.Place}: {name} is not defined, and is sent as it is"));
         _variables.Remember(entry, exchange);
-        _cookies.AddRange(entry.KeepsCookies ? exchange.Response.Cookies : []);
+        _cookies.AddRange(from cookie in exchange.Response.Cookies where entry.CookieJar is not null select (entry.CookieJar, cookie));
         return [exchange];
     }
 
@@ -131,15 +131,16 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
             throw new UsageException($"{Instruction().Match(header).Value.Split(':')[1]} is not supported");
         }
 
-        request = entry.KeepsCookies ? WithJar(request) : request;
+        request = WithJar(request, entry.CookieJar);
         return request with { Body = BodyOf(file, entry, request.ValuesOf("Content-Type").FirstOrDefault(string.Empty)) };
     }
 
     // A request that names its login still needs the cookie of its session.
-    private HttpMessage WithJar(HttpMessage request)
+    private HttpMessage WithJar(HttpMessage request, string? jar)
     {
         string[] own = [.. request.ValuesOf("Cookie").SelectMany(static line => line.Split(';', StringSplitOptions.TrimEntries))];
-        IEnumerable<string> latest = _cookies.GroupBy(NameOf, static (_, versions) => versions.Last());
+        IEnumerable<string> latest =
+            from one in _cookies where one.Jar == jar group one.Cookie by NameOf(one.Cookie) into all select all.Last();
         string[] added = [.. latest.Where(static cookie => cookie.Split('=', 2) is [_, not []]).ExceptBy(own.Select(NameOf), NameOf)];
         IEnumerable<string> others = request.Headers.Where(static line => !line.StartsWith("Cookie:", StringComparison.OrdinalIgnoreCase));
         return added is [] ? request : request with { Headers = [.. others, $"Cookie:{string.Join("; ", own.Concat(added))}"] };

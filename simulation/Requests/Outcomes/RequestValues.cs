@@ -34,6 +34,12 @@ internal static class RequestValues
             places.Contains(place) || (IsDistinctive(value) && keys.Contains(value)) ? Fresh(value, number) : value);
     }
 
+    /// <summary>Multiplies the number at a place.</summary>
+    public static RequestMessage WithMultiple(RequestMessage message, string? place, int factor) => Replace(message, (at, value) =>
+        at == place && decimal.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out decimal number)
+            ? (number * factor).ToString(CultureInfo.InvariantCulture)
+            : value);
+
     /// <summary>Gives a <see cref="PartnerRole.Successor"/> the key that another request has.</summary>
     public static RequestMessage WithKeyOf(RequestMessage successor, RequestMessage request)
     {

@@ -4,6 +4,8 @@ using SimGraph.Hosting.Requests.Trials;
 
 namespace SimGraph.Hosting.Requests.Planning;
 
+// A large stock would need too many requests. So the amount of the request, if its state has one, is doubled until it is refused, and is
+// then halved until even the original amount is refused.
 /// <summary>Counts the repetitions of a request until one is refused, for example because the stock is empty.</summary>
 /// <param name="trial">The probe of a <see cref="StateKind.Boundary"/>.</param>
 /// <param name="plan">A plan with references.</param>
@@ -12,21 +14,37 @@ internal sealed class BoundaryProbe(RequestTrial trial, RequestPlan plan)
     private readonly RequestOutcome[] _usual =
         plan.References.First(one => one.Trial.Kind == Reference.Sequence && one.Trial.Partner == trial.State!.Partner).Outcomes();
 
-    public int Successes { get; private set; }
+    private int _successes, _requests, _factor = 1, _largest = 1;
+    private bool _isRefused, _grows = trial.State!.Amount is not null;
 
     /// <summary>The status of the latest repetition.</summary>
     public int Status { get; private set; }
 
-    public bool IsRefused { get; private set; }
-
-    public bool Continues => !IsRefused && Successes < trial.State!.Count;
-
-    /// <summary>Returns whether the repetition was accepted.</summary>
-    public bool Add(RequestOutcome repetition)
+    /// <summary>Returns whether it has ended with a refusal of the original amount.</summary>
+    /// <param name="repeat">Sends a <see cref="TrialState.Repetition"/>, given its number and its factor.</param>
+    public bool Execute(Func<int, int, RequestOutcome> repeat)
     {
-        (Status, IsRefused) = (repetition.Status, !IsAccepted(repetition));
-        Successes += IsRefused ? 0 : 1;
-        return !IsRefused;
+        while (!_isRefused && _requests < trial.State!.Count && _factor <= Math.Max(trial.State.Scale, 1))
+        {
+            RequestOutcome repetition = repeat(_requests, _factor);
+            Status = repetition.Status;
+            bool isAccepted = IsAccepted(repetition);
+
+            // A number that cannot even be doubled is no amount. One that multiplies the statements would make the next requests too slow.
+            if (_grows && (isAccepted ? StatementsOf(repetition) > 4 * _usual.Max(StatementsOf) : _factor == 2))
+            {
+                break;
+            }
+
+            (_isRefused, _grows) = (!isAccepted && _factor == 1, _grows && isAccepted);
+            (_requests, _successes, _largest) =
+                isAccepted ? (_requests + 1, _successes + _factor, Math.Max(_largest, _factor)) : (_requests, _successes, _largest);
+            _factor = isAccepted ? _factor * (_grows ? 2 : 1) : _factor / 2;
+        }
+
+        return _isRefused;
+
+        static int StatementsOf(RequestOutcome outcome) => outcome.CallsOf(CallOwners.Request).Sum(static call => call.Statements.Count);
     }
 
     /// <param name="again">After a refusal: the request with the rows of the test. A rate limit in memory refuses that too.</param>
@@ -34,18 +52,19 @@ internal sealed class BoundaryProbe(RequestTrial trial, RequestPlan plan)
     public TrialResult Conclude(RequestOutcome? again, Action<CoverageGap> report)
     {
         var result = new TrialResult(trial, new RequestOutcome(Status)) { IsInjected = true };
-        if (!IsRefused)
+        if (!_isRefused)
         {
             return result;
         }
 
-        bool isInRows = Successes > 1 && again is not null && IsAccepted(again);
-        if (Successes > 1 && !isInRows)
+        bool isInRows = _successes > 1 && again is not null && IsAccepted(again);
+        if (_successes > 1 && !isInRows)
         {
             report(RequestGaps.LimitInMemory);
         }
 
-        TrialState? found = isInRows ? trial.State! with { Count = Successes - 1, Refusal = Status } : null;
+        TrialState? found =
+            isInRows ? trial.State! with { Count = _successes - 1, Refusal = Status, Scale = _largest > 1 ? _largest : 0 } : null;
         return result with { Second = again, IsVoid = !isInRows, FoundState = found };
     }
 

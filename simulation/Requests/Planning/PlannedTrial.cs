@@ -9,7 +9,7 @@ namespace SimGraph.Hosting.Requests.Planning;
 // Overlaps with one switch and failed calls show most defects, so they form the first pass. It includes the reads: a check and its
 // write can be parted between two queries, and a query may follow a commit. It needs no request of another test, and so can begin
 // while tests still wait for their first run. Two copies of one user's order may clash over its cart, and so hide the lost update of
-// the stock. Therefore the pass also has the overlaps with a second user, if a generated file has one.
+// the stock. Therefore the pass also has the overlaps with the second request of a generated file.
 //
 // Redeliveries run before failed calls. Both can show the same defect, but only the story of a redelivery has the consumer's calls.
 

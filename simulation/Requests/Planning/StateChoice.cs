@@ -18,7 +18,10 @@ namespace SimGraph.Hosting.Requests.Planning;
 internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, Action<CoverageGap> report)
 {
     // Real requests reach the usual quotas of 10, 50 and 100. A number that only grows is given fewer, because most have no limit.
-    private const int Repetitions = 128, RepetitionsOfCounter = 12, RepetitionsAfterEdit = 3;
+    private const int Repetitions = 128, RepetitionsOfCounter = 12, RepetitionsAfterEdit = 3, RepetitionsOfSum = 1024;
+
+    // Larger sums might overflow in the application, which would look like a limit.
+    private const int AmountMax = 2_000_000, AmountsMax = 2;
 
     // Entity Framework asks for one row in First, and for two in Single.
     private const int SmallestPage = 3;
@@ -37,7 +40,8 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
     private bool AcceptsCopy => Copies.Orders is [var order, ..] && Copies.AcceptsSecond(order);
 
     /// <summary>Returns the states whose counts say how often the request is repeated at most, in search of a refusal.</summary>
-    public IEnumerable<TrialState> Boundaries()
+    /// <param name="request">Null unless it is one of HTTP.</param>
+    public IEnumerable<TrialState> Boundaries(RequestMessage? request)
     {
         if (!AcceptsCopy || Usual.LacksGuard)
         {
@@ -62,7 +66,17 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
         int farthest = (int)guesses.LastOrDefault(static guess => guess.Steps < Repetitions).Steps;
         IEnumerable<TrialState> edited =
             from guess in guesses where guess.Steps >= Repetitions select Edited(state, guess.Amount, guess.Steps);
-        return [countsRows ? state : state with { Count = farthest + RepetitionsOfCounter }, .. edited.Take(1)];
+        TrialState[] scaled = request is null || (farthest > 0 && !edited.Any()) ? [] : [.. Scaled(state, guarded, request)];
+
+        // Neither an edit nor a larger amount may reach the end of a sum that falls, such as that of a ledger.
+        decimal ofSum = scaled is [] && amounts.IsEmpty ? StepsOfSum(sequence) + RepetitionsOfCounter : 0;
+        if (ofSum > RepetitionsOfSum)
+        {
+            report(RequestGaps.StateNotReached);
+        }
+
+        int count = countsRows ? Math.Max(Repetitions, ofSum > RepetitionsOfSum ? 0 : (int)ofSum) : farthest + RepetitionsOfCounter;
+        return [state with { Count = count }, .. scaled, .. edited.Take(1)];
     }
 
     /// <param name="earlier">The calls of the test's earlier requests.</param>
@@ -185,6 +199,14 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
             .Select(limit => Math.Floor((limit!.Value - value) / growth));
     }
 
+    private static decimal StepsOfSum(TrialResult sequence)
+    {
+        return Interference.ChecksOf(sequence.First).Select(SumIn).Zip(Interference.ChecksOf(sequence.Second!).Select(SumIn))
+            .Max(static sums => sums.Second > 0 && sums.First > sums.Second ? sums.First / (sums.First - sums.Second) : null) ?? 0;
+
+        static decimal? SumIn(ObservedCall query) => Values.NumberOf(query.Answer?.Split("1 row: ")[^1].Trim('\'', '(', ')'));
+    }
+
     private static TrialState Edited(TrialState state, EffectPart amount, decimal steps)
     {
         decimal value = Values.NumberOf(amount.Cells[0].Old)!.Value + ((steps - RepetitionsAfterEdit) * amount.Growth!.Value);
@@ -195,6 +217,27 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
             Column = amount.Cells[0].Name,
             Value = value.ToString(CultureInfo.InvariantCulture),
         };
+    }
+
+    // An amount of the request shows in a change: as it is, or multiplied by a price. A value that a query looks up is a key.
+    private IEnumerable<TrialState> Scaled(TrialState state, Effect guarded, RequestMessage request)
+    {
+        decimal[] changes =
+        [
+            .. from part in guarded.Parts
+               from cell in part.Cells
+               where !cell.IsKey && !Interference.ChecksOf(Usual).Any(query => TableNames.IsCompared(cell.Name, query))
+               let change = part.IsInsertion ? Values.NumberOf(cell.New) : Values.NumberOf(cell.New) - Values.NumberOf(cell.Old)
+               where change is not (null or 0)
+               select Math.Abs(change.Value),
+        ];
+        IEnumerable<TrialState> all =
+            from value in RequestValues.Of(request)
+            let number = Values.NumberOf(value.Value) ?? 0
+            where number is >= 0.01m and < AmountMax / 2 && changes.Any(change => change % number == 0)
+            orderby !changes.Contains(number), value.Place.StartsWith("path", StringComparison.Ordinal), number descending
+            select state with { Amount = value.Place, Scale = (int)(AmountMax / Math.Max(number, 1)) };
+        return all.Take(AmountsMax);
     }
 
     private bool IsChecked(EffectPart change) =>

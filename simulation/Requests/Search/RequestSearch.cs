@@ -90,7 +90,7 @@ internal sealed class RequestSearch
 
             // Trials refer to their partner by its position, so the rival stays the first.
             RequestMessage[] messages = _rival is null ? [.. _partners.Messages]
-                : [_rival, .. _partners.Messages.Where(static one => one.Role != PartnerRole.OtherUser)];
+                : [_rival, .. _partners.Messages.Where(one => (one.Route, one.Role) != (_rival.Route, _rival.Role))];
             RequestPlan plan = state.Job.Plan with { Partners = messages };
             state.Job = state.Job with { Plan = plan, Skipped = [.. state.Job.Skipped, .. shared.Trials], Survey = shared.Survey };
         }

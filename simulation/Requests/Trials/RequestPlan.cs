@@ -28,7 +28,7 @@ internal sealed record RequestPlan
     /// <summary>Other requests, of any test. Screening overlaps the target with those that touch its rows.</summary>
     public IReadOnlyList<RequestMessage> Partners { get; init; } = [];
 
-    /// <summary>Whether the first partner is a second user who competes for the same rows. Their overlaps belong to pass 1.</summary>
+    /// <summary>Whether the first partner is a generated request that competes with the target. Their overlaps belong to pass 1.</summary>
     [JsonIgnore]
     public bool HasRival { get; init; }
 

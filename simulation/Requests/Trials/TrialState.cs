@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using SimGraph.Hosting.Requests.Outcomes;
+
 namespace SimGraph.Hosting.Requests.Trials;
 
 // A state is a recipe, and holds no rows or keys. So a recording can keep it without secrets, and a replay reaches it again.
@@ -10,8 +13,16 @@ internal sealed record TrialState(StateKind Kind)
     /// <summary>The number of repetitions or of copied rows. The probe for a boundary makes at most so many repetitions.</summary>
     public int Count { get; init; }
 
-    /// <summary>The <see cref="Outcomes.PartnerRole.FreshCopy"/> that is repeated; null to repeat the request as it is.</summary>
+    /// <summary>The <see cref="PartnerRole.FreshCopy"/> that is repeated; null to repeat the request as it is.</summary>
     public int? Partner { get; init; }
+
+    /// <summary>The place of a number that is multiplied, so that one request stands for several repetitions.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? Amount { get; init; }
+
+    /// <summary>The largest factor of that number.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public int Scale { get; init; }
 
     /// <summary>The status of the first request beyond a boundary.</summary>
     public int Refusal { get; init; }
@@ -43,4 +54,19 @@ internal sealed record TrialState(StateKind Kind)
     internal bool IsEdited => Table is not null && !IsRowOfRequest;
 
     internal bool ChangesClocks => Kind is StateKind.ClocksForward or StateKind.ClocksBack;
+
+    /// <summary>Returns the factor of each request that leads to it.</summary>
+    internal IEnumerable<int> Factors() => Enumerable.Range(0, Count).Chunk(Math.Max(Scale, 1)).Select(static part => part.Length);
+
+    /// <summary>Returns one of the requests that lead to it; null for the request as it is.</summary>
+    /// <param name="original">The request; null unless it is one of HTTP.</param>
+    /// <param name="partners">The partners of its plan.</param>
+    /// <param name="number">How many precede it.</param>
+    /// <param name="factor">How many repetitions it stands for.</param>
+    internal RequestMessage? Repetition(RequestMessage? original, IReadOnlyList<RequestMessage> partners, int number, int factor)
+    {
+        RequestMessage? fresh =
+            Partner is { } index ? RequestValues.WithFresh(original!, partners[index].Keys, PairMessages.FirstSpareKey + number) : null;
+        return factor == 1 ? fresh : RequestValues.WithMultiple(fresh ?? original!, Amount, factor);
+    }
 }

@@ -95,6 +95,7 @@ internal static class TrialText
         string? edit = state.IsEdited ? $"with {state.Table}.{state.Column} set to {state.Value} by SimGraph, and " : null;
         string? keys = state.Partner is null ? null : " with fresh keys";
         string repetitions = $"{edit}after {MessageText.Count(state.Count, "repetition")} of the test's request{keys}";
+        repetitions += state.Amount is null ? null : $", with multiples of its {state.Amount}";
         if (state.Refusal == 0)
         {
             return $"{repetitions}, which met no limit";

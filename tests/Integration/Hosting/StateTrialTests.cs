@@ -25,7 +25,7 @@ public sealed class StateTrialTests(PatchingFixture fixture)
         "POST /faulty/seat exceeded-limit",
         "POST /faulty/tender single-instance one-instance",
         "POST /faulty/upload single-instance one-instance",
-        "POST /faulty/withdrawal exceeded-limit edited-rows",
+        "POST /faulty/withdrawal exceeded-limit",
         "PUT /faulty/refund unsafe-repetition single-attempt",
     ];
 

@@ -73,7 +73,7 @@ public sealed class RouteSearchTests
             paths.Add(request.Path);
             return ScriptedApplication.Answer(request, 200, string.Empty) with { Route = Route.OfHttp("GET", "/stays") };
         });
-        RouteShape[] shapes = [new("GET", "/stays", "/stays") { Inputs = [Date(start), Date(end)] }];
+        RouteShape[] shapes = [new("GET", "/stays", "/stays") { Inputs = [Date(start), Date(end), Date("dueDate")] }];
         FirstPassTests.WithoutTrials(shapes, new SequenceRunner(application, environment: null)).Run([]);
 
         DateOnly DateOf(string name) => DateOnly.ParseExact(Regex.Match(paths[0], $"{name}=([^&]*)").Groups[1].Value, "yyyy-MM-dd");

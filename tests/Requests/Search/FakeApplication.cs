@@ -26,7 +26,7 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
     /// <summary>Whether its requests only read, as they may after other tests.</summary>
     public bool IsClosed { get; init; }
 
-    /// <summary>It refuses all requests that have not waited this long.</summary>
+    /// <summary>It refuses all requests but the first that have not waited this long.</summary>
     public TimeSpan RateWindow { get; init; }
 
     /// <summary>The number of requests that it still admits, however long they wait.</summary>
@@ -51,12 +51,7 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
     public TrialResult Execute(RequestTrial trial, RequestPlan plan)
     {
         _calls.Clear();
-        if (plan.Cooldown < RateWindow)
-        {
-            return new TrialResult(trial, TakeOutcome(Statuses.TooManyRequests));
-        }
-
-        if (--Permits < 0)
+        if ((_step > 0 && plan.Cooldown < RateWindow) || --Permits < 0)
         {
             return new TrialResult(trial, TakeOutcome(Refusal));
         }
@@ -93,8 +88,6 @@ internal sealed class FakeApplication(RequestPlan held, string[] faulty) : IAppl
     }
 
     public TrialResult? Confirm(ConfirmJob job) => Enter(job.Plan.State) ? Execute(job.Trial, job.Plan) : null;
-
-    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => throw new NotSupportedException("It has no HTTP request.");
 
     public TrialResult? FindStandstill(TrialResult latest) => null;
 

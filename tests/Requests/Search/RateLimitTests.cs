@@ -9,15 +9,18 @@ namespace SimGraph.Tests.Requests.Search;
 public sealed class RateLimitTests
 {
     [Theory]
-    [InlineData(0, 0, true)]
-    [InlineData(10, 11, true)]
-    [InlineData(60, 61, true)]
-    [InlineData(3600, 0, false)]
-    public void Trials_wait_for_the_shortest_time_that_helps(int window, int cooldown, bool findsError)
+    [InlineData(0, 429, 0, true)]
+    [InlineData(10, 429, 11, true)]
+    [InlineData(60, 429, 61, true)]
+    [InlineData(3600, 429, 0, false)]
+    [InlineData(10, 503, 11, true)]
+    [InlineData(10, 400, 11, true)]
+    [InlineData(60, 200, 61, true)]
+    public void Trials_wait_for_the_shortest_time_that_helps(int window, int refusal, int cooldown, bool findsError)
     {
         var plan = new RequestPlan { Route = Route.Parse("POST /a") };
-        var screening =
-            new Screening(new ScreenJob(plan), new FakeApplication(plan, ["POST /a"]) { RateWindow = TimeSpan.FromSeconds(window) });
+        var application = new FakeApplication(plan, ["POST /a"]) { RateWindow = TimeSpan.FromSeconds(window), Refusal = refusal };
+        var screening = new Screening(new ScreenJob(plan), application);
 
         screening.Execute();
 

@@ -39,9 +39,6 @@ internal interface IApplication
     /// </summary>
     TrialResult? Confirm(ConfirmJob job);
 
-    /// <summary>Sends the request, and then a copy with fresh values at some places. Returns the outcome of that copy.</summary>
-    RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places);
-
     /// <summary>Returns a second trial which shows that the latest one has ended a worker, or may show it; otherwise null.</summary>
     TrialResult? FindStandstill(TrialResult latest);
 

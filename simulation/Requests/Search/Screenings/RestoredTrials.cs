@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
@@ -11,6 +12,9 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     private const int HostsMax = 18;
 
     private readonly Queue<TimeSpan> _untriedCooldowns = new(RateLimits.Cooldowns.Where(time => time > plan.Cooldown));
+
+    // The statuses and calls of the refusals that rows have caused.
+    private readonly HashSet<string> _explained = [];
 
     /// <summary>The plan of the job, with the references so far and with the <see cref="FreshCopy"/>.</summary>
     public RequestPlan Plan { get; private set; } = plan;
@@ -54,12 +58,14 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
 
     public TrialResult TryReference(TrialKind kind, int? partner) => Try(new RequestTrial(kind) { Partner = partner });
 
-    /// <summary>See <see cref="IApplication.ExecuteFreshCopy"/>.</summary>
+    /// <summary>Sends the request, and then a copy with fresh values at some places. Returns the outcome of that copy.</summary>
     public RequestOutcome TryFreshCopy(IReadOnlyList<string> places)
     {
-        RequestOutcome both = application.ExecuteFreshCopy(places);
-        CleanUp(new TrialResult(new(Reference.Sequence), both));
-        return both;
+        IReadOnlyList<RequestMessage> partners = Plan.Partners;
+        Plan = Plan with { Partners = [.. partners, RequestMessage.FreshCopyOf(Plan.Route, places)] };
+        TrialResult both = TryReference(Reference.Sequence, partners.Count);
+        Plan = Plan with { Partners = partners };
+        return both.Second ?? both.First;
     }
 
     public TrialResult Try(RequestTrial trial)
@@ -74,40 +80,53 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     {
         TrialResult result = Execute(trial);
         TrialResult? standstill = application.FindStandstill(result);
-        IsRateLimited = standstill is null && RefusalIn(result) is { } refusal && GetsStatusWithRestoredRows(refusal, Plan.Cooldown);
+        bool isAffected = result.IsInjected || !Statuses.IsSuccess(result.First.Status);
+        IsRateLimited = standstill is null && Repeats && isAffected && LastingRefusalIn(result, Plan.Cooldown) is not null;
         CleanUp(result);
         IsDamaged |= standstill is { IsInjected: true } || application.Status.HasHostStopped;
         return (result, standstill);
     }
 
-    /// <summary>Returns the status with which a rate limiter may have refused one of the requests; null if there is none.</summary>
-    private int? RefusalIn(TrialResult result)
+    // A limiter may use any status, even 200. But it refuses a request before that tries to write.
+    private bool IsRefusal(int status, IEnumerable<ObservedCall> calls, bool isCopy)
     {
-        if (Plan.IsDirect || result.Outcomes().Any(static one => one.IsFatal))
-        {
-            return null;
-        }
-
-        if (result.Outcomes().Any(static one => one.Status == Statuses.TooManyRequests || one.OtherStatus == Statuses.TooManyRequests))
-        {
-            return Statuses.TooManyRequests;
-        }
-
-        // A limiter may use any status. The other request of an overlap gets no fault, so it has few other reasons to fail before a call.
-        return result.First.OtherStatus is { } other && !Statuses.IsSuccess(other) && result.First.CallsOf(CallOwners.Other) is []
-            ? other
-            : null;
+        bool lacksWrites =
+            isCopy && References is [{ First: var usual }, ..] && usual.CallsOf(CallOwners.Request).Any(TableNames.WritesTable);
+        return status == Statuses.TooManyRequests || ((lacksWrites || !Statuses.IsSuccess(status)) && !calls.Any(TableNames.WritesTable));
     }
 
-    // An application may also refuse a request because of its rows, as for a second reminder. Only a limiter still refuses the
-    // request when they have been restored. Time cannot be taken back, so none passes before that is known.
+    // An application may also refuse a request because of its rows, as for a second reminder. Only a limiter still refuses the request
+    // when they have been restored. A failed call explains any refusal but 429.
+    private int? LastingRefusalIn(TrialResult result, TimeSpan cooldown)
+    {
+        bool hasFault = result is { IsInjected: true, Trial.Kind: not OverlapTrial };
+        IEnumerable<(int Status, ObservedCall[] Calls)> requests = result.First.OtherStatus is { } other
+            ? [(other, [.. result.First.CallsOf(CallOwners.Other)]), (result.First.Status, [.. result.First.CallsOf(CallOwners.Request)])]
+            : from one in result.Outcomes() select (one.Status, one.Calls.Except(one.CallsOf(CallOwners.Background)).ToArray());
+        bool canRepeat = !Plan.IsDirect && !Plan.IsStart && !result.Outcomes().Any(static one => one.IsFatal);
+        foreach ((int status, ObservedCall[] calls) in canRepeat ? requests : [])
+        {
+            string refusal = $"{status} {string.Join(' ', calls.Select(static call => call.Name))}";
+            bool isSuspect = status == Statuses.TooManyRequests || (!hasFault && (calls is [] || !_explained.Contains(refusal)));
+            if (isSuspect && IsRefusal(status, calls, isCopy: result.Trial.Partner is null))
+            {
+                bool lasts = IsRefusedWithRestoredRows(status, cooldown);
+                _explained.UnionWith(lasts ? [] : [refusal]);
+                return lasts ? status : null;
+            }
+        }
+
+        return null;
+    }
+
+    // Time cannot be taken back, so none passes before a refusal has proved to last.
     private TrialResult Execute(RequestTrial trial)
     {
         TrialResult result = application.Execute(trial, Plan);
-        while (_untriedCooldowns.Count > 0 && RefusalIn(result) is { } refusal && GetsStatusWithRestoredRows(refusal, TimeSpan.Zero))
+        while (_untriedCooldowns.Count > 0 && LastingRefusalIn(result, TimeSpan.Zero) is { } status)
         {
             TimeSpan cooldown = _untriedCooldowns.Dequeue();
-            if (!GetsStatusWithRestoredRows(refusal, cooldown) && application.RestoreRows())
+            if (!IsRefusedWithRestoredRows(status, cooldown) && application.RestoreRows())
             {
                 Plan = Plan with { Cooldown = cooldown };
                 result = application.Execute(trial, Plan);
@@ -118,8 +137,9 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
     }
 
     /// <summary>Restores the rows, waits, and sends the request once. That uses up a permit of a limiter.</summary>
-    private bool GetsStatusWithRestoredRows(int status, TimeSpan cooldown) =>
-        application.RestoreRows() && application.Execute(new(Reference.Once), Plan with { Cooldown = cooldown }).First.Status == status;
+    private bool IsRefusedWithRestoredRows(int status, TimeSpan cooldown) =>
+        application.RestoreRows() && application.Execute(new(Reference.Once), Plan with { Cooldown = cooldown }).First is var again
+        && again.Status == status && IsRefusal(status, again.CallsOf(CallOwners.Request), isCopy: true);
 
     /// <summary>Restores the rows, unless the trial has damaged the process.</summary>
     private void CleanUp(TrialResult result)

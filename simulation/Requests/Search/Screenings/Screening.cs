@@ -198,7 +198,7 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         _states = new StateChoice(Judge.Expected, fresh is null ? null : Judge.ExpectationOf(fresh), application.Gaps.Add);
         TrialState[] states =
         [
-            .. _states.Boundaries(),
+            .. _states.Boundaries(application.Request),
             .. _states.BeyondLimits(hints.EarlierCalls),
             .. _states.AfterLifetimes(hints.Lifetimes, hints.Timers),
             .. hints.UsesLocalTime ? _states.AcrossClockChanges(application.Idle.Settling) : [],

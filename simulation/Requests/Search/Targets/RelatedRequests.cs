@@ -28,23 +28,20 @@ internal static class RelatedRequests
         return OnSameRoute(target, others).Take(1).Concat(Successors(target, others).Take(SharedValues));
     }
 
-    /// <summary>Returns a request as a partner, if another user sends it to the same route; else null.</summary>
-    public static RequestMessage? OfOtherUser(RequestTarget target, RequestTarget other) =>
-        Of(target, [other]).FirstOrDefault(static partner => partner.Role == PartnerRole.OtherUser);
-
-    // Without credentials, the user is a part of the body. Two different PUTs of one user are merely two versions of an edit.
+    // Without credentials, the user is a part of the body. A request that the test sees refused may succeed if it comes first.
     private static IEnumerable<RequestMessage> OnSameRoute(RequestTarget target, RequestTarget[] others) =>
         from other in others
         where other.Request.Route == target.Request.Route
         let isOtherUser = !SenderOf(other).SequenceEqual(SenderOf(target))
-        where isOtherUser || (other.Test == target.Test && IsOtherPost(other, target))
+        where other.Test == target.Test ? isOtherUser || IsOtherChange(other, target) : isOtherUser && Succeeds(other)
+        orderby !Succeeds(other)
         select other.ToPartner() with { Role = isOtherUser ? PartnerRole.OtherUser : PartnerRole.Writer };
 
     // A deletion before the creation finds nothing, and of two PUTs the later one is meant to win.
     private static IEnumerable<RequestMessage> Successors(RequestTarget target, RequestTarget[] others) =>
         from later in others
         where later.Test == target.Test && later.Request.Number > target.Request.Number && Adds(target) && Adds(later)
-        where later.Request.Route != target.Request.Route || IsOtherPost(later, target)
+        where later.Request.Route != target.Request.Route || (later.Request.Message!.Method == "POST" && IsOtherChange(later, target))
         from own in ValuesOf(later)
         join key in ValuesOf(target) on own.Value equals key.Value
         let isInPath = own.Place.StartsWith("path", StringComparison.Ordinal)
@@ -55,10 +52,14 @@ internal static class RelatedRequests
     private static IEnumerable<(string Place, string Value)> ValuesOf(RequestTarget one) => RequestValues.Of(one.Request.Message!)
         .OrderBy(static value => !value.Place.StartsWith("path", StringComparison.Ordinal)).DistinctBy(static value => value.Value);
 
-    private static bool Adds(RequestTarget one) => one.Request.Message!.Method is "POST" or "PUT" or "PATCH";
+    private static bool Adds(RequestTarget one) => Succeeds(one) && one.Request.Message!.Method is "POST" or "PUT" or "PATCH";
 
-    private static bool IsOtherPost(RequestTarget one, RequestTarget other) =>
-        one.Request.Message is { Method: "POST" } post && (post.Url, post.Body) != (other.Request.Message!.Url, other.Request.Message.Body);
+    private static bool Succeeds(RequestTarget one) => Statuses.IsSuccess(one.Request.Status);
+
+    // Two different PUTs to one address are merely two versions of an edit.
+    private static bool IsOtherChange(RequestTarget one, RequestTarget target) =>
+        (one.Request.Message!, target.Request.Message!) is var (other, own) && target.Writes
+        && (other.Url != own.Url || (other.Method == "POST" && other.Body != own.Body));
 
     private static IEnumerable<string> SenderOf(RequestTarget one) => one.Request.Message!.Headers
         .Where(static header => !Array.Exists(Impersonal, name => header.Split(':')[0].Contains(name, StringComparison.OrdinalIgnoreCase)))

@@ -13,6 +13,7 @@ namespace SimGraph.Hosting.Requests.Search.Targets;
 internal sealed class RequestTargets
 {
     private readonly List<RequestTarget> _successful = [];
+    private readonly List<RequestTarget> _answered = [];
     private readonly List<ObserveReport> _listings = [];
 
     public IEnumerable<ObservedRequest> All => _listings.SelectMany(static listing => listing.Requests);
@@ -25,10 +26,10 @@ internal sealed class RequestTargets
     {
         ObserveReport listing = test.Report with { Requests = TestData.Without(test.Report.Requests) };
         _listings.Add(listing);
-        _successful.AddRange(
-            from request in listing.Requests
-            where test.HasPassed && request.Test == test.Name && Statuses.IsSuccess(request.Status)
-            select new RequestTarget(test, request));
+        RequestTarget[] own =
+            [.. from one in listing.Requests where test.HasPassed && one.Test == test.Name select new RequestTarget(test, one)];
+        _successful.AddRange(own.Where(static one => Statuses.IsSuccess(one.Request.Status)));
+        _answered.AddRange(own.Where(static one => Statuses.IsSuccess(one.Request.Status) || one.Request.Calls is not []));
     }
 
     public IEnumerable<ObservedRequest> RequestsOf(string test) =>
@@ -59,17 +60,13 @@ internal sealed class RequestTargets
         // A PUT that the test has already sent changes nothing if it is sent again, so a later one of its route is better.
         candidates = candidates.GroupBy(static other => other.Request.Route).SelectMany(route => route.OrderByDescending(other =>
             other.Test == target.Test && other.Request.Number > target.Request.Number && other.Request.Message!.Method == "PUT"));
-        return new PartnerChoice([.. candidates]) { Related = [.. RelatedRequests.Of(target, _successful)] };
+        return new PartnerChoice([.. candidates]) { Related = [.. RelatedRequests.Of(target, _answered)] };
     }
 
-    /// <summary>A generated file may end with the same request of a second user. Returns that for the first user's; else null.</summary>
-    public RequestMessage? RivalOf(RequestTarget target)
-    {
-        bool isLastButOne = target.Test.Report.Requests[^1].Number == target.Request.Number + 1;
-        return target is { Test.IsGenerated: true, IsPreparation: false } && isLastButOne
-            ? RelatedRequests.OfOtherUser(target, _successful.FindLast(one => one.Test.Name == target.Test.Name)!)
-            : null;
-    }
+    /// <summary>A generated file may end with a second request of its route. Returns that for the one before it; else null.</summary>
+    public RequestMessage? RivalOf(RequestTarget target) => !PrecedesLast(target) ? null : RelatedRequests
+        .Of(target, _answered.Where(one => one.Test.Name == target.Test.Name && one.Request.Number == target.Request.Number + 1))
+        .FirstOrDefault(static one => one.Role != PartnerRole.Successor);
 
     /// <summary>Returns all routes with what is known before their trials.</summary>
     public IEnumerable<RouteCoverage> Coverage()
@@ -105,9 +102,12 @@ internal sealed class RequestTargets
         return [successful is [] ? RequestGaps.NoSuccess : RequestGaps.NoCalls];
     }
 
-    // An early request has cheaper runs. But of the generated files, the first has the second user, and so the longest beginning.
-    private static (bool, int, int, int) OrderOf(RequestTarget one) =>
-        (one.IsPreparation, -one.Shape.Length, -one.ChangedColumns, one.Test.IsGenerated ? 0 : one.Request.Number);
+    private static bool PrecedesLast(RequestTarget one) =>
+        one is { Test.IsGenerated: true, IsPreparation: false } && one.Test.Report.Requests[^1].Number == one.Request.Number + 1;
+
+    // An early request has cheaper runs. But in a generated file, only the last but one has a rival.
+    private static (bool, int, int, bool, int) OrderOf(RequestTarget one) =>
+        (one.IsPreparation, -one.Shape.Length, -one.ChangedColumns, !PrecedesLast(one), one.Test.IsGenerated ? 0 : one.Request.Number);
 
     // Neither kind stands for the other: the user knows which values matter, and only a generated file has a rival user.
     private static IEnumerable<RequestTarget> ToSearch(IEnumerable<RequestTarget> route)

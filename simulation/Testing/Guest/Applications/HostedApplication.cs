@@ -30,6 +30,7 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
     private readonly CapturedProgram _program = Caller.CaptureProgram();
+    private readonly HashSet<string> _admitted = [];
     private HashSet<string> _changed = [];
     private SecretValues? _secretsOfFiles;
 
@@ -41,7 +42,7 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     /// <summary>A search copies words from refusals into its requests, so it must not see the secrets of these files.</summary>
     public IEnumerable<string> SettingsFiles { get; init; } = [];
 
-    /// <summary>Whether status 429 makes it wait and repeat the request. A file of the user may want that status.</summary>
+    /// <summary>Whether it waits for a rate limiter, and repeats the request. A file of the user may want the refusal.</summary>
     public bool WaitsForRateLimit { get; init; }
 
     /// <summary>Receives each request after its answer.</summary>
@@ -137,7 +138,11 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     private Exchange SendPastRateLimit(HttpMessage request)
     {
         Exchange exchange = SendAsProgram(request);
-        bool IsRefused() => exchange is { Status: Statuses.TooManyRequests, Observed: not null };
+
+        // A limiter with another status shows when a request that has succeeded before is refused without a call. Tokens may differ.
+        string same = $"{request.Method} {request.Path} {request.Headers.Length} {Convert.ToBase64String(request.Body)}";
+        bool IsRefused() => exchange.Observed is not null
+            && (exchange.Status == Statuses.TooManyRequests || (exchange is { IsSuccess: false, Calls: [] } && _admitted.Contains(same)));
         foreach (TimeSpan cooldown in RateLimits.Cooldowns.TakeWhile(_ => IsRefused()))
         {
             process.Requests.RetractLatest();
@@ -145,6 +150,7 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
             exchange = SendAsProgram(request);
         }
 
+        _ = exchange is { IsSuccess: true, Calls: not [] } ? _admitted.Add(same) : _admitted.Remove(same);
         return exchange;
     }
 

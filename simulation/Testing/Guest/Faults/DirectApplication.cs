@@ -55,11 +55,10 @@ internal sealed class DirectApplication : IApplication
 
     public bool Enter(TrialState? state) => state is null;
 
-    public TrialResult Execute(RequestTrial trial, RequestPlan plan) => _result?.Trial == trial ? _result : throw NoCopies();
+    public TrialResult Execute(RequestTrial trial, RequestPlan plan) =>
+        _result?.Trial == trial ? _result : throw new InvalidOperationException("A direct request has only one execution in a run.");
 
     public TrialResult? Confirm(ConfirmJob job) => Execute(job.Trial, job.Plan);
-
-    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => throw NoCopies();
 
     public TrialResult? FindStandstill(TrialResult latest) => null;
 
@@ -68,6 +67,4 @@ internal sealed class DirectApplication : IApplication
     public bool RestoreRows() => false;
 
     public bool DropCreatedTables() => false;
-
-    private static InvalidOperationException NoCopies() => new("A direct request has only one execution in a run.");
 }

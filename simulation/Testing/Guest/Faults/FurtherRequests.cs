@@ -141,7 +141,7 @@ internal sealed class FurtherRequests(ObservedProcess process, HeldRequest held,
                 process.Servers.Pause();
                 held.Background.Jump(period);
                 process.Calls.Begin();
-                hasLoaded = copies.SendCopy([], 0) != stale.Status
+                hasLoaded = copies.SendCopy() != stale.Status
                     || KeptLoads.QueriesOf(stale with { Calls = process.Calls.Calls }).Length > KeptLoads.QueriesOf(stale).Length;
             }
         });

@@ -55,13 +55,9 @@ internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, R
     }
 
     /// <summary>Sends a copy without a fault, and returns its status without observing its effect.</summary>
-    /// <param name="keys">The places that get fresh values; none for a plain copy.</param>
-    /// <param name="number">Selects those values. The partner has number 1.</param>
-    public int SendCopy(IReadOnlyList<string> keys, int number)
-    {
-        RequestMessage? copy = keys is [] ? null : Caller.Unsimulated(() => RequestValues.WithFresh(Original!, keys, number));
-        return StatusOf(SendAsync(copy, Hosts.Current, CallOwners.Request, CancellationToken.None));
-    }
+    /// <param name="copy">Null for a plain copy.</param>
+    public int SendCopy(RequestMessage? copy = null) =>
+        StatusOf(SendAsync(copy, Hosts.Current, CallOwners.Request, CancellationToken.None));
 
     public Task<WebAnswer> SendAsync(RequestTrial trial, int owner, CancellationToken cancellation)
     {

@@ -80,14 +80,6 @@ internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest 
         return held.Result;
     }
 
-    public RequestOutcome ExecuteFreshCopy(IReadOnlyList<string> places) => _program.Run(() =>
-    {
-        process.Calls.Begin();
-        copies.SendCopy([], 0);
-        int earlierCalls = process.Calls.Count;
-        return copies.Observe(new(Reference.Sequence), copies.SendCopy(places, number: 1), otherStatus: null, step: 0, earlierCalls);
-    });
-
     public TrialResult? FindStandstill(TrialResult latest) => _program.Run(() => _further.FindStandstill(latest));
 
     public StateHints ReadHints() => _hints with { Timers = [.. CoreLibrary.DurationsOfTimers(process.Hosted.Processor)] };

@@ -83,12 +83,12 @@ internal sealed class StateSetup(ObservedProcess process, HeldRequest held, Requ
             : process.Rows.CopyRow(table, row.Key, state.Count);
     }
 
-    public bool Repeat(TrialState state) =>
-        Enumerable.Range(0, state.Count).All(number => Statuses.IsSuccess(SendRepetition(state, number)));
+    public bool Repeat(TrialState state) => Caller.Unsimulated(() => state.Factors().ToArray()).Index()
+        .All(one => Statuses.IsSuccess(SendRepetition(state, one.Index, one.Item)));
 
     /// <summary>Returns the status.</summary>
-    public int SendRepetition(TrialState state, int number) =>
-        copies.SendCopy(state.Partner is { } index ? held.Plan.Partners[index].Keys : [], PairMessages.FirstSpareKey + number);
+    public int SendRepetition(TrialState state, int number, int factor) =>
+        copies.SendCopy(Caller.Unsimulated(() => state.Repetition(copies.Original, held.Plan.Partners, number, factor)));
 
     // One long pause is cheap, but a worker that keeps a session alive would miss its rounds. So a finding needs many short ones.
     private void LetPass(TimeSpan time)

@@ -7,7 +7,7 @@ using SimGraph.Simulation.Faults;
 
 // Many bugs need other data than a test has, such as the last item in stock. A state is a recipe, such as "after four repetitions", so a
 // recording needs no rows. It gets a screening and references of its own, and all rules apply unchanged. Real requests come before edits of
-// rows, because an edited row may be impossible in production, and so gives only a warning.
+// rows, because a test without the simulator can repeat them.
 
 
 namespace SimGraph.Hosting.Testing.Guest.Faults;
@@ -46,21 +46,21 @@ internal sealed class StateTrial(ObservedProcess process, HeldRequest held, Requ
         }
 
         var probe = new BoundaryProbe(trial, held.Plan);
-        process.Calls.Begin();
-        while (probe.Continues && IsAccepted(_setup.SendRepetition(State, probe.Successes)))
-        {
-            process.Calls.Begin();
-        }
-
+        CapturedProgram program = Caller.CaptureProgram();
+        bool isRefused = Caller.Unsimulated(() => probe.Execute((number, factor) => program.Run(() => Repeat(number, factor))));
         if (Caller.Unsimulated(() => LaterWork.WritesOf(held.Plan.References[0].First)) is not [])
         {
             AwaitWorkers(probe.Status);
         }
 
-        RequestOutcome? again = probe.IsRefused && process.Rows.Restore() ? Send() : null;
+        RequestOutcome? again = isRefused && process.Rows.Restore() ? Send() : null;
         return Caller.Unsimulated(() => probe.Conclude(again, held.Gaps.Add));
 
-        bool IsAccepted(int status) => Caller.Unsimulated(() => probe.Add(new RequestOutcome(status) { Calls = process.Calls.Calls }));
+        RequestOutcome Repeat(int number, int factor)
+        {
+            process.Calls.Begin();
+            return new RequestOutcome(_setup.SendRepetition(State, number, factor)) { Calls = process.Calls.Calls };
+        }
     }
 
     private TrialResult? WithManyRows()
@@ -79,7 +79,7 @@ internal sealed class StateTrial(ObservedProcess process, HeldRequest held, Requ
         process.Calls.Arm(CallOwners.Background, trial.Call, occurrence: 0, MachineFaultKind.Hold, duration: null);
         long step = process.World.Scheduler.Steps;
         bool areAccepted = _setup.Repeat(State);
-        int status = copies.SendCopy([], 0);
+        int status = copies.SendCopy();
         process.Calls.Disarm();
         TrialResult result = WithWorkers(copies.Observe(trial, status, otherStatus: null, step, earlierCalls: 0));
         return areAccepted ? result.With(ControlKind.WithoutCause, held.IsScreening ? null : InTwoBatches()) : null;
@@ -93,7 +93,7 @@ internal sealed class StateTrial(ObservedProcess process, HeldRequest held, Requ
         }
 
         process.Calls.Begin();
-        copies.SendCopy([], 0);
+        copies.SendCopy();
         held.Background.Settle();
         return _setup.Repeat(State) ? AwaitWorkers(RequestOutcome.Returned) : null;
     }
@@ -171,7 +171,7 @@ internal sealed class StateTrial(ObservedProcess process, HeldRequest held, Requ
         process.Sleep(begin - process.World.Now);
         process.Calls.Begin();
         long step = process.World.Scheduler.Steps;
-        int status = copies.SendCopy([], 0);
+        int status = copies.SendCopy();
         process.Sleep(State.Time);
         return new TrialResult(trial, held.Observe(status, step)) { Second = copies.Complete(trial, CallOwners.Other) };
     }
