@@ -2,10 +2,13 @@
 // pause. So the recovery of most runs begins with only a bare quorum healthy or connected, with no writes, or with writes that never
 // pause. Exemptions lists the situations in which a check asks for less.
 //
-// Some runs have no faults except those that events trigger, because a later election or restart could repair the damage before a check
-// sees it. ClusterPresets lists the hard cases that get plans of their own, and WorkloadKinds the ways in which the cluster is used.
+// ClusterPlanner draws the cluster and its faults, ClusterPresets lists the hard cases that get plans of their own, and WorkloadKinds the
+// ways in which the cluster is used.
 
+using System.Text.Json.Nodes;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Presets;
+using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Tracing;
 using SimGraph.Runtime;
@@ -17,7 +20,7 @@ using SimGraph.Simulation.Trace.Messages;
 namespace SimGraph.Properties.Cluster;
 
 /// <summary>1 to 7 database nodes and several clients under faults. Safety is checked throughout, and liveness after healing.</summary>
-public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource, IDescribedProbes
+public class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource, IDescribedProbes, IUpgradedPlans
 {
     public override string Name => "cluster";
 
@@ -33,13 +36,15 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
 
     string? IDescribedProbes.DescribeProbe(string name) => ProbeDescriptions.Of(name);
 
+    JsonObject IUpgradedPlans.Upgrade(JsonObject stored) => PlanUpgrade.Of(stored);
+
     public override ScenarioOutcome Run(ScenarioRequest request, ClusterPlan plan)
     {
         ArgumentNullException.ThrowIfNull(request);
         (WorldOptions options, Action<string>? historyListener) = (request.ToWorldOptions(), request.HistoryListener);
         ClusterRun? run = null;
         ScenarioOutcome outcome = Run(options, plan, (world, harness) => (run = new ClusterRun(world, harness, plan)).RunAsync());
-        foreach (string line in historyListener is null ? [] : run?.Find<ClientsWorkload>().History.Lines() ?? [])
+        foreach (string line in historyListener is null ? [] : run?.Find<LinearizabilityWorkload>().History.Lines() ?? [])
         {
             historyListener!(line);
         }
@@ -47,7 +52,7 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
         return outcome;
     }
 
-    internal static WorldOptions WorldOf(WorldOptions options, ClusterPlan plan) => options with
+    protected override WorldOptions Configure(WorldOptions options, ClusterPlan plan) => options with
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
@@ -55,9 +60,25 @@ public sealed class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSourc
         TracksTasks = TaskTracking.IsOn(options.Seed),
     };
 
-    protected override WorldOptions Configure(WorldOptions options, ClusterPlan plan) => WorldOf(options, plan);
-
     protected override Task PlayAsync(World world, IPlatform harness, ClusterPlan plan) => new ClusterRun(world, harness, plan).RunAsync();
 
-    protected override ClusterPlan Draw(PlanChoices choices, string profile) => new ClusterPlanner(choices, profile).Draw();
+    protected sealed override ClusterPlan Draw(PlanChoices choices, string profile)
+    {
+        var planner = new ClusterPlanner(choices, profile);
+        return Draw(planner) with { FaultStepsMax = planner.FaultStepsMax };
+    }
+
+    private protected virtual ClusterPlan Draw(ClusterPlanner planner)
+    {
+        if (!planner.HasFaults)
+        {
+            return planner.Draw();
+        }
+
+        int preset = planner.Draw("preset", ClusterPresets.OneIn) - 1;
+        ClusterPlan plan = ClusterPresets.All.ElementAtOrDefault(preset) is { } replace ? replace(planner.Draw(), planner.Draw)
+            : planner.Draw("workloads", WorkloadKinds.OptionalOneIn) != 1 ? planner.Draw()
+            : WorkloadKinds.AddOptional(planner.Draw(nodesMax: 4, waitsLong: true), planner);
+        return PlannedOutage.AddTo(plan, planner.Draw);
+    }
 }

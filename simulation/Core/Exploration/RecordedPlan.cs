@@ -32,7 +32,7 @@ internal static class RecordedPlan
     /// <exception cref="UsageException">The plan is of another type, or a secret is missing.</exception>
     public static object Read(IPlannedScenario scenario, RunArtifact recording)
     {
-        string text = recording.Plan!;
+        string text = scenario is IUpgradedPlans upgraded ? Upgrade(upgraded, recording.Plan!) : recording.Plan!;
         if (scenario is ISecretPlans own)
         {
             return own.Reveal(PlanText.Read(text, scenario.PlanType));
@@ -63,6 +63,9 @@ internal static class RecordedPlan
     public static string ReferenceTo(string name, string value) => $"{Mark}{name} {CheckOf(value)}}}";
 
     public static string CheckOf(string value) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(value)), 0, 1);
+
+    private static string Upgrade(IUpgradedPlans scenario, string text) =>
+        scenario.Upgrade((JsonObject)PlanText.Read(text, typeof(JsonObject))).ToJsonString();
 
     private static (JsonNode Node, string Reference)[] SecretsIn(JsonNode? plan)
     {

@@ -18,6 +18,7 @@ internal sealed class SweptFaults(World world)
 
     /// <summary>The time between the end of the last swept fault and the healing. A further sweep can use it.</summary>
     private static readonly TimeSpan Aftermath = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StepsInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly List<Armed> _armed = [];
     private readonly Dictionary<(Machine, ulong Operation), (TimeSpan At, ulong Count)> _latestSteps = [];
@@ -55,9 +56,10 @@ internal sealed class SweptFaults(World world)
         world.Trace.Triggers.Sweep = this;
     }
 
-    /// <summary>Waits for the end of the phase with faults, which swept faults bring forward.</summary>
-    public Task WaitForEndAsync(TimeProvider clock, TimeSpan planned) =>
-        _armed.Count == 0 ? clock.DelayAsync(planned, CancellationToken.None) : WaitForEarlyEndAsync(clock, planned);
+    /// <summary>Waits for the end of the phase with faults, which swept faults and a limit of the steps bring forward.</summary>
+    public Task WaitForEndAsync(TimeProvider clock, TimeSpan planned, long? stepsMax = null) =>
+        _armed.Count == 0 && stepsMax is null ? clock.DelayAsync(planned, CancellationToken.None)
+            : WaitForEarlyEndAsync(clock, planned, stepsMax);
 
     public void Observe(SimulatedTask task, ulong site, ulong action, SiteKind kind)
     {
@@ -125,11 +127,19 @@ internal sealed class SweptFaults(World world)
         }
     }
 
-    private async Task WaitForEarlyEndAsync(TimeProvider clock, TimeSpan planned)
+    private async Task WaitForEarlyEndAsync(TimeProvider clock, TimeSpan planned, long? stepsMax)
     {
         using var early = new CancellationTokenSource();
         _endFaults = early.Cancel;
-        await clock.TryDelayAsync(planned, early.Token);
+        TimeSpan end = world.Now + planned;
+        TimeSpan interval = stepsMax is null ? planned : StepsInterval;
+        bool continues = true;
+        while (continues)
+        {
+            continues = await clock.TryDelayAsync(end - world.Now < interval ? end - world.Now : interval, early.Token)
+                && world.Now < end && world.Scheduler.Steps < stepsMax;
+        }
+
         _endFaults = null;
     }
 

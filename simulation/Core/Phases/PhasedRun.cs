@@ -60,6 +60,9 @@ public abstract class PhasedRun : IFaultyMachines
     /// <summary>How long the phases take.</summary>
     protected PhaseTimes Times { get; }
 
+    /// <summary>The number of steps after which the faults end early. All checks still follow.</summary>
+    internal virtual long? FaultStepsMax => null;
+
     private TimeSpan FaultsStopLimit => (Times.Stop * 2) + DiskHangMax;
 
     /// <inheritdoc/>
@@ -74,7 +77,7 @@ public abstract class PhasedRun : IFaultyMachines
         Enter("safety");
         var faults = new TaskScope(Harness.Tasks, FaultHold.Scope);
         Start(faults);
-        await _progress.WatchAsync(World.Sweep.WaitForEndAsync(Harness.Clock, Times.Faults));
+        await _progress.WatchAsync(World.Sweep.WaitForEndAsync(Harness.Clock, Times.Faults, FaultStepsMax));
         await faults.StopAsync(FaultsStopLimit);
 
         Enter("liveness");

@@ -33,7 +33,11 @@ public sealed class DatabaseTraceTests
 
             Assert.Equal(scenario.Run(request).Result.Hash, recorded.Result.Hash);
             Assert.Equal(Enumerable.Range(1, events.Count), events.Select(static record => (int)record.Number));
-            Assert.DoesNotContain(run.Messages, static message => message.Text.StartsWith("malformed", StringComparison.Ordinal));
+
+            // Only the publisher of a newer version sends what this one cannot read.
+            Assert.All(
+                run.Messages.Where(static message => message.Text.StartsWith("malformed", StringComparison.Ordinal)),
+                static message => Assert.Equal("newer", message.From));
             if (Array.TrueForAll([first, second], pattern => run.Messages.Any(message => Regex.IsMatch(message.Text, pattern))))
             {
                 Assert.Contains(events, static record => record is { Kind: TraceKind.Role, First: 1, Machine: ['n', _], Text: ['l', ..] });

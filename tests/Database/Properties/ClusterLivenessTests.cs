@@ -1,7 +1,6 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Presets;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
@@ -18,7 +17,7 @@ public sealed class ClusterLivenessTests
     [InlineData(1)]
     public void A_voter_or_learner_on_a_slow_link_needs_one_snapshot_although_the_writes_never_pause(int drawn)
     {
-        RunResult result = Run(SlowLinks.Draw(Short, Profiles.Swarm, (_, _) => drawn));
+        RunResult result = Run(SlowLinks.Draw(Short, (_, _) => drawn));
 
         Assert.Equal(1, result.Counters["cluster.snapshots-installed"]);
     }

@@ -4,7 +4,6 @@ using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Node;
-using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
@@ -51,25 +50,6 @@ public sealed class ClusterUsageTests
         });
 
         Assert.True(result.Probes[ClusterProbes.ServedByMajority].Hits > 0);
-    }
-
-    [Fact]
-    public void Plans_draw_every_option_and_every_change()
-    {
-        var drawn = new List<ClusterPlan>();
-        for (ulong seed = 1; seed <= 200; seed++)
-        {
-            var choices = new PlanChoices(new SeededChoices(seed));
-            drawn.Add(new UsageDraws(choices.Draw).AddTo(Short with
-            {
-                SafetyTime = TimeSpan.FromSeconds(5),
-                Changes = [new(TimeSpan.Zero, ChangeKind.RemoveLeader, 0)],
-            }));
-        }
-
-        Assert.Empty(Enum.GetValues<ChangeKind>().Except(drawn.SelectMany(static plan => plan.Changes).Select(static line => line.Kind)));
-        Assert.Empty(ClusterOptionRanges.Draw(static (_, _) => 1).Select(static option => option.Name)
-            .Except(drawn.SelectMany(static plan => plan.Options).Select(static option => option.Name)));
     }
 
     [Theory]

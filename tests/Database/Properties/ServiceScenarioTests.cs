@@ -1,4 +1,4 @@
-using SimGraph.Properties;
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Fanout;
 using SimGraph.Properties.Http;
 using SimGraph.Simulation.Exploration;
@@ -30,14 +30,11 @@ public sealed class ServiceScenarioTests
     [Fact, Slow]
     public void The_inspector_abandons_changes_and_compares_the_graph()
     {
-        var plan = new HttpPlan
+        ClusterPlan plan = ServiceDraws.Small with
         {
-            Members = 1,
-            Clients = 1,
+            Nodes = 1,
             SafetyTime = TimeSpan.FromSeconds(4),
-            ThinkTimeMax = TimeSpan.FromSeconds(1),
-            Inspects = true,
-            StepSize = 2,
+            Http = new() { Clients = 1, ThinkTimeMax = TimeSpan.FromSeconds(1), Inspects = true, StepSize = 2 },
         };
 
         RunResult result = new HttpScenario().Run(new ScenarioRequest { Seed = 1 }, plan).Result;
@@ -51,7 +48,10 @@ public sealed class ServiceScenarioTests
     [Fact, Slow]
     public void The_inspector_compares_its_upserts_with_a_change_stream()
     {
-        var plan = new HttpPlan { Members = 1, Clients = 1, SafetyTime = TimeSpan.FromSeconds(2), Inspects = true, FollowsUpserts = true };
+        ClusterPlan plan = ServiceDraws.Small with
+        {
+            Nodes = 1, SafetyTime = TimeSpan.FromSeconds(2), Http = new() { Clients = 1, Inspects = true, FollowsUpserts = true },
+        };
 
         RunResult result = new HttpScenario().Run(new ScenarioRequest { Seed = 1 }, plan).Result;
 
@@ -62,13 +62,11 @@ public sealed class ServiceScenarioTests
     [Fact]
     public void A_read_replica_without_publications_catches_up_while_a_member_stays_down()
     {
-        var plan = new FanoutPlan
+        ClusterPlan plan = ServiceDraws.Small with
         {
-            Replicas = 1,
             SafetyTime = TimeSpan.FromSeconds(2),
-            OtherCentre = true,
-            CentreIsBlocked = true,
-            Outage = new ServerOutage(new LastingFaults { Kinds = [MachineFaultKind.Crash] }, Server: 0),
+            Replicas = new() { Replicas = 1, OtherCentre = true, CentreIsBlocked = true },
+            Outage = new PlannedOutage(new LastingFaults { Kinds = [MachineFaultKind.Crash] }, FaultTarget.Numbered, 0, Operations: 2),
         };
 
         RunResult result = new FanoutScenario().Run(new ScenarioRequest { Seed = 1 }, plan).Result;
@@ -80,8 +78,12 @@ public sealed class ServiceScenarioTests
     [Fact]
     public void A_read_replica_leaves_a_member_whose_disk_stalls()
     {
-        var stall = new MachineFault(TimeSpan.FromSeconds(2), MachineFaultKind.DiskStall, 0, 0, TimeSpan.FromSeconds(50));
-        var plan = new FanoutPlan { Members = 3, Replicas = 3, SafetyTime = TimeSpan.FromSeconds(15), Faults = [stall] };
+        var stall = new PlannedFault(
+            TimeSpan.FromSeconds(2), MachineFaultKind.DiskStall, FaultTarget.AnyMachine, 0, TimeSpan.FromSeconds(50), 0);
+        ClusterPlan plan = ServiceDraws.Small with
+        {
+            SafetyTime = TimeSpan.FromSeconds(15), Faults = [stall], Replicas = new() { Replicas = 3 },
+        };
 
         RunResult result = new FanoutScenario().Run(new ScenarioRequest { Seed = 1 }, plan).Result;
 

@@ -4,6 +4,7 @@ using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Sweeps;
+using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 
@@ -14,17 +15,15 @@ public sealed class WorkloadTests
     private readonly ClusterScenario _scenario = new();
 
     [Fact]
-    public void Every_pair_of_workloads_is_drawn_or_excluded_with_a_reason()
+    public void Every_pair_of_workloads_is_drawn()
     {
         ClusterPlan[] plans = [.. Enumerable.Range(1, 2400).Select(seed => PlanOf((ulong)seed))];
 
         IEnumerable<string> wrong =
             from first in WorkloadKinds.All
             from second in WorkloadKinds.All
-            let runs = plans.Count(plan => first.IsIn(plan) && second.IsIn(plan))
-            let reason = WorkloadKinds.WhyExcluded(first, second)?.Reason
-            where runs > 0 != string.IsNullOrWhiteSpace(reason)
-            select $"{first.Name} and {second.Name}: {runs} runs, excluded because '{reason}'";
+            where !plans.Any(plan => first.IsIn(plan) && second.IsIn(plan))
+            select $"{first.Name} and {second.Name}";
 
         Assert.Empty(wrong);
     }
@@ -54,28 +53,41 @@ public sealed class WorkloadTests
     [Fact, Slow]
     public void A_sweep_adds_no_fault_that_a_workload_cannot_tolerate()
     {
-        // The sweep strikes during the handover of this seed, whose deadline assumes that nothing else fails.
-        const ulong Seed = 4;
-        Assert.Contains(PlanOf(Seed).Maneuvers, static maneuver => maneuver.IsHandover);
-        var swept = (ClusterPlan)Sweep.PlanOf(_scenario, Seed, Profiles.Swarm, "12527973853381301893 34920000 2 0 200000")!;
-        Assert.NotEmpty(swept.Triggers);
+        // The deadline of a handover assumes that nothing else fails.
+        TimeSpan at = TimeSpan.FromSeconds(3);
+        var plan = new ClusterPlan { SafetyTime = at * 1.2, Maneuvers = [new(at, ManeuverKind.LeaderStops, TimeSpan.FromSeconds(1))] };
+        ClusterPlan swept = WithSweep(plan, plan with { Maneuvers = [] });
 
-        RunResult result = _scenario.Run(new ScenarioRequest { Seed = Seed }, swept).Result;
+        RunResult result = _scenario.Run(new ScenarioRequest { Seed = 1 }, swept).Result;
 
         Assert.True(result.Violation is null, result.Violation?.Message);
+        Assert.DoesNotContain("triggered", result.Faults.Keys);
     }
 
     [Fact, Slow]
     public void A_sweep_ends_the_writes_for_the_checks_that_need_it()
     {
-        // A read replica of this seed gets entries only by asking for them, so it always lags while anybody writes.
-        const ulong Seed = 7000016;
-        var swept = (ClusterPlan)Sweep.PlanOf(_scenario, Seed, Profiles.Brutal, "10323490117316537905 30448855 1 0 200000")!;
-        Assert.True(swept is { Replicas.CentreIsBlocked: true, Outage: not null });
+        // This read replica gets entries only by asking for them, so it always lags while anybody writes.
+        ClusterPlan plan = ServiceDraws.Small with
+        {
+            SafetyTime = TimeSpan.FromSeconds(3),
+            Replicas = new() { Replicas = 1, OtherCentre = true, CentreIsBlocked = true, ThinkTimeMax = TimeSpan.FromMilliseconds(10) },
+            Outage = new PlannedOutage(new LastingFaults { Kinds = [MachineFaultKind.Crash] }, FaultTarget.Numbered, 0, Operations: 2),
+        };
 
-        RunResult result = _scenario.Run(new ScenarioRequest { Seed = Seed, Profile = Profiles.Brutal }, swept).Result;
+        RunResult result = _scenario.Run(new ScenarioRequest { Seed = 1 }, WithSweep(plan, plan)).Result;
 
         Assert.True(result.Violation is null, result.Violation?.Message);
+        Assert.Equal(1, result.Faults["triggered"]);
+    }
+
+    /// <summary>Adds a crash at the last site that a run of <paramref name="observed"/> offers to sweeps.</summary>
+    private ClusterPlan WithSweep(ClusterPlan plan, ClusterPlan observed)
+    {
+        var windows = new RunWindows(1);
+        _scenario.Run(new ScenarioRequest { Seed = 1, Windows = windows }, observed);
+        SweepPoint point = windows.Sites.Select(static site => site.Point).MaxBy(static one => one.Step);
+        return plan with { Triggers = [SweepFault.All.First(static fault => fault.Kind == MachineFaultKind.Crash).At(point, 0)] };
     }
 
     private ClusterPlan PlanOf(ulong seed) => (ClusterPlan)_scenario.Plan(new ScenarioRequest { Seed = seed });

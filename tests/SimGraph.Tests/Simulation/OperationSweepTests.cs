@@ -1,5 +1,6 @@
 using SimGraph.Properties;
 using SimGraph.Properties.Backup;
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Choices;
@@ -69,7 +70,7 @@ public sealed class OperationSweepTests
             .First(static run => run.Steps is not null);
         SweepPoint point = steps!.Points[0];
         var sweep = new Sweep(seed, [SweepFault.All.Single(static fault => fault.Kind == MachineFaultKind.Stop).At(point, 0)]);
-        var plan = (BackupPlan)Sweep.PlanOf(scenario, seed, Profiles.Swarm, string.Join(' ', sweep.ToNumbers()))!;
+        var plan = (ClusterPlan)Sweep.PlanOf(scenario, seed, Profiles.Swarm, string.Join(' ', sweep.ToNumbers()))!;
 
         List<TraceRecord> trace = [];
         ScenarioOutcome outcome = scenario.Run(new ScenarioRequest { Seed = seed, TraceListener = trace.Add }, plan);

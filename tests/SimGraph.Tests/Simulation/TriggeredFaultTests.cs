@@ -1,4 +1,3 @@
-using SimGraph.Properties.Http;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
@@ -7,6 +6,7 @@ using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 using Xunit;
+using static SimGraph.Tests.Simulation.SweepScenario;
 
 namespace SimGraph.Tests.Simulation;
 
@@ -37,13 +37,13 @@ public sealed class TriggeredFaultTests
 
     [Fact]
     public void A_recorded_plan_keeps_its_triggers() => Assert.Equal(
-        [Crash], ((HttpPlan)PlanText.Read(PlanText.Write(new HttpPlan { Triggers = [Crash] }), typeof(HttpPlan))).Triggers);
+        [Crash], ((SweptPlan)PlanText.Read(PlanText.Write(new SweptPlan { Triggers = [Crash] }), typeof(SweptPlan))).Triggers);
 
     private static int[] CountsUnder(TriggeredFault<MachineFaultKind> fault, ulong seed = 1)
     {
         CountingRun? run = null;
         RunResult result = new World(new WorldOptions { Seed = seed })
-            .Run((world, harness) => (run = new CountingRun(world, harness, new HttpPlan { Triggers = [fault] })).RunAsync());
+            .Run((world, harness) => (run = new CountingRun(world, harness, new SweptPlan { Triggers = [fault] })).RunAsync());
         Assert.Null(result.Violation);
         return run!.Counts;
     }

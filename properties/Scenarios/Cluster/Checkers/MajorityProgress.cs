@@ -19,9 +19,9 @@ internal sealed class MajorityProgress(ClusterRun run, HealthyMajority majority)
     private ClusterUnderTest Cluster => run.Cluster;
 
     /// <summary>Each client must complete this many operations.</summary>
-    public async Task ServeAsync(IReadOnlyList<ClientWorkload> clients, int operations)
+    public async Task ServeAsync(IReadOnlyList<RecordingClient> clients, int operations)
     {
-        (ClientWorkload Client, long Goal)[] goals = [.. clients.Select(client => (client, client.Acknowledged + operations))];
+        (RecordingClient Client, long Goal)[] goals = [.. clients.Select(client => (client, client.Acknowledged + operations))];
         bool isServed = await UntilAsync(
             Check, FindWaitingClient, () => goals.Sum(static one => Math.Min(one.Client.Acknowledged, one.Goal)));
         run.Platform.Probes.Sometimes(isServed, ClusterProbes.ServedByMajority);

@@ -1,12 +1,11 @@
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Properties.Cluster.Workloads.Maneuvers;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
-using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Cluster.Faults;
 
@@ -23,26 +22,13 @@ internal sealed class FaultInjector(ClusterRun run, TaskScope scope)
 
     private World World => Cluster.World;
 
-    /// <summary>Starts the faults that a workload's own plan has, for the machines that its script numbers.</summary>
-    public static void StartScript(ClusterRun run, IScriptedPlan plan, IReadOnlyList<Machine> numbered, TaskScope scope) =>
-        new MachineFaults(run.Cluster.World, run.Platform, plan.Faults, run.Plan.StopLimit, new NumberedMachines(run, numbered), scope)
-        {
-            Triggers = [.. plan.Triggers.Where(static trigger => !IsSwept(trigger))],
-            SweptKinds = [],
-            Player = run.Player,
-        }.Start();
-
-    public static bool IsSwept(TriggeredFault<MachineFaultKind> trigger) => SweptFaults.SiteOf(trigger.Event) is not null;
-
     public void Start()
     {
-        ClusterFaults.All.Require([.. Plan.Faults.Select(static line => line.Kind), .. Plan.Triggers.Select(static line => line.Kind)]);
         NetworkFaultOptions faults = Plan.Network.Faults;
         run.Platform.Probes.Sometimes(Plan.Network.PendingReadResets, ClusterProbes.PendingReadResets);
         run.Platform.Probes.Sometimes(faults.MutePartsPerMillion > 0, ClusterProbes.MuteConnections);
         run.Platform.Probes.Sometimes(faults.RetransmitLimitMin >= LateGiveUp, ClusterProbes.LateGiveUp);
-        scope.Run("script", PlayAsync);
-        StartTriggers();
+        StartFaults();
         foreach (ClusterNode node in Cluster.Nodes)
         {
             scope.Run($"supervise-{node.Machine.Name}", cancellationToken => SuperviseAsync(node, cancellationToken));
@@ -54,26 +40,43 @@ internal sealed class FaultInjector(ClusterRun run, TaskScope scope)
         }
     }
 
-    /// <summary>Sweeps reach the machines of the workloads too, unless a workload forbids all faults.</summary>
-    private void StartTriggers()
-    {
-        Machine[] nodes = [.. Cluster.Nodes.Select(static node => node.Machine)];
-        bool isForbidden = WorkloadKinds.FaultsForbiddenBy(Plan)?.AppliesIf(true, World) is true;
+    private static bool IsSwept(TriggeredFault<MachineFaultKind> trigger) => SweptFaults.SiteOf(trigger.Event) is not null;
 
-        // A cut between the members does not reach the machines of a workload.
-        IEnumerable<MachineFaultKind> swept = run.Programs.Machines.Any()
-            ? ClusterFaults.Swept.Append(MachineFaultKind.CutOff) : ClusterFaults.Swept;
-        new TriggeredFaults(run.Platform.Clock, run.Machines, scope) { SweptKinds = isForbidden ? [] : [.. swept] }
-            .Start([.. Plan.Triggers.Where(one => IsSwept(one) && !isForbidden)], InjectAsync, ClusterFaults.All.KeyOf);
-        new TriggeredFaults(run.Platform.Clock, nodes, scope) { SweptKinds = [] }
-            .Start([.. Plan.Triggers.Where(static one => !IsSwept(one))], InjectAsync, ClusterFaults.All.KeyOf);
+    /// <summary>Triggers watch the machines of the workloads too, if those tolerate their faults.</summary>
+    private void StartFaults()
+    {
+        bool hasPrograms = run.Programs.Machines.Any();
+        ILookup<bool, PlannedFault> isOfAny = Plan.Faults.ToLookup(static line => line.Target == FaultTarget.AnyMachine);
+        ILookup<bool, TriggeredFault<MachineFaultKind>> watchesAll = Plan.Triggers.Where(static one => !IsSwept(one))
+            .ToLookup(one => hasPrograms && ClusterFaults.OfAnyMachine.Kinds.Contains(one.Kind));
+        ClusterFaults.OfAnyMachine.Require(isOfAny[true].Select(static line => line.Kind));
+        ClusterFaults.OfMembers.Require(
+            [.. isOfAny[false].Select(static line => line.Kind), .. Plan.Triggers.Except(watchesAll[true]).Select(static one => one.Kind)]);
+        scope.Run("script", token => PlayAsync(isOfAny[false], token));
+        scope.Run("maneuvers", new LogManeuvers(World, run.Platform, Plan, Cluster, run.Player).PlayAsync);
+        MachineFault[] script =
+            [.. isOfAny[true].Select(static one => new MachineFault(one.At, one.Kind, one.Ordinal, one.Amount, one.Duration))];
+        new MachineFaults(World, run.Platform, script, Plan.StopLimit, run, scope)
+        {
+            Triggers = [.. watchesAll[true]], SweptKinds = [], Player = run.Player,
+        }.Start();
+        new TriggeredFaults(run.Platform.Clock, [.. Cluster.Nodes.Select(static node => node.Machine)], scope) { SweptKinds = [] }
+            .Start([.. watchesAll[false]], InjectAsync);
+        if (!Restrictions.TimedHandover.AppliesIf(Plan.TimesHandover, World))
+        {
+            // A cut between the members does not reach the machines of a workload.
+            new TriggeredFaults(run.Platform.Clock, run.Machines, scope)
+            {
+                SweptKinds = hasPrograms ? [.. ClusterFaults.Swept, MachineFaultKind.CutOff] : ClusterFaults.Swept,
+            }.Start([.. Plan.Triggers.Where(IsSwept)], InjectAsync);
+        }
     }
 
-    private async Task PlayAsync(CancellationToken cancellationToken)
+    private async Task PlayAsync(IEnumerable<PlannedFault> script, CancellationToken cancellationToken)
     {
         TimeSpan start = World.Now;
         int line = 0;
-        foreach (PlannedFault fault in Plan.Faults)
+        foreach (PlannedFault fault in script)
         {
             await run.Platform.Clock.DelayAsync(start + fault.At - World.Now, cancellationToken);
             scope.Run($"fault-{++line}", token => InjectAsync(fault, Cluster.Resolve(fault).Machine, token));
@@ -121,19 +124,10 @@ internal sealed class FaultInjector(ClusterRun run, TaskScope scope)
             return Task.CompletedTask;
         }
 
-        ClusterFaults.All.Report(machine, fault.Kind, fault.Duration, fault);
+        ClusterFaults.OfMembers.Report(machine, fault.Kind, fault.Duration, fault);
         return run.Player.PlayAsync(
             run.Player.Translate(fault.Kind, machine, fault.Duration, fault.Amount, MachineAt(fault.Ordinal)), cancellationToken);
     }
 
     private Machine MachineAt(int ordinal) => Cluster.Nodes[ordinal % Cluster.Nodes.Count].Machine;
-
-    private sealed class NumberedMachines(ClusterRun run, IReadOnlyList<Machine> machines) : IFaultyMachines
-    {
-        public IReadOnlyList<Machine> Machines => machines;
-
-        public bool MayLoseDisk(Machine machine) => run.MayLoseDisk(machine);
-
-        public void Boot(Machine machine) => run.Boot(machine);
-    }
 }

@@ -4,23 +4,22 @@ using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>The faults of cluster runs. None destroys flushed data, so any number of nodes may suffer them at the same time.</summary>
+/// <summary>The faults of cluster runs. None destroys flushed data of a member, so all members may suffer them at the same time.</summary>
 internal static class ClusterFaults
 {
-    /// <summary>The kinds of the main script.</summary>
+    /// <summary>The kinds that scripts and events draw for members.</summary>
     public static ImmutableArray<MachineFaultKind> Scripted { get; } =
     [
         Crash, PowerLoss, PowerLossOfAll, Stop, Pause, CutOff, CutFromPeers, OneWayCut, Split, Clog, ClockJump, ClockDrift, DiskFull,
-        FailedFlush, StopOnHungDisk, StopWhileStarting,
+        FailedFlush, StopOnHungDisk, StopWhileStarting, Suspend, StartTwice, FailingDevice, DnsFailure,
     ];
 
-    /// <summary>The kinds that <see cref="SeparateDraws"/> adds to the script. A new kind belongs here.</summary>
-    public static ImmutableArray<MachineFaultKind> Separate { get; } = [Suspend, StartTwice, FailingDevice, DnsFailure];
+    /// <summary>Includes the kinds that only rare sites and starvation draw.</summary>
+    public static FaultList OfMembers { get; } = new([.. Scripted, FailedDiskCall, SlowDiskCall, ResetConnections, Starve]);
 
-    /// <summary>Includes the kinds that only <see cref="SiteFaults"/> and starvation draw.</summary>
-    public static FaultList All { get; } = new(
-        [.. Scripted, .. Separate, FailedDiskCall, SlowDiskCall, ResetConnections, Starve],
-        (Stop, "GracefulRestart"), (CutOff, "Isolate"), (DnsFailure, "NamesFail"));
+    /// <summary>The kinds that the machines of the workloads tolerate too. A member only crashes where another machine is wiped.</summary>
+    public static FaultList OfAnyMachine { get; } = new(
+        [.. FaultDraws.ScriptKinds, FailedDiskCall, SlowDiskCall, ResetConnections, Starve, ReadError, DiskFull, DiskStall]);
 
     /// <summary>The kinds that sweeps may add.</summary>
     public static IReadOnlyList<MachineFaultKind> Swept { get; } =

@@ -1,3 +1,6 @@
+using SimGraph.Properties.Backup;
+using SimGraph.Properties.Fanout;
+using SimGraph.Properties.Http;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
@@ -5,8 +8,8 @@ using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Plan;
 
-/// <summary>All parameters of a cluster run, drawn from its seed or written by hand. A workload may add its own.</summary>
-public sealed partial record ClusterPlan
+/// <summary>All parameters of a cluster run, drawn from its seed or written by hand.</summary>
+public sealed record ClusterPlan
 {
     internal const int NodesMax = 7;
 
@@ -58,6 +61,9 @@ public sealed partial record ClusterPlan
     /// <summary>The duration of the safety phase, in which faults occur.</summary>
     [ShrinksToLeast(1)]
     public TimeSpan SafetyTime { get; init; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>The number of steps after which the safety phase ends early; null for no limit.</summary>
+    public int? FaultStepsMax { get; init; }
 
     /// <summary>How long a healed cluster may take to commit again, and then to converge.</summary>
     public TimeSpan LivenessLimit { get; init; } = TimeSpan.FromMinutes(3);
@@ -179,6 +185,27 @@ public sealed partial record ClusterPlan
     [ShrinksToLeast]
     public int InitialStateBytes { get; init; }
 
+    /// <summary>Whether the optional workloads write again after the last check, so that the members stop during requests.</summary>
+    public bool EndsUnderLoad { get; init; }
+
+    /// <summary>The longest pause of a further client that sends all kinds of graph operations; zero for no such client.</summary>
+    public TimeSpan GraphCommandPauseMax { get; init; }
+
+    /// <summary>Read replicas and forwarding clients; null for none.</summary>
+    public FanoutPlan? Replicas { get; init; }
+
+    /// <summary>Backups and restores; null for none.</summary>
+    public BackupPlan? Backup { get; init; }
+
+    /// <summary>HTTP services and their clients; null for none.</summary>
+    public HttpPlan? Http { get; init; }
+
+    /// <summary>The unit of the times of faults: the election timeout, within the range of the nodes' other timeouts.</summary>
+    internal TimeSpan FaultPace => TimeSpan.FromMilliseconds(Math.Clamp((long)ElectionTimeout.TotalMilliseconds, 200, 1_000));
+
+    /// <summary>Whether a handover is timed, so that neither the planner nor a sweep may add a fault.</summary>
+    internal bool TimesHandover => Maneuvers.Any(static one => one.IsHandover);
+
     internal bool UsesSecondPort => NodesMove || Changes.Any(static change => change.Kind is ChangeKind.Move or ChangeKind.MoveToNewDisk);
 
     /// <summary>A command must cross a healthy network in a fraction of the election timeout, or no leader could replicate it.</summary>
@@ -194,6 +221,12 @@ public sealed partial record ClusterPlan
     /// <summary>Notes that the planner has left something out, if the condition holds.</summary>
     internal ClusterPlan Under(Exemption restriction, bool condition = true) =>
         condition ? this with { Restricted = [.. Restricted, restriction] } : this;
+
+    internal ClusterPlan With(IEnumerable<PlannedFault> faults) =>
+        this with { Faults = [.. Faults.Concat(faults).OrderBy(static fault => fault.At)] };
+
+    internal ClusterPlan With(IEnumerable<TriggeredFault<MachineFaultKind>> triggers) =>
+        this with { Triggers = [.. Triggers, .. triggers] };
 
     internal bool Sets(string option) => Options.Any(planned => planned.Name == option);
 }

@@ -11,4 +11,7 @@ public enum FaultTarget
 
     /// <summary>The node at the fault's ordinal.</summary>
     Numbered,
+
+    /// <summary>The machine at the fault's ordinal, among the nodes and then the programs of the workloads.</summary>
+    AnyMachine,
 }

@@ -25,15 +25,34 @@ public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int 
     /// </summary>
     public int CutLinks { get; init; }
 
+    /// <summary>Whether the faults are so long, and follow each other so closely, that an affected leader cannot stay in office.</summary>
+    public bool LeavesNoTimeToServe { get; init; }
+
     /// <summary>Whether an affected leader may stay in office without serving clients: it is only slow, or recovers in between.</summary>
     internal bool MayKeepLeader =>
         !LeavesNoTimeToServe && (Faults.Duration > TimeSpan.Zero || Faults.Kinds is [Clog or DiskStall or Starve, ..]);
 
-    /// <summary>True for a <see cref="ServerOutage"/>, whose faults are long and follow each other without a pause.</summary>
-    internal bool LeavesNoTimeToServe { get; init; }
+    /// <summary>Draws an outage for half of the runs, and a load for the recovery, unless the plan has its own.</summary>
+    internal static ClusterPlan AddTo(ClusterPlan plan, Func<string, int, int> draw) => plan with
+    {
+        Outage = plan.Outage
+            ?? draw("outage", 6) switch { 1 => Draw(draw, plan.ElectionTimeout), 2 or 3 => DrawBareQuorum(draw), _ => null },
+        RecoveryLoad = plan.RecoveryLoad == RecoveryLoad.Clients ? (RecoveryLoad)draw("recovery-load", 3) : plan.RecoveryLoad,
+    };
+
+    /// <summary>Draws one fault that never ends, or two long ones that follow each other without a pause.</summary>
+    internal static PlannedOutage DrawWithoutPauses(Func<string, int, int> draw)
+    {
+        MachineFaultKind[] kinds = [Crash, PowerLoss, Pause, CutOff];
+        MachineFaultKind Kind() => kinds[draw("outage.kind", kinds.Length)];
+        LastingFaults faults = draw("outage.repeats", 3) == 1
+            ? new() { Kinds = [Kind(), Kind()], Duration = TimeSpan.FromSeconds(3 + draw("outage.duration", 5)) }
+            : new() { Kinds = [Kind()] };
+        return new(faults, FaultTarget.Numbered, draw("outage.ordinal", OrdinalBound), Operations: 2) { LeavesNoTimeToServe = true };
+    }
 
     /// <summary>Draws one of the weakest conditions for progress: only a bare quorum runs, or only a bare quorum is connected.</summary>
-    internal static PlannedOutage DrawBareQuorum(Func<string, int, int> draw)
+    private static PlannedOutage DrawBareQuorum(Func<string, int, int> draw)
     {
         FaultTarget first = draw("bare-quorum.first", 2) == 0 ? FaultTarget.Leader : FaultTarget.Numbered;
         var outage = new PlannedOutage(new LastingFaults(), first, draw("bare-quorum.ordinal", OrdinalBound), Operations: 2);
@@ -44,14 +63,9 @@ public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int 
             : outage with { Faults = new LastingFaults { Kinds = [PowerLoss] } };
     }
 
-    /// <summary>Draws an outage for a quarter of the runs: one fault that never ends, or a cycle of up to four.</summary>
-    internal static PlannedOutage? Draw(Func<string, int, int> draw, TimeSpan electionTimeout)
+    /// <summary>Draws one fault that never ends, or a cycle of up to four.</summary>
+    private static PlannedOutage Draw(Func<string, int, int> draw, TimeSpan electionTimeout)
     {
-        if (draw("usage.outage", 4) != 1)
-        {
-            return null;
-        }
-
         bool repeats = draw("outage.repeats", 2) == 1;
         int kinds = repeats ? 1 + draw("outage.kinds", 4) : 1;
         var faults = new LastingFaults

@@ -1,15 +1,11 @@
 using SimGraph.Properties.Cluster;
-using SimGraph.Properties.Tracing;
-using SimGraph.Runtime;
-using SimGraph.Simulation.Choices;
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Properties.Backup;
 
-/// <summary>A preset of the cluster with backups: at most three nodes, and no operator.</summary>
-public sealed class BackupScenario : WorldScenario<BackupPlan>, IProtocolSource
+/// <summary>A preset of the cluster with backups.</summary>
+public sealed class BackupScenario : ClusterScenario
 {
     public override string Name => "backup";
 
@@ -18,12 +14,7 @@ public sealed class BackupScenario : WorldScenario<BackupPlan>, IProtocolSource
 
     public override IReadOnlyList<string> RequiredProbes => ["backup.gap", "backup.taken-while-writing"];
 
-    IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
+    public override long RunsForProbes => CampaignReport.DefaultRunsForProbes;
 
-    protected override WorldOptions Configure(WorldOptions options, BackupPlan plan) => ClusterScenario.WorldOf(options, plan.Cluster);
-
-    protected override Task PlayAsync(World world, IPlatform harness, BackupPlan plan) =>
-        new ClusterRun(world, harness, plan.Cluster with { Backup = plan }).RunAsync();
-
-    protected override BackupPlan Draw(PlanChoices choices, string profile) => new BackupPlanner(choices, profile).Draw();
+    private protected override ClusterPlan Draw(ClusterPlanner planner) => new BackupPlanner(planner).Draw();
 }

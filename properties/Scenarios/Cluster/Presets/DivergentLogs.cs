@@ -19,7 +19,7 @@ internal static class DivergentLogs
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan BeforeStepDown = ElectionTimeout * 0.8;
 
-    public static ClusterPlan Draw(ClusterPlan drawn, string profile, Func<string, int, int> draw)
+    public static ClusterPlan Draw(ClusterPlan drawn, Func<string, int, int> draw)
     {
         var cuts = new List<PlannedFault>();
         TimeSpan at = ElectionTimeout * 1.6;

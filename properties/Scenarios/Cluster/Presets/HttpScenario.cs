@@ -1,17 +1,11 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Properties.Cluster.Presets;
-using SimGraph.Properties.Tracing;
-using SimGraph.Runtime;
-using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Phases;
-using SimGraph.Simulation.Trace.Messages;
+using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Properties.Http;
 
 /// <summary>A preset of the cluster whose members serve HTTP to clients that disconnect early and read slowly.</summary>
-public sealed class HttpScenario : ScriptedScenario<HttpPlan>, IProtocolSource
+public sealed class HttpScenario : ClusterScenario
 {
     public override string Name => "http";
 
@@ -21,16 +15,7 @@ public sealed class HttpScenario : ScriptedScenario<HttpPlan>, IProtocolSource
 
     public override IReadOnlyList<string> RequiredProbes => HttpPlanner.Probes;
 
-    IReadOnlyList<IProtocol> IProtocolSource.Protocols => DatabaseProtocols.All;
+    public override long RunsForProbes => CampaignReport.DefaultRunsForProbes;
 
-    protected override WorldOptions Configure(WorldOptions options, HttpPlan plan) =>
-        base.Configure(options, plan) with { HasStandingRules = true };
-
-    protected override Task PlayAsync(World world, IPlatform harness, HttpPlan plan)
-    {
-        ClusterPlan cluster = ScriptedPresets.ClusterOf(plan, plan.Members, plan.FlushEntries, plan.ServerDisk, plan.Outage);
-        return new ClusterRun(world, harness, cluster with { ReadsFromDisk = plan.ReadsFromDisk, Http = plan }).RunAsync();
-    }
-
-    protected override HttpPlan Draw(PlanChoices choices, string profile) => new HttpPlanner(choices, profile).Draw();
+    private protected override ClusterPlan Draw(ClusterPlanner planner) => new HttpPlanner(planner).Draw();
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Http;
 using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
@@ -25,25 +26,25 @@ internal static class InterruptedRequests
         ("flush", SlowDiskCall), ("flush", Stop), ("flush", PowerLoss),
     ];
 
-    public static HttpPlan Draw(HttpPlan shape, Func<string, int, int> draw) => new()
+    public static ClusterPlan Draw(ClusterPlan shape, Func<string, int, int> draw) => shape with
     {
-        Members = shape.Members,
-        Clients = 3,
         SafetyTime = SafetyTime,
-        ThinkTimeMax = TimeSpan.FromMilliseconds(150),
-        Companions = 10,
-        Imports = true,
-        WaitsForImports = true,
-        Deletes = true,
-        StepSize = 2,
         ReadsFromDisk = true,
         FlushEntries = 20,
-        FlushTime = shape.FlushTime,
-        ClusterClients = shape.ClusterClients,
-        RequestLimit = TimeSpan.FromMilliseconds(800),
-        ClusterLimit = TimeSpan.FromMilliseconds(400 << draw("interrupted-requests.cluster-limit", 3)),
-        DrainLimit = TimeSpan.FromMilliseconds(1 << (2 * draw("interrupted-requests.drain-limit", 5))),
-        Network = shape.Network,
+        Http = new HttpPlan
+        {
+            Clients = 3,
+            ThinkTimeMax = TimeSpan.FromMilliseconds(150),
+            Companions = 10,
+            Imports = true,
+            WaitsForImports = true,
+            Deletes = true,
+            StepSize = 2,
+            ClusterClients = shape.Http!.ClusterClients,
+            RequestLimit = TimeSpan.FromMilliseconds(800),
+            ClusterLimit = TimeSpan.FromMilliseconds(400 << draw("interrupted-requests.cluster-limit", 3)),
+            DrainLimit = TimeSpan.FromMilliseconds(1 << (2 * draw("interrupted-requests.drain-limit", 5))),
+        },
         Triggers = [.. Enumerable.Range(0, Interruptions).Select(_ => DrawInterruption(draw))],
     };
 

@@ -17,7 +17,7 @@ internal static class LostChanges
 
     private static readonly TimeSpan FirstChange = TimeSpan.FromSeconds(3);
 
-    public static ClusterPlan Draw(ClusterPlan drawn, string profile, Func<string, int, int> draw) => new()
+    public static ClusterPlan Draw(ClusterPlan drawn, Func<string, int, int> draw) => new()
     {
         Nodes = 2,
         Priorities = 1,

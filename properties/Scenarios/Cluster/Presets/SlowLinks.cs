@@ -16,7 +16,7 @@ internal static class SlowLinks
     private static readonly TimeSpan SafetyTime = TimeSpan.FromSeconds(14);
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
-    public static ClusterPlan Draw(ClusterPlan drawn, string profile, Func<string, int, int> draw)
+    public static ClusterPlan Draw(ClusterPlan drawn, Func<string, int, int> draw)
     {
         var plan = new ClusterPlan
         {

@@ -1,5 +1,5 @@
 // A workload is one way in which a cluster is used, such as clients, an operator or backups. A run has one cluster and any subset of the
-// workloads, and calls the methods below in the order in which they stand here. The checkers of the cluster are on in every run, so a
+// workloads, and calls the five phases below in the order in which they stand here. The checkers of the cluster are on in every run, so a
 // workload checks only what it alone can know.
 
 using SimGraph.Properties.Cluster.Checkers;
@@ -36,37 +36,17 @@ internal abstract class Workload(ClusterRun run)
     public virtual IEnumerable<string> Describe() => [];
 
     /// <summary>The faults begin. The scope owns the workload's own faults, and is stopped when they end.</summary>
-    public virtual void Start(TaskScope faults)
-    {
-    }
+    public abstract void Start(TaskScope faults);
 
-    /// <summary>The faults have healed. The returned task may run until the outage has ended.</summary>
-    public virtual Task BeginRecoveryAsync() => Task.CompletedTask;
+    /// <summary>Only a bare quorum of the members is healthy, and it must serve the workload. Only runs with an outage get here.</summary>
+    public virtual Task ServeAsync(MajorityProgress majority) => Task.CompletedTask;
 
-    /// <summary>Checks what a restart would repair, because the outage may restart members.</summary>
-    public virtual Task CheckBeforeOutageAsync() => Task.CompletedTask;
-
-    /// <summary>Only a bare quorum of the members is healthy, and it must serve the workload.</summary>
-    public virtual Task ServeDuringOutageAsync(MajorityProgress majority) => Task.CompletedTask;
-
-    /// <summary>Everything is healthy. Repairs what needs an operator, so that all members can catch up.</summary>
-    public virtual Task RepairAsync() => Task.CompletedTask;
-
-    /// <summary>Checks that the workload catches up while all clients still write.</summary>
-    public virtual Task CatchUpAsync() => Task.CompletedTask;
-
-    /// <summary>Checks that the workload's clients are served again, and ends their writes.</summary>
-    public virtual Task EndWritesAsync() => Task.CompletedTask;
-
-    /// <summary>Completes the changes of the membership.</summary>
-    public virtual Task SettleMembershipAsync() => Task.CompletedTask;
+    /// <summary>Everything is healthy. Checks that the workload is served, completes its repairs, and ends its writes.</summary>
+    public abstract Task QuiesceAsync();
 
     /// <summary>All members have applied the newest entry. Checks the workload's results, and leaves the members idle.</summary>
-    public virtual Task ConvergeAsync() => Task.CompletedTask;
-
-    /// <summary>The cluster has passed its checks, and still runs.</summary>
-    public virtual Task FinishAsync() => Task.CompletedTask;
-
-    /// <summary>All machines have stopped.</summary>
     public virtual Task CheckAsync() => Task.CompletedTask;
+
+    /// <summary>All members have stopped. Checks what they have left, and the complete history.</summary>
+    public virtual Task AuditAsync() => Task.CompletedTask;
 }

@@ -1,7 +1,6 @@
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication;
 using SimGraph.Replication.Node;
-using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Properties.Cluster.Workloads;
 
@@ -11,17 +10,8 @@ namespace SimGraph.Properties.Cluster.Workloads;
 /// <param name="Create">Creates its part of a run.</param>
 internal sealed record WorkloadKind(string Name, Func<ClusterPlan, bool> IsIn, Func<ClusterRun, Workload> Create)
 {
-    /// <summary>Adds the workload to a finished plan, for a profile. Null if it is drawn together with the cluster's own faults.</summary>
-    public Func<ClusterPlan, PlanChoices, string, ClusterPlan>? AddTo { get; init; }
-
-    /// <summary>Another workload that must run too, even if the plan has nothing for it.</summary>
-    public WorkloadKind? Requires { get; init; }
-
-    /// <summary>The workloads that no plan combines with this one.</summary>
-    public IReadOnlyList<(WorkloadKind Other, Exemption Restriction)> Excludes { get; init; } = [];
-
-    /// <summary>Why neither the planner nor a sweep may add a fault to a plan; null if they may.</summary>
-    public Func<ClusterPlan, Exemption?> ForbidsFaults { get; init; } = static _ => null;
+    /// <summary>Adds the workload to a finished plan. Null if it is drawn together with the cluster's own faults.</summary>
+    public Func<ClusterPlan, ClusterPlanner, ClusterPlan>? AddTo { get; init; }
 
     /// <summary>The clients that it adds. Each takes a session and a connection, so low limits of those must leave room for it.</summary>
     public Func<ClusterPlan, int> Clients { get; init; } = static _ => 0;

@@ -4,12 +4,10 @@ using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Cluster.Workloads.Damage;
 using SimGraph.Properties.Cluster.Workloads.GraphCommands;
-using SimGraph.Properties.Cluster.Workloads.Maneuvers;
 using SimGraph.Properties.Cluster.Workloads.Operator;
 using SimGraph.Properties.Fanout;
 using SimGraph.Properties.Http;
 using SimGraph.Replication;
-using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Cluster.Workloads;
@@ -21,46 +19,29 @@ internal static class WorkloadKinds
     /// One run in this many has optional workloads, each with a probability of one half. With independent draws, pairs would be rare or
     /// most runs would be expensive. Such a run costs as much as eight others, so these runs take about a third of the time.
     /// </summary>
-    private const int OptionalOneIn = 16;
+    public const int OptionalOneIn = 20;
 
-    /// <summary>A run creates and calls its workloads in this order.</summary>
+    /// <summary>
+    /// A run creates and calls its workloads in this order. So damage is repaired first, the others catch up while the ordinary clients
+    /// still write, and those must be served before the operator completes its changes.
+    /// </summary>
     public static ImmutableArray<WorkloadKind> All { get; } =
     [
-        ClientsWorkload.Kind, ManeuverWorkload.Kind, OperatorWorkload.Kind, DamageWorkload.Kind, GraphCommandWorkload.Kind,
-        ReplicaWorkload.Kind, BackupWorkload.Kind, HttpWorkload.Kind,
+        DamageWorkload.Kind, ReplicaWorkload.Kind, HttpWorkload.Kind, BackupWorkload.Kind, GraphCommandWorkload.Kind,
+        LinearizabilityWorkload.Kind, OperatorWorkload.Kind,
     ];
 
-    public static IEnumerable<WorkloadKind> Of(ClusterPlan plan) =>
-        All.Where(kind => kind.IsIn(plan) || All.Any(other => other.Requires == kind && other.IsIn(plan)));
-
-    /// <summary>Why no plan has both workloads; null if one may.</summary>
-    public static Exemption? WhyExcluded(WorkloadKind first, WorkloadKind second) =>
-        first.Excludes.Where(one => one.Other == second).Concat(second.Excludes.Where(one => one.Other == first))
-            .Select(static one => one.Restriction).FirstOrDefault();
-
-    public static Exemption? FaultsForbiddenBy(ClusterPlan plan) =>
-        Of(plan).Select(kind => kind.ForbidsFaults(plan)).FirstOrDefault(static why => why is not null);
+    public static IEnumerable<WorkloadKind> Of(ClusterPlan plan) => All.Where(kind => kind.IsIn(plan));
 
     public static int ClientsIn(ClusterPlan plan) => Of(plan).Sum(kind => kind.Clients(plan));
 
     /// <summary>Draws which further workloads a finished plan gets, and adds them.</summary>
-    public static ClusterPlan AddOptional(ClusterPlan plan, PlanChoices choices, string profile)
-    {
-        foreach (WorkloadKind kind in choices.Draw("workloads", OptionalOneIn) == 1 ? All : [])
-        {
-            if (!kind.IsIn(plan) && kind.AddTo is { } add && choices.Draw($"workloads.{kind.Name}", 2) == 1)
-            {
-                Exemption? excluded = All.Where(other => other.IsIn(plan)).Select(other => WhyExcluded(kind, other))
-                    .FirstOrDefault(static why => why is not null);
-                plan = excluded is null ? MakeRoom(add(plan, choices, profile), kind) : plan.Under(excluded);
-            }
-        }
-
-        return plan;
-    }
+    public static ClusterPlan AddOptional(ClusterPlan plan, ClusterPlanner planner) =>
+        All.Where(kind => kind.AddTo is not null && planner.Draw($"workloads.{kind.Name}", 2) == 1)
+            .Aggregate(plan, (before, kind) => MakeRoom(kind.AddTo!(before, planner), kind));
 
     /// <summary>Raises the low limits of a plan by what a workload needs, and replaces a default that it cannot tolerate.</summary>
-    private static ClusterPlan MakeRoom(ClusterPlan plan, WorkloadKind kind)
+    public static ClusterPlan MakeRoom(ClusterPlan plan, WorkloadKind kind)
     {
         if (plan.Limits is { ClientConnections: > 0 } limits)
         {

@@ -11,6 +11,9 @@ namespace SimGraph.Properties.Cluster.Workloads;
 /// </summary>
 internal sealed class WorkloadPrograms(World world)
 {
+    /// <summary>A random stall of a disk that is too short to make any stop time out.</summary>
+    public static readonly TimeSpan BriefStallMax = TimeSpan.FromMilliseconds(150);
+
     private readonly List<IMachineProgram> _programs = [];
     private readonly HashSet<Machine> _heldDown = [];
     private readonly HashSet<Machine> _withFailingDisks = [];
@@ -18,10 +21,16 @@ internal sealed class WorkloadPrograms(World world)
 
     public IEnumerable<Machine> Machines => _programs.Select(static program => program.Machine);
 
+    /// <summary>The machines that are stopped when the faults end, such as the operator's.</summary>
+    public List<Machine> EndingWithFaults { get; } = [];
+
     public Machine AddMachine(string name) => world.AddMachine(name, StrictMachines.Options);
 
+    /// <summary>Adds a machine whose disk has the faults of the members' disks, except for long stalls.</summary>
     public Machine AddServer(string name, DiskFaultOptions disk)
     {
+        bool hasLongStalls = disk.StallPartsPerMillion > 0 && disk.StallTimeMax > BriefStallMax;
+        disk = Restrictions.BriefStalls.AppliesIf(hasLongStalls, world) ? disk with { StallTimeMax = BriefStallMax } : disk;
         Machine machine = world.AddMachine(name, StrictMachines.Options with { Disk = disk });
         machine.ExpectsFailure = exception =>
         {
@@ -65,6 +74,8 @@ internal sealed class WorkloadPrograms(World world)
 
     /// <summary>Keeps a machine from booting until <see cref="Release"/>.</summary>
     public void HoldDown(Machine machine) => _heldDown.Add(machine);
+
+    public void ReleaseAll() => _heldDown.Clear();
 
     public void Release(Machine machine)
     {

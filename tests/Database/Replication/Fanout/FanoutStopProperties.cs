@@ -1,4 +1,5 @@
 using FsCheck.Xunit;
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Fanout;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
@@ -18,24 +19,22 @@ public sealed class FanoutStopProperties
     [Property(MaxTest = 40)]
     public void Any_sequence_of_stops_leaks_nothing_and_all_replicas_converge(ulong seed, byte[] stops)
     {
-        var script = new List<MachineFault>();
+        var script = new List<PlannedFault>();
         TimeSpan at = TimeSpan.FromMilliseconds(5);
         foreach (byte stop in stops.Take(24))
         {
             at += TimeSpan.FromMilliseconds((stop >> 3) * 11.3);
             MachineFaultKind kind = (stop & 7) == 7 ? MachineFaultKind.Partition : MachineFaultKind.Stop;
-            script.Add(new MachineFault(at, kind, stop & 7, (stop + 1) & 7, TimeSpan.FromMilliseconds(stop)));
+            script.Add(new PlannedFault(at, kind, FaultTarget.AnyMachine, stop & 7, TimeSpan.FromMilliseconds(stop), (stop + 1) & 7));
         }
 
-        var plan = new FanoutPlan
+        ClusterPlan plan = ServiceDraws.Small with
         {
-            Members = 1 + (int)(seed % 3),
-            Replicas = 2,
-            OtherCentre = seed % 2 == 0,
+            Nodes = 1 + (int)(seed % 3),
             SafetyTime = at + TimeSpan.FromSeconds(1),
-            Mark = seed % 5 == 0 ? 2 : 1000,
             FlushEntries = 20,
             Faults = script,
+            Replicas = new() { OtherCentre = seed % 2 == 0, Mark = seed % 5 == 0 ? 2 : 1000 },
         };
 
         ScenarioOutcome outcome = new FanoutScenario().Run(new WorldOptions { Seed = seed }, plan);
@@ -58,5 +57,6 @@ public sealed class FanoutStopProperties
     }
 
     private static RunResult RunQuiet(ulong seed) => new FanoutScenario().Run(
-        new WorldOptions { Seed = seed }, new FanoutPlan { SafetyTime = TimeSpan.FromSeconds(3), OtherCentre = true }).Result;
+        new WorldOptions { Seed = seed },
+        ServiceDraws.Small with { SafetyTime = TimeSpan.FromSeconds(3), Replicas = new() { OtherCentre = true } }).Result;
 }

@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Fanout;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
@@ -17,15 +18,14 @@ public sealed class SlowLinkTests
     [Fact]
     public void A_replica_catches_up_over_a_link_that_cannot_carry_the_largest_answer_in_time()
     {
-        var plan = new FanoutPlan
+        ClusterPlan plan = ServiceDraws.Small with
         {
-            Members = 1,
-            Forwarders = 2,
+            Nodes = 1,
             SafetyTime = TimeSpan.FromSeconds(6),
-            ReportInterval = TimeSpan.FromMilliseconds(100),
+            Replicas = new() { Forwarders = 2, ReportInterval = TimeSpan.FromMilliseconds(100) },
             FlushEntries = 5000,
             Network = new NetworkOptions { WindowBytes = 1024 },
-            Faults = [new MachineFault(TimeSpan.FromMilliseconds(4809), MachineFaultKind.Crash, 1, 0, TimeSpan.FromMilliseconds(2))],
+            Faults = [new(TimeSpan.FromSeconds(4.809), MachineFaultKind.Crash, FaultTarget.AnyMachine, 1, TimeSpan.FromMilliseconds(2), 0)],
         };
         FixedSites slowly = FixedSites.Of(
             2, ("network.latency", FixedAnswer.Largest), ("random.workload", FixedAnswer.Largest), ("schedule", FixedAnswer.Largest),

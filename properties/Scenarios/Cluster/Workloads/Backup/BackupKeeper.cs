@@ -14,7 +14,8 @@ using SimGraph.Simulation.Phases;
 namespace SimGraph.Properties.Backup;
 
 /// <summary>Takes backups repeatedly.</summary>
-internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClusterUnderTest cluster) : IMachineProgram
+internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClusterUnderTest cluster, Func<TimeSpan?> healedAt)
+    : IMachineProgram
 {
     // Beyond this many, a new backup is started only when necessary: each is restored several times, which slows the run.
     private const int FoldersByChoiceMax = 4;
@@ -37,19 +38,17 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
     /// <summary>When set, the keeper no longer follows the log, so every call either completes or fails.</summary>
     public bool IsEnding { get; set; }
 
-    /// <summary>
-    /// From then on, the keeper uses long timeouts, and follows the log for longer and longer. The short times of the faulty phase may
-    /// never suffice for a backup.
-    /// </summary>
-    public TimeSpan? PatientSince { get; set; }
-
     /// <summary>Runs after each successful call while the faults last, once there is an acknowledged backup.</summary>
     public Func<IPlatform, CancellationToken, Task> AfterBackup { get; set; } = static (_, _) => Task.CompletedTask;
 
     /// <summary>The reason for the most recent failure in <see cref="TakeFromEachAsync"/>.</summary>
     public string LastRefusal { get; private set; } = "nothing";
 
-    private bool IsPatient => PatientSince is not null;
+    /// <summary>
+    /// After the faults, the keeper uses long timeouts, and follows the log for longer and longer. The short times of the faulty phase may
+    /// never suffice for a backup.
+    /// </summary>
+    private bool IsPatient => Restrictions.MeasurableProgress.AppliesIf(healedAt() is not null, world);
 
     public void Boot() => machine.Boot(RunAsync);
 
@@ -198,7 +197,7 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         }
         else
         {
-            TimeSpan extension = (world.Now - PatientSince) / 4 ?? TimeSpan.Zero;
+            TimeSpan extension = (world.Now - healedAt()) / 4 ?? TimeSpan.Zero;
             using var deadline = Deadline.After(platform.Clock, (plan.PauseMax * (1 + random.NextDouble())) + extension, stop);
             try
             {

@@ -1,16 +1,12 @@
-using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Simulation.Disk;
 using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Backup;
 
-/// <summary>Everything that is drawn before a backup run.</summary>
+/// <summary>The settings of the machine that takes and restores backups.</summary>
 public sealed record BackupPlan
 {
-    /// <summary>The cluster, its clients and their faults.</summary>
-    public ClusterPlan Cluster { get; init; } = new();
-
     /// <summary>The random faults of the backup machine's disk.</summary>
     public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
 

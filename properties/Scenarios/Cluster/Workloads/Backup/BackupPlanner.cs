@@ -1,41 +1,36 @@
 using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Simulation.Choices;
+using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Simulation.Disk;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Properties.Backup;
 
 /// <summary>Draws the plan of the backup machine, which has its own faults.</summary>
-internal sealed class BackupPlanner(PlanChoices choices, string profile)
+internal sealed class BackupPlanner(ClusterPlanner planner)
 {
     private static readonly long[] FileSizes = [64L * 1024 * 1024, 1, 500, 5_000];
 
-    private readonly FaultDraws _faults = new(profile, (option, bound) => choices.Draw($"backup.{option}", bound));
+    private readonly FaultDraws _faults = new(planner.Profile, (option, bound) => planner.Draw($"backup.{option}", bound));
 
     /// <summary>Draws the plan of the preset.</summary>
-    public BackupPlan Draw()
+    public ClusterPlan Draw()
     {
-        ClusterPlan cluster = new ClusterPlanner(choices, profile)
-            .Draw(static shape => shape with { Nodes = Math.Min(shape.Nodes, 3) }) with { Changes = [], Spares = 0 };
-        cluster = profile == Profiles.Performance ? cluster : new SeparateDraws(profile, Draw).AddStarvation(cluster with
-        {
-            Triggers = SiteFaults.Draw(_faults, cluster.SafetyTime),
-            Outage = PlannedOutage.Draw(Draw, cluster.ElectionTimeout),
-        });
-        return DrawBackups() with { Cluster = LimitBackups(cluster) };
+        ClusterPlan plan = WorkloadKinds.MakeRoom(AddTo(planner.Draw(nodesMax: 3, waitsLong: true)), BackupWorkload.Kind);
+        return planner.HasFaults && Draw("outage", 2) == 1 ? PlannedOutage.AddTo(plan, Draw) : plan;
     }
 
-    public ClusterPlan AddTo(ClusterPlan cluster) => LimitBackups(cluster) with { Backup = DrawBackups() };
-
     /// <summary>With one backup at a time, a leaked slot shows up immediately.</summary>
-    private ClusterPlan LimitBackups(ClusterPlan cluster) => Draw("several-at-once", 4) == 1 ? cluster : cluster with { BackupsMax = 1 };
+    public ClusterPlan AddTo(ClusterPlan cluster) => cluster with
+    {
+        BackupsMax = Draw("several-at-once", 4) == 1 ? cluster.BackupsMax : 1,
+        Backup = DrawBackups((int)cluster.SafetyTime.TotalMilliseconds / 4),
+    };
 
-    private BackupPlan DrawBackups()
+    private BackupPlan DrawBackups(int pauseMillisecondsMax)
     {
         var plan = new BackupPlan
         {
-            PauseMax = TimeSpan.FromMilliseconds(20 + Draw("pause-max", 4_000)),
+            PauseMax = TimeSpan.FromMilliseconds(20 + Draw("pause-max", pauseMillisecondsMax)),
             FollowPercent = Draw("follow", 101),
             FileBytesMax = FileSizes[Draw("file-bytes", FileSizes.Length)],
             BufferBytes = 1 << (2 * Draw("buffer-bytes", 9)),
@@ -50,12 +45,12 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
             HasRolledBackCluster = Draw("rolled-back-cluster", 2) == 1,
             HasBusyCluster = Draw("busy-cluster", 4) == 1,
         };
-        return profile == Profiles.Performance ? plan : plan with
+        return !planner.HasFaults ? plan : plan with
         {
             ConnectLimit = TimeSpan.FromMilliseconds(2_000 >> (2 * Draw("connect-limit", 4))),
             AttemptsMax = 5 - (2 * Draw("attempts", 3)),
             RestoresUnderFaults = Draw("restores-under-faults", 3),
-            CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 6_000) : 0),
+            CrashPauseMax = TimeSpan.FromMilliseconds(_faults.Enabled("crashes") ? 300 + Draw("crash-pause", 2 * pauseMillisecondsMax) : 0),
             CrashesAtFlushes = Draw("crashes-at-flushes", 2) == 1,
             Disk = DiskFaultOptions.None with
             {
@@ -70,5 +65,5 @@ internal sealed class BackupPlanner(PlanChoices choices, string profile)
         };
     }
 
-    private int Draw(string option, int bound) => choices.Draw($"backup.{option}", bound);
+    private int Draw(string option, int bound) => planner.Draw($"backup.{option}", bound);
 }

@@ -5,6 +5,7 @@ using System.Collections.Immutable;
 using System.Globalization;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties.Cluster.Checkers;
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;
@@ -19,7 +20,7 @@ using SimGraph.Storage.Lsm;
 
 namespace SimGraph.Properties.Backup;
 
-internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPlan plan, CommitChecker commits)
+internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPlan plan, CommitChecker commits, ClusterPlan cluster)
 {
     private const string NewCluster = "restored";
     private const int FirstPort = 7100;
@@ -229,8 +230,8 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
         Self = node,
         Members = restored.Members,
         ClusterId = NewCluster,
-        HeartbeatInterval = plan.Cluster.HeartbeatInterval,
-        ElectionTimeout = plan.Cluster.ElectionTimeout,
+        HeartbeatInterval = cluster.HeartbeatInterval,
+        ElectionTimeout = cluster.ElectionTimeout,
         LogDirectory = $"{restored.FolderOf(node)}/{restored.LogDirectory}",
         State = new StateMachineOptions { Tree = new LsmOptions { Folder = $"{restored.FolderOf(node)}/state" } },
     };

@@ -26,16 +26,16 @@ internal sealed class BackupWorkload : Workload
     private BackupWorkload(ClusterRun run)
         : base(run)
     {
-        _plan = run.Plan.Backup! with { Cluster = run.Plan, SessionsMax = Cluster.Nodes[0].Options.State.SessionsMax };
+        _plan = run.Plan.Backup! with { SessionsMax = Cluster.Nodes[0].Options.State.SessionsMax };
         Machine machine = World.AddMachine("b", StrictMachines.Options with { Disk = _plan.Disk });
-        _keeper = run.Programs.Add(new BackupKeeper(World, machine, _plan, Cluster));
-        _restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits);
+        _keeper = run.Programs.Add(new BackupKeeper(World, machine, _plan, Cluster, () => run.HealedAt));
+        _restorer = new BackupRestorer(World, _keeper, _plan, Cluster.Commits, run.Plan);
         _keeper.AfterBackup = _restorer.RestoreUnderFaultsAsync;
     }
 
     public static WorkloadKind Kind { get; } = new("backup", static plan => plan.Backup is not null, static run => new BackupWorkload(run))
     {
-        AddTo = static (plan, choices, profile) => new BackupPlanner(choices, profile).AddTo(plan),
+        AddTo = static (plan, planner) => new BackupPlanner(planner).AddTo(plan),
         Clients = static _ => 1,
     };
 
@@ -47,21 +47,14 @@ internal sealed class BackupWorkload : Workload
         }
     }
 
-    public override Task BeginRecoveryAsync()
-    {
-        Restrictions.MeasurableProgress.AppliesIf(true, World);
-        _keeper.PatientSince = World.Now;
-        return Task.CompletedTask;
-    }
-
-    public override Task ServeDuringOutageAsync(MajorityProgress majority)
+    public override Task ServeAsync(MajorityProgress majority)
     {
         ulong committed = Cluster.Commits.Newest;
         return majority.UntilAsync(
             MajorityProgress.Check, () => _keeper.VerifiedEnd < committed ? $"the backup lacks entry {committed}" : null);
     }
 
-    public override Task CatchUpAsync()
+    public override Task QuiesceAsync()
     {
         ulong committed = Cluster.Commits.Newest;
         return Run.WaitUntilAsync(
@@ -70,7 +63,7 @@ internal sealed class BackupWorkload : Workload
             () => $"no backup reaches entry {committed} while the clients continue");
     }
 
-    public override async Task ConvergeAsync()
+    public override async Task CheckAsync()
     {
         _keeper.IsEnding = true;
         await Run.WaitUntilAsync(
@@ -81,9 +74,10 @@ internal sealed class BackupWorkload : Workload
         _keeper.Machine.Boot(_keeper.TakeFromEachAsync);
         await Run.WaitUntilAsync(
             () => !_keeper.Machine.IsOn, "backup.not-served", () => $"a member serves no new backup: {_keeper.LastRefusal}");
+        await RestoreAsync();
     }
 
-    public override async Task FinishAsync()
+    private async Task RestoreAsync()
     {
         Run.EnterPhase("restore");
         if (_plan.IsFoundedAgain)
@@ -114,6 +108,7 @@ internal sealed class BackupWorkload : Workload
         _keeper.Machine.PowerLoss();
         _keeper.Machine.Boot(_restorer.StartAsync);
         await Run.WaitUntilAsync(() => _restorer.IsDone, "backup.restore-stuck", static () => "the restored cluster accepts no write");
+        await _keeper.Machine.StopAsync(Run.Plan.StopLimit);
     }
 
     private async Task InterruptRestoreAsync()

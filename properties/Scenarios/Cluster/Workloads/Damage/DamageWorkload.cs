@@ -1,4 +1,3 @@
-using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workloads.Operator;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Storage.Lsm;
@@ -8,13 +7,7 @@ namespace SimGraph.Properties.Cluster.Workloads.Damage;
 /// <summary>Bits that flip in the data folders of a minority, and the repair that the manual describes.</summary>
 internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
 {
-    public static WorkloadKind Kind { get; } = new("damage", static plan => plan.Damage.Count > 0, static run => new DamageWorkload(run))
-    {
-        AddTo = static (plan, choices, _) =>
-            plan.Nodes < 3 ? plan.Under(Restrictions.LastCopy) : plan with { Damage = PlannedDamage.Draw(choices.Draw) },
-        Requires = OperatorWorkload.Kind,
-        Excludes = [(OperatorWorkload.Kind, Restrictions.LastCopy)],
-    };
+    public static WorkloadKind Kind { get; } = new("damage", static plan => plan.Damage.Count > 0, static run => new DamageWorkload(run));
 
     public override void Start(TaskScope faults)
     {
@@ -26,7 +19,7 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
     /// A damaged node must work like any other until it reports the damage, and the cluster must work beside it afterwards. Then the
     /// operator repairs it as the manual says: it gets an empty folder, and is replaced. A node that reports nothing gets no repair.
     /// </summary>
-    public override async Task RepairAsync()
+    public override async Task QuiesceAsync()
     {
         foreach (ClusterNode node in Cluster.Nodes.Where(static node => node.Damage.Exists))
         {
@@ -45,7 +38,7 @@ internal sealed class DamageWorkload(ClusterRun run) : Workload(run)
                     damaged.LoseDisk(Cluster.Commits.Membership!.Find(damaged.Id)!.Incarnation);
                 }
 
-                await Run.Find<OperatorWorkload>().SettleMembershipAsync();
+                await Run.Find<OperatorWorkload>().QuiesceAsync();
             }
         }
     }

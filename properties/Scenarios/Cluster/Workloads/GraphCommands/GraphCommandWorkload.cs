@@ -34,8 +34,8 @@ internal sealed class GraphCommandWorkload : Workload, IMachineProgram
     public static WorkloadKind Kind { get; } = new(
         "graph-commands", static plan => plan.GraphCommandPauseMax > TimeSpan.Zero, static run => new GraphCommandWorkload(run))
     {
-        AddTo = static (plan, choices, _) =>
-            plan with { GraphCommandPauseMax = TimeSpan.FromMilliseconds(100 + choices.Draw("graph-commands.pause", 400)) },
+        AddTo = static (plan, planner) =>
+            plan with { GraphCommandPauseMax = TimeSpan.FromMilliseconds(100 + planner.Draw("graph-commands.pause", 400)) },
         Clients = static _ => 1,
 
         // Four operations, each with two values that are just too long for an index.
@@ -51,7 +51,7 @@ internal sealed class GraphCommandWorkload : Workload, IMachineProgram
     public override void Start(TaskScope faults) =>
         Run.AddGoal(MajorityProgress.Check, $"{Machine.Name} receives no outcomes", () => _answered, () => Run.CanServe(Machine));
 
-    public override async Task EndWritesAsync()
+    public override async Task QuiesceAsync()
     {
         await Run.WaitForProgressAsync(() => [_answered], "liveness.no-progress");
         await Run.Programs.EndAsync(Writers, Run.Plan.StopLimit);

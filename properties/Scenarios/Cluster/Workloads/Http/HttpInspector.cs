@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Text.Json;
+using SimGraph.Properties.Cluster;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
@@ -14,7 +15,7 @@ namespace SimGraph.Properties.Http;
 /// with the model. It also uses a token that the operator revokes, and sends bodies at the size limits.
 /// </summary>
 internal sealed class HttpInspector(
-    Machine machine, HttpPlan plan, CommittedGraph graph, IReadOnlyList<HttpMember> members, HttpReplica? replica)
+    Machine machine, ClusterRun run, CommittedGraph graph, IReadOnlyList<HttpMember> members, HttpReplica? replica)
     : IMachineProgram
 {
     public const string Name = "inspector";
@@ -39,20 +40,22 @@ internal sealed class HttpInspector(
 
     private static string Token => HttpTokens.TokenOf(Name, "operate");
 
+    private HttpPlan Plan => run.Plan.Http!;
+
     public void Boot() => machine.Boot(RunAsync);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _random = platform.Random.Get("workload");
-        _caller = new HttpCaller(World, platform, plan with { ReadTimeMax = TimeSpan.Zero });
+        _caller = new HttpCaller(World, platform, Plan with { ReadTimeMax = TimeSpan.Zero });
         try
         {
             await Join.AllAsync(
             [
                 InspectAsync(platform, stop),
-                plan.NeedsTokens ? VisitAsGuestAsync(platform, stop) : Task.CompletedTask,
-                plan.NeedsTokens ? FollowAsGuestAsync(platform, stop) : Task.CompletedTask,
-                .. members.Where(_ => plan.FollowsMembers).Select(member => FollowMemberAsync(platform, member, stop)),
+                Plan.NeedsTokens ? VisitAsGuestAsync(platform, stop) : Task.CompletedTask,
+                Plan.NeedsTokens ? FollowAsGuestAsync(platform, stop) : Task.CompletedTask,
+                .. members.Where(_ => Plan.FollowsMembers).Select(member => FollowMemberAsync(platform, member, stop)),
             ]);
             await platform.Clock.DelayAsync(Timeout.InfiniteTimeSpan, stop);
         }
@@ -65,25 +68,25 @@ internal sealed class HttpInspector(
     private async Task InspectAsync(IPlatform platform, CancellationToken stop)
     {
         var reads = new HttpGraphCheck(World, graph, AskMemberAsync, AskAnyAsync);
-        var imports = new HttpResumeCheck(World, platform, plan, graph, AskMemberAsync);
-        while (_rounds < RoundsMax && World.Now < plan.SafetyTime)
+        var imports = new HttpResumeCheck(World, platform, run.Plan, graph, AskMemberAsync);
+        while (_rounds < RoundsMax && World.Now < run.FaultsEnd)
         {
-            await platform.Clock.DelayAsync(plan.SafetyTime / RoundsMax * (0.5 + _random.NextDouble()), stop);
+            await platform.Clock.DelayAsync(run.Plan.SafetyTime / RoundsMax * (0.5 + _random.NextDouble()), stop);
             string key = $"round-{++_rounds}";
-            if (plan.LongTextLength > 0 && !graph.Current.Nodes.Values.Any(static labels => labels.Contains("long")))
+            if (Plan.LongTextLength > 0 && !graph.Current.Nodes.Values.Any(static labels => labels.Contains("long")))
             {
-                string node = $$$"""{"labels":["long"],"properties":{"text":"{{{new string('<', plan.LongTextLength)}}}"}}""";
+                string node = $$$"""{"labels":["long"],"properties":{"text":"{{{new string('<', Plan.LongTextLength)}}}"}}""";
                 await AskAsync(AnyMember().Address, new("POST", "/nodes", node), stop, expected: 201);
             }
 
-            if (plan.StepSize > 0 && _random.Next(3) == 0)
+            if (Plan.StepSize > 0 && _random.Next(3) == 0)
             {
                 await imports.AbandonIndexAsync(key, stop);
             }
 
             Task<bool> importing = imports.ImportAsync(key, _random, stop);
             await Join.AllAsync([importing, ReadAsync(reads, importing, stop)]);
-            if (plan.FollowsUpserts && await importing)
+            if (Plan.FollowsUpserts && await importing)
             {
                 await new HttpUpsertCheck(World, key, AskMemberAsync).RunAsync(FollowAsync(reads, stop), stop);
             }
@@ -93,7 +96,7 @@ internal sealed class HttpInspector(
             {
                 0 => FollowAsync(reads, stop),
                 1 => ExportAuditAsync(stop),
-                2 when plan.SmallLimits => TryLimitsAsync(stop),
+                2 when Plan.SmallLimits => TryLimitsAsync(stop),
                 3 => ResumeFromOtherClusterAsync(stop),
                 _ => reads.ReadAsync(_random, stop),
             });
@@ -121,10 +124,10 @@ internal sealed class HttpInspector(
     {
         var reads = new HttpGraphCheck(World, graph, AskMemberAsync, AskAnyAsync);
         var request = new HttpRequest("GET", "/changes") { Token = Token };
-        while (World.Now < plan.SafetyTime)
+        while (World.Now < run.FaultsEnd)
         {
-            reads.CheckChanges(await _caller.AskAsync(member.Address, request, plan.SafetyTime - World.Now + Patience, stop));
-            await platform.Clock.DelayAsync(plan.ThinkTimeMax, stop);
+            reads.CheckChanges(await _caller.AskAsync(member.Address, request, run.FaultsEnd - World.Now + Patience, stop));
+            await platform.Clock.DelayAsync(Plan.ThinkTimeMax, stop);
         }
     }
 
@@ -164,7 +167,7 @@ internal sealed class HttpInspector(
     /// <summary>A request is judged by a role that the guest's token had on that member while the request ran.</summary>
     private async Task VisitAsGuestAsync(IPlatform platform, CancellationToken stop)
     {
-        while (World.Now < plan.SafetyTime)
+        while (World.Now < run.FaultsEnd)
         {
             await platform.Clock.DelayAsync(GuestPauseMax * _random.NextDouble(), stop);
             HttpMember member = AnyMember();
@@ -195,7 +198,7 @@ internal sealed class HttpInspector(
     private async Task FollowAsGuestAsync(IPlatform platform, CancellationToken stop)
     {
         var request = new HttpRequest("GET", "/changes") { Token = HttpTokens.GuestToken };
-        while (World.Now < plan.SafetyTime)
+        while (World.Now < run.FaultsEnd)
         {
             await platform.Clock.DelayAsync(GuestPauseMax * _random.NextDouble(), stop);
             HttpMember member = AnyMember();

@@ -1,26 +1,15 @@
-using SimGraph.Properties.Cluster.Faults;
-using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
-using SimGraph.Simulation.Faults;
-using SimGraph.Simulation.Network;
-using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Http;
 
-/// <summary>Everything that is drawn before an HTTP run.</summary>
-public sealed record HttpPlan : IScriptedPlan
+/// <summary>The settings of the members' HTTP services and of their clients.</summary>
+public sealed record HttpPlan
 {
     internal const int SmallBodyBytes = 6000;
     internal const int SmallImportBytes = 1500;
 
     [ShrinksToLeast(1)]
-    public int Members { get; init; } = 3;
-
-    [ShrinksToLeast(1)]
     public int Clients { get; init; } = 2;
-
-    [ShrinksToLeast(1)]
-    public TimeSpan SafetyTime { get; init; } = TimeSpan.FromSeconds(20);
 
     public TimeSpan ThinkTimeMax { get; init; } = TimeSpan.FromMilliseconds(50);
 
@@ -81,23 +70,11 @@ public sealed record HttpPlan : IScriptedPlan
     /// <summary>Whether heartbeats are frequent, and clients that do not read are disconnected soon.</summary>
     public bool ShortTimeouts { get; init; }
 
-    /// <summary>How long a write may wait for room in a very small tree; null for a tree with the default options.</summary>
-    public TimeSpan? StallLimit { get; init; }
-
-    /// <summary>Faults that continue after all others have healed. The clients must still make progress.</summary>
-    public ServerOutage? Outage { get; init; }
-
-    /// <summary>Whether the clients stop first, so that the servers can be checked for memory leaks.</summary>
-    public bool EndsIdle { get; init; }
-
     /// <summary>Elements per step when deleting a node or building an index; 0 for no steps.</summary>
     public int StepSize { get; init; }
 
     /// <summary>Bytes of an export that are buffered before they are sent.</summary>
     public int ExportPieceBytes { get; init; } = 32 * 1024;
-
-    /// <summary>Whether the block cache is disabled, so that reads wait for the disk and may fail.</summary>
-    public bool ReadsFromDisk { get; init; }
 
     /// <summary>True when clients write to the members and read from a read replica, which may also lose its disk.</summary>
     public bool ReadReplica { get; init; }
@@ -120,34 +97,4 @@ public sealed record HttpPlan : IScriptedPlan
     public TimeSpan ClusterLimit { get; init; } = TimeSpan.FromSeconds(5);
 
     public TimeSpan DrainLimit { get; init; } = TimeSpan.FromSeconds(2);
-
-    /// <summary>The number of entries after which a member flushes and truncates its log.</summary>
-    public int FlushEntries { get; init; } = 200;
-
-    public bool ChancePoints { get; init; }
-
-    /// <summary>How long a flush takes on the members' disks.</summary>
-    public TimeSpan FlushTime { get; init; } = TimeSpan.FromMicroseconds(500);
-
-    public NetworkOptions Network { get; init; } = new();
-
-    /// <summary>The disk faults of members and read replicas.</summary>
-    public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
-
-    public IReadOnlyList<MachineFault> Faults { get; init; } = [];
-
-    public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
-
-    /// <summary>How long a stop may take.</summary>
-    public TimeSpan StopLimit { get; } = TimeSpan.FromSeconds(20);
-
-    /// <summary>How long recovery may take once all faults have healed.</summary>
-    public TimeSpan LivenessLimit { get; } = TimeSpan.FromMinutes(5);
-
-    internal DiskFaultOptions ServerDisk => Disk with { Flush = DiskLatency.Around(FlushTime) };
-
-    /// <summary>If this is true, the first machine of the script is the monitor. A sweep must not change that.</summary>
-    internal bool HasDiskErrors => DiskFailures.CanOccur(Disk)
-        || Triggers.Any(static fault => DiskFailures.AreCausedBy(fault.Kind) && !FaultInjector.IsSwept(fault))
-        || Faults.Any(static fault => DiskFailures.AreCausedBy(fault.Kind));
 }

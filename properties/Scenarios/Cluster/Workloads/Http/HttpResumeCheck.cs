@@ -1,4 +1,5 @@
 using System.Text.Json;
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
@@ -11,7 +12,7 @@ namespace SimGraph.Properties.Http;
 /// acknowledged, its index is finished and finds each of its nodes once.
 /// </summary>
 internal sealed class HttpResumeCheck(
-    World world, IPlatform platform, HttpPlan plan, CommittedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply?>> ask)
+    World world, IPlatform platform, ClusterPlan plan, CommittedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply?>> ask)
 {
     private const int AttemptsMax = 4;
 
@@ -86,7 +87,7 @@ internal sealed class HttpResumeCheck(
         Task asking = ask(request, either.Token);
 
         // A command takes at least a flush. The pauses grow, because the cluster may be unavailable for a long time.
-        for (TimeSpan pause = plan.FlushTime; !asking.IsCompleted && !isDue(); pause *= 1.125)
+        for (TimeSpan pause = plan.Disk.Flush.Mean; !asking.IsCompleted && !isDue(); pause *= 1.125)
         {
             await platform.Clock.DelayAsync(pause, Uninterrupted.Token);
         }

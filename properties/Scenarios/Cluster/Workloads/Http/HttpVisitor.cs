@@ -13,7 +13,7 @@ namespace SimGraph.Properties.Http;
 
 /// <summary>The program of a client's machine.</summary>
 internal sealed class HttpVisitor(
-    World world, Machine machine, HttpPlan plan, Func<Random, NetworkAddress> chooseMember, HttpCounter counter,
+    World world, Machine machine, ClusterRun run, Func<Random, NetworkAddress> chooseMember, HttpCounter counter,
     IReadOnlyList<HttpCounter> all, CommittedGraph committed)
     : IMachineProgram
 {
@@ -32,25 +32,27 @@ internal sealed class HttpVisitor(
 
     public Machine Machine => machine;
 
+    private HttpPlan Plan => run.Plan.Http!;
+
     public void Boot() => machine.Boot(RunAsync);
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _random = platform.Random.Get("workload");
-        _caller = new HttpCaller(world, platform, plan);
+        _caller = new HttpCaller(world, platform, Plan);
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
         _values = new HttpValueCheck(world, SendAsync);
-        _imports ??= plan.Imports
-            ? new HttpImportCheck(world, plan, new ImportedGraph(machine.Name, _random), committed, SendAsync) : null;
-        _files ??= plan.Files ? new HttpFileCheck(world, machine.Name, plan.LargeElements && counter == all[0], _random, SendAsync) : null;
-        _deletes ??= plan.Deletes ? new HttpDeleteCheck(world, machine.Name, SendAsync) : null;
-        _routes ??= plan.AllRoutes ? new HttpRouteCheck(world, machine.Name, SendAsync) : null;
+        _imports ??= Plan.Imports
+            ? new HttpImportCheck(world, Plan, new ImportedGraph(machine.Name, _random), committed, SendAsync) : null;
+        _files ??= Plan.Files ? new HttpFileCheck(world, machine.Name, Plan.LargeElements && counter == all[0], _random, SendAsync) : null;
+        _deletes ??= Plan.Deletes ? new HttpDeleteCheck(world, machine.Name, SendAsync) : null;
+        _routes ??= Plan.AllRoutes ? new HttpRouteCheck(world, machine.Name, SendAsync) : null;
         try
         {
             while (true)
             {
-                await platform.Clock.DelayAsync(plan.ThinkTimeMax * _random.NextDouble(), stop);
+                await platform.Clock.DelayAsync(Plan.ThinkTimeMax * _random.NextDouble(), stop);
                 await StepAsync(stop);
             }
         }
@@ -68,7 +70,7 @@ internal sealed class HttpVisitor(
         }
 
         // Progress is measured in increments. A slow reader may rarely get to send one, and a busy service does not refuse requests fairly.
-        if (Restrictions.MeasurableProgress.AppliesIf(world.Now > plan.SafetyTime + MixedWorkloadTimeMax || world.Hold.IsActive, world))
+        if (Restrictions.MeasurableProgress.AppliesIf(world.Now > run.FaultsEnd + MixedWorkloadTimeMax || world.Hold.IsActive, world))
         {
             return IncrementAsync(node, stop);
         }
@@ -80,12 +82,12 @@ internal sealed class HttpVisitor(
             3 or 4 or 7 or 8 when _routes is not null => _routes.StepAsync(_random, stop),
 
             // A long text replaces some increments, which are too small to need the shared memory of a node's port.
-            5 when plan.ScarceMemory && _random.Next(2) == 0 => _values!.TryLongTextAsync(_random, stop),
+            5 when Plan.ScarceMemory && _random.Next(2) == 0 => _values!.TryLongTextAsync(_random, stop),
             6 or 10 when _files is not null => _files.StepAsync(_random, stop),
             < 6 => IncrementAsync(node, stop),
             < 8 => ReadAsync(node, stop),
             8 => FollowAsync(stop),
-            9 when plan.NeedsTokens && _random.Next(2) == 0 => _roles!.TryAsync(_random, node, stop),
+            9 when Plan.NeedsTokens && _random.Next(2) == 0 => _roles!.TryAsync(_random, node, stop),
             9 => _misuse!.TryAsync(_random, node, stop),
             _ => ScanAsync(node, stop),
         };
@@ -95,7 +97,7 @@ internal sealed class HttpVisitor(
     {
         string create = $$$$"""{"create-node":{"labels":["counter"],"properties":{"{{{{HttpCounter.Key}}}}":0}}}""";
         HttpReply reply = await AskAsync(
-            "POST", "/commands", $$"""{"operations":[{{string.Join(',', Enumerable.Repeat(create, 1 + plan.Companions))}}]}""", stop);
+            "POST", "/commands", $$"""{"operations":[{{string.Join(',', Enumerable.Repeat(create, 1 + Plan.Companions))}}]}""", stop);
         if (reply is { IsComplete: true, Status: 200 })
         {
             string[] created = [
@@ -259,13 +261,13 @@ internal sealed class HttpVisitor(
 
     private Task<HttpReply> SendAsync(HttpRequest request, CancellationToken stop)
     {
-        bool isImpatient = _random!.Next(100) < plan.ImpatiencePercent;
+        bool isImpatient = _random!.Next(100) < Plan.ImpatiencePercent;
         return SendAsync(request, isImpatient ? TimeSpan.FromMilliseconds(1 + _random.Next(500)) : request.Patience ?? Patience, stop);
     }
 
     private async Task<HttpReply> SendAsync(HttpRequest request, TimeSpan patience, CancellationToken stop)
     {
-        if (plan.NeedsTokens && request.Token is null)
+        if (Plan.NeedsTokens && request.Token is null)
         {
             request = request with { Token = HttpTokens.TokenOf(machine.Name, HttpTokens.Ordinary) };
         }

@@ -4,7 +4,6 @@
 using SimGraph.Http;
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
-using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Properties.Fanout;
 using SimGraph.Replication;
@@ -12,16 +11,13 @@ using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
-using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Simulation.Network;
 using SimGraph.Storage.Audit;
 
 namespace SimGraph.Properties.Http;
 
 internal sealed class HttpWorkload : Workload
 {
-    private static readonly TimeSpan LastRequestsTime = TimeSpan.FromMilliseconds(700);
     private readonly HttpPlan _plan;
     private readonly AuditOptions _auditOptions;
     private readonly HttpAuditCheck _audit;
@@ -38,10 +34,9 @@ internal sealed class HttpWorkload : Workload
     private HttpWorkload(ClusterRun run)
         : base(run)
     {
-        _plan = run.Plan.Http! with { SafetyTime = run.Plan.SafetyTime };
+        _plan = run.Plan.Http!;
 
-        // The planner gives these runs no large elements, and no small limits.
-        Restrictions.NetworkCapacity.AppliesIf(_plan.Files && _plan.Network.WindowBytes < new NetworkOptions().WindowBytes, World);
+        // The planner gives these runs no small limits.
         Restrictions.WorkableLimits.AppliesIf(_plan.Imports || _plan.Files, World);
         _auditOptions = new AuditOptions { FileBytesMax = _plan.AuditFileBytes };
         _audit = new HttpAuditCheck(World, _auditOptions, _plan.NeedsTokens);
@@ -57,11 +52,11 @@ internal sealed class HttpWorkload : Workload
         WorkloadPrograms programs = run.Programs;
         _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _plan, _members));
         _replica = !_plan.ReadReplica ? null : programs.Add(
-            new HttpReplica(programs.AddServer("hr1", _plan.ServerDisk), PublisherComponent.FollowerOf("hr1", Cluster), http, tokens));
+            new HttpReplica(programs.AddServer("hr1", run.Plan.Disk), PublisherComponent.FollowerOf("hr1", Cluster), http, tokens));
         Array.ForEach(clients, AddClient);
         if (_plan.Inspects)
         {
-            var inspector = new HttpInspector(programs.AddMachine(HttpInspector.Name), _plan, _graph, _members, _replica);
+            var inspector = new HttpInspector(programs.AddMachine(HttpInspector.Name), run, _graph, _members, _replica);
             _clients.Add(programs.Add(inspector).Machine);
             _visitor = programs.Add(new NodePortVisitor(programs.AddMachine(NodePortVisitor.Name), _plan, Cluster));
             _clients.Add(_visitor.Machine);
@@ -72,14 +67,13 @@ internal sealed class HttpWorkload : Workload
 
     public static WorkloadKind Kind { get; } = new("http", static plan => plan.Http is not null, static run => new HttpWorkload(run))
     {
-        AddTo = static (plan, choices, profile) => new HttpPlanner(choices, profile).AddTo(plan),
+        AddTo = static (plan, planner) => new HttpPlanner(planner).AddTo(plan),
         Clients = static plan => (plan.Nodes + plan.Spares) * plan.Http!.ClusterClients,
         CommandBytes = 16 * 1024,
 
         // An asynchronous write has no results to check, and a write for all members cannot succeed while one is faulty.
         IntolerableDefaults = [WriteAcknowledgement.Asynchronous, WriteAcknowledgement.All],
-        ConfigureMember = static (plan, options) =>
-            StallFaults.Tighten(plan.Http!.ScarceMemory ? options with { ClientBytesMax = 4096 } : options, plan.Http.StallLimit),
+        ConfigureMember = static (plan, options) => plan.Http!.ScarceMemory ? options with { ClientBytesMax = 4096 } : options,
     };
 
     public override IEnumerable<Machine> Writers => _clients;
@@ -102,12 +96,6 @@ internal sealed class HttpWorkload : Workload
     public override void Start(TaskScope faults)
     {
         Machine[] replicas = _replica is null ? [] : [_replica.Machine];
-        Machine[] numbered =
-        [
-            .. _plan.HasDiskErrors ? [_monitor.Machine] : (Machine[])[], .. replicas,
-            .. Cluster.Founders.Take(_plan.Members).Select(static node => node.Machine), .. _clients,
-        ];
-        FaultInjector.StartScript(Run, _plan, numbered, faults);
 
         // The clients have one goal together, because a busy service does not refuse requests fairly.
         Run.AddGoal(
@@ -115,35 +103,25 @@ internal sealed class HttpWorkload : Workload
             () => _clients.Take(_plan.Clients).Any(client => Run.CanServe(client, replicas)));
     }
 
-    /// <summary>Another outage than this workload's must begin at once, so that the recovery itself has only a bare quorum.</summary>
-    public override Task CheckBeforeOutageAsync() => _plan.Outage is null ? Task.CompletedTask : RequireReadyAsync();
-
-    public override Task ServeDuringOutageAsync(MajorityProgress majority) =>
+    public override Task ServeAsync(MajorityProgress majority) =>
         majority.RequireAnswersAsync("http.no-progress", "an HTTP client", () => Answers);
 
-    public override async Task EndWritesAsync()
+    public override async Task QuiesceAsync()
     {
         await Run.WaitForProgressAsync(() => _counters.Select(static counter => counter.Acknowledged), "http.no-progress");
         await Run.WaitForProgressAsync(() => _replicaClients.Select(static client => client.WritesSeen), "http.replica-no-progress");
         await Run.Programs.EndAsync(_clients, Run.Plan.StopLimit);
     }
 
-    public override async Task ConvergeAsync()
+    public override async Task CheckAsync()
     {
-        await RequireReadyAsync();
+        TimeSpan idle = World.Now;
+        string? FindUnready() => _monitor.FindUnreadySince(idle, Cluster.Members);
+        await Run.WaitUntilAsync(() => FindUnready() is null, "http.stays-unready", () => FindUnready()!);
         await Run.Programs.EndAsync([_monitor.Machine], Run.Plan.StopLimit);
     }
 
-    public override async Task FinishAsync()
-    {
-        if (!_plan.EndsIdle)
-        {
-            _clients.ForEach(Run.Programs.Release);
-            await Run.Platform.Clock.DelayAsync(LastRequestsTime, CancellationToken.None);
-        }
-    }
-
-    public override async Task CheckAsync()
+    public override async Task AuditAsync()
     {
         foreach (HttpMember member in _members.Where(static member => !member.Member.IsGone))
         {
@@ -159,14 +137,6 @@ internal sealed class HttpWorkload : Workload
         }
     }
 
-    private Task RequireReadyAsync()
-    {
-        TimeSpan healed = World.Now;
-        return Run.WaitUntilAsync(() => FindUnready() is null, "http.stays-unready", () => FindUnready()!);
-
-        string? FindUnready() => _monitor.FindUnreadySince(healed, Cluster.Members);
-    }
-
     private void AddClient(string name)
     {
         Machine machine = Run.Programs.AddMachine(name);
@@ -174,7 +144,7 @@ internal sealed class HttpWorkload : Workload
         if (_replica is null)
         {
             _counters.Add(new HttpCounter(World, name));
-            Run.Programs.Add(new HttpVisitor(World, machine, _plan, CreateChooser(), _counters[^1], _counters, _graph));
+            Run.Programs.Add(new HttpVisitor(World, machine, Run, CreateChooser(), _counters[^1], _counters, _graph));
         }
         else
         {
@@ -191,7 +161,7 @@ internal sealed class HttpWorkload : Workload
         int turn = _turn++;
         return random =>
         {
-            bool takesTurns = World.Hold.IsActive || World.Now > _plan.SafetyTime;
+            bool takesTurns = World.Hold.IsActive || World.Now > Run.FaultsEnd;
             List<HttpMember> choices = _members.FindAll(
                 one => Cluster.Members.Contains(one.Member) || (!takesTurns && one.Member is { Boots: > 0, IsGone: false }));
             return choices[takesTurns ? turn++ % choices.Count : random.Next(choices.Count)].Address;

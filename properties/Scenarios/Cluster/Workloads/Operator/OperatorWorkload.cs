@@ -11,14 +11,16 @@ internal sealed class OperatorWorkload : Workload
         : base(run) => _operator = new ClusterOperator(World, run.Programs.AddMachine("op"), run.Plan, Cluster);
 
     public static WorkloadKind Kind { get; } = new(
-        "operator", static plan => plan.Changes.Count > 0, static run => new OperatorWorkload(run));
+        "operator", static plan => plan.Changes.Count + plan.Damage.Count > 0, static run => new OperatorWorkload(run));
 
-    public override void Start(TaskScope faults) => _operator.Machine.Boot(_operator.RunAsync);
-
-    public override Task BeginRecoveryAsync() => _operator.Machine.StopAsync(Run.Plan.StopLimit);
+    public override void Start(TaskScope faults)
+    {
+        _operator.Machine.Boot(_operator.RunAsync);
+        Run.Programs.EndingWithFaults.Add(_operator.Machine);
+    }
 
     /// <summary>An added node must catch up and become a voter, although the writes never pause.</summary>
-    public override Task SettleMembershipAsync()
+    public override Task QuiesceAsync()
     {
         _operator.Machine.Boot(_operator.PromoteAllAsync);
         return Run.Steady.WriteDuringAsync(() => Run.WaitUntilAsync(

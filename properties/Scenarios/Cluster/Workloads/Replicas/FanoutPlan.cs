@@ -1,17 +1,12 @@
-using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
-using SimGraph.Simulation.Phases;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>Everything that is drawn before a fan-out run.</summary>
-public sealed record FanoutPlan : IScriptedPlan
+/// <summary>The settings of publishers, read replicas and their writers.</summary>
+public sealed record FanoutPlan
 {
-    [ShrinksToLeast(1)]
-    public int Members { get; init; } = 3;
-
     [ShrinksToLeast(1)]
     public int Replicas { get; init; } = 2;
 
@@ -24,11 +19,11 @@ public sealed record FanoutPlan : IScriptedPlan
     /// </summary>
     public bool CentreIsBlocked { get; init; }
 
-    /// <summary>Faults that continue after all others have healed. The other machines must still make progress.</summary>
-    public ServerOutage? Outage { get; init; }
+    /// <summary>Faults of one replica that continue after all others have healed. The other machines must still make progress.</summary>
+    public LastingFaults? Outage { get; init; }
 
-    /// <summary>How long a write may wait for room in a very small tree; null for a tree with the default options.</summary>
-    public TimeSpan? StallLimit { get; init; }
+    /// <summary>Selects the replica that has the <see cref="Outage"/>.</summary>
+    public int OutageOrdinal { get; init; }
 
     public FanoutLimits Limits { get; init; } = new();
 
@@ -59,9 +54,6 @@ public sealed record FanoutPlan : IScriptedPlan
     [ShrinksToLeast]
     public int Forwarders { get; init; } = 1;
 
-    [ShrinksToLeast(1)]
-    public TimeSpan SafetyTime { get; init; } = TimeSpan.FromSeconds(20);
-
     /// <summary>When the last replica boots for the first time.</summary>
     public TimeSpan LateReplicaAt { get; init; }
 
@@ -84,9 +76,6 @@ public sealed record FanoutPlan : IScriptedPlan
 
     public int ChunkBytes { get; init; } = 4096;
 
-    /// <summary>The number of entries after which a member flushes and truncates its log.</summary>
-    public int FlushEntries { get; init; } = 200;
-
     /// <summary>Whether the members keep one session fewer than there are writers, so that the writers evict each other.</summary>
     public bool EvictsSessions { get; init; }
 
@@ -98,23 +87,6 @@ public sealed record FanoutPlan : IScriptedPlan
 
     public ulong IndexesBehindMax { get; init; } = 1000;
 
-    public bool ChancePoints { get; init; }
-
-    public NetworkOptions Network { get; init; } = new();
-
     /// <summary>Whether the first host that a member's name resolves to refuses connections. Otherwise it does not respond.</summary>
     public bool FirstHostRefuses { get; init; }
-
-    /// <summary>The disk faults of members and read replicas.</summary>
-    public DiskFaultOptions Disk { get; init; } = DiskFaultOptions.None;
-
-    public IReadOnlyList<MachineFault> Faults { get; init; } = [];
-
-    public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
-
-    /// <summary>How long a stop may take.</summary>
-    public TimeSpan StopLimit { get; } = TimeSpan.FromSeconds(20);
-
-    /// <summary>How long recovery may take once all faults have healed.</summary>
-    public TimeSpan LivenessLimit { get; } = TimeSpan.FromMinutes(5);
 }

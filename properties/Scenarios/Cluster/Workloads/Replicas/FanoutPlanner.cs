@@ -1,166 +1,120 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Properties.Cluster.Presets;
 using SimGraph.Properties.Cluster.Workloads;
-using SimGraph.Simulation.Choices;
-using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
-using SimGraph.Simulation.Messaging;
-using SimGraph.Simulation.Network;
 
 namespace SimGraph.Properties.Fanout;
 
-/// <summary>Draws a plan from the run's choices: the shape, the enabled kinds of faults, their intensity, and the fault script.</summary>
-internal sealed class FanoutPlanner(PlanChoices choices, string profile)
+/// <summary>Draws read replicas and their writers, and the faults that aim at them.</summary>
+internal sealed class FanoutPlanner(ClusterPlanner planner)
 {
     // When a late replica starts, as a share of the time with faults.
     private const double LateShare = 0.7;
 
-    private static readonly int[] Marks = [1000, 2, 3, 10, 100];
-    private static readonly int[] Windows = [65536, 1024, 4096, 16384];
     private static readonly int[] Queues = [1000, 2, 16, 64];
-    private static readonly int[] Pendings = [4096, 1, 8, 64];
-    private static readonly int[] CatchUps = [512 * 1024, 1, 300, 4096];
-    private static readonly int[] Chunks = [4096, 1, 500, 64 * 1024];
-    private static readonly int[] Flushes = [200, 8, 20, 50, 5000];
     private static readonly TimeSpan SharedThinkTimeMin = TimeSpan.FromMilliseconds(300);
 
-    private readonly FaultDraws _faults = new(profile, (option, bound) => choices.Draw($"fanout.{option}", bound));
+    private readonly ServiceDraws _draws = new(planner, "fanout");
 
     /// <summary>Draws the plan of the preset.</summary>
-    public FanoutPlan Draw()
+    public ClusterPlan Draw()
     {
-        FanoutPlan shape = DrawShape(TimeSpan.FromMilliseconds(5_000 + Draw("safety-time", profile == Profiles.Brutal ? 55_000 : 25_000)));
-        return profile == Profiles.Performance ? shape : AddFullDisks(AddStalls(AddSlowTransfers(AddFaults(shape))));
+        ClusterPlan plan = _draws.DrawCluster();
+        FanoutPlan replicas = DrawShape(plan.SafetyTime);
+        if (!planner.HasFaults)
+        {
+            return plan with { Replicas = replicas };
+        }
+
+        plan = plan with
+        {
+            Replicas = AddMishaps(replicas, plan.SafetyTime), Network = plan.Network with { ResolvesNames = OneIn("names", 4) },
+        };
+        plan = _draws.AddFaults(plan, replicas.Replicas + replicas.Forwarders + replicas.Writers, FanoutProbes.Required);
+        plan = AddStalls(AddSlowTransfers(plan));
+        return OneIn("stalls", 5) ? _draws.AddFullDisks(plan, plan.Nodes + replicas.Replicas, stallPercent: 20) : plan;
     }
 
-    /// <summary>Adds read replicas to a cluster that has its own network and faults. Their script reaches only its first member.</summary>
+    /// <summary>Adds read replicas to a cluster that has its own network and faults.</summary>
     public ClusterPlan AddTo(ClusterPlan cluster)
     {
-        FanoutPlan shape = DrawShape(cluster.SafetyTime) with { Members = 1 };
-        FanoutPlan plan = AddSlowTransfers(AddFaults(shape));
-        return cluster.Under(Restrictions.WorkableLimits, plan.EvictsSessions) with
+        FanoutPlan plan = AddMishaps(DrawShape(cluster.SafetyTime), cluster.SafetyTime);
+        return _draws.AddFaultsToShared(cluster.Under(Restrictions.WorkableLimits, plan.EvictsSessions), FanoutProbes.Required) with
         {
-            StopLimit = plan.StopLimit,
-            Replicas = plan with
-            {
-                Network = new NetworkOptions(),
-                ThinkTimeMax = plan.ThinkTimeMax + SharedThinkTimeMin,
-                EvictsSessions = false,
-                Faults = cluster.IsQuiet ? [] : plan.Faults,
-                Triggers = cluster.IsQuiet ? [] : plan.Triggers,
-            },
+            Replicas = plan with { ThinkTimeMax = plan.ThinkTimeMax + SharedThinkTimeMin, EvictsSessions = false },
         };
     }
 
     /// <summary>In one run of eight, a late replica's state transfer outlasts both the members' logs and its own buffer.</summary>
-    private FanoutPlan AddSlowTransfers(FanoutPlan plan) => Draw("slow-transfers", 8) != 1 ? plan : plan with
+    private ClusterPlan AddSlowTransfers(ClusterPlan plan) => !OneIn("slow-transfers", 8) ? plan : plan with
     {
-        LateReplicaAt = plan.SafetyTime * LateShare,
-        Companions = Math.Max(plan.Companions, 50),
-        ChunkBytes = Chunks.Min(),
-        FlushEntries = Flushes.Min(),
-        PendingMax = Pendings.Min(),
-    };
-
-    private FanoutPlan AddFullDisks(FanoutPlan plan) => Draw("stalls", 5) != 1 ? plan : plan with
-    {
-        StallLimit = TimeSpan.FromMilliseconds(400),
-        Faults = StallFaults.AddTo(plan.Faults, plan.SafetyTime, plan.Members + plan.Replicas, Draw),
-    };
-
-    private FanoutPlan DrawShape(TimeSpan safety)
-    {
-        int replicas = 1 + Draw("replicas", 3);
-        return new FanoutPlan
+        FlushEntries = 8,
+        Replicas = plan.Replicas! with
         {
-            Members = 1 + Draw("members", 3),
-            Replicas = replicas,
-            OtherCentre = Draw("other-centre", 2) == 1,
-            Stranger = profile != Profiles.Performance && Draw("stranger", 4) == 0,
-            Writers = 1 + Draw("writers", 2),
-            Forwarders = 1 + Draw("forwarders", 2),
-            SafetyTime = safety,
-            LateReplicaAt = Draw("late-replica", 3) == 0 ? safety * LateShare : TimeSpan.Zero,
-            ThinkTimeMax = TimeSpan.FromMilliseconds(5 + Draw("think-time", 150)),
-            ReportInterval = TimeSpan.FromMilliseconds(100 + Draw("report-interval", 900)),
-            ReplyLimit = TimeSpan.FromMilliseconds(50 + Draw("reply-limit", 2_000)),
-            Mark = Marks[Draw("mark", Marks.Length)],
-            QueueMax = Queues[Draw("queue", Queues.Length)],
-            InboxMax = Queues[Draw("inbox", Queues.Length)],
-            PendingMax = Pendings[Draw("pending", Pendings.Length)],
-            CatchUpBytes = CatchUps[Draw("catch-up-bytes", CatchUps.Length)],
-            ChunkBytes = Chunks[Draw("chunk-bytes", Chunks.Length)],
-            FlushEntries = Flushes[Draw("flush-entries", Flushes.Length)],
-            IndexesBehindMax = (ulong)(5 + Draw("behind-max", 200)),
-            Network = new NetworkOptions
-            {
-                LatencyBase = TimeSpan.FromMicroseconds(50 + Draw("latency", 5_000)),
-                WindowBytes = Windows[Draw("window", Windows.Length)],
-            },
-        };
-    }
+            LateReplicaAt = plan.SafetyTime * LateShare, Companions = Math.Max(plan.Replicas.Companions, 50),
+            ChunkBytes = 1, PendingMax = 1,
+        },
+    };
 
-    private FanoutPlan AddFaults(FanoutPlan plan) => plan with
+    private FanoutPlan DrawShape(TimeSpan safety) => new()
     {
-        ChancePoints = _faults.Enabled("chance-points"),
-        CentreIsBlocked = plan.OtherCentre && Draw("other-centre.blocked", 2) == 1,
-        Outage = ServerOutage.Draw(Draw),
+        Replicas = 1 + Draw("replicas", 3),
+        OtherCentre = OneIn("other-centre", 2),
+        Writers = 1 + Draw("writers", 2),
+        Forwarders = 1 + Draw("forwarders", 2),
+        LateReplicaAt = OneIn("late-replica", 3) ? safety * LateShare : TimeSpan.Zero,
+        ThinkTimeMax = TimeSpan.FromMilliseconds(20 + Draw("think-time", 400)),
+        ReportInterval = TimeSpan.FromMilliseconds(100 + Draw("report-interval", 900)),
+        ReplyLimit = TimeSpan.FromMilliseconds(50 + Draw("reply-limit", 2_000)),
+        Mark = _draws.Pick("mark", [1000, 2, 3, 10, 100]),
+        QueueMax = _draws.Pick("queue", Queues),
+        InboxMax = _draws.Pick("inbox", Queues),
+        PendingMax = _draws.Pick("pending", [4096, 1, 8, 64]),
+        CatchUpBytes = _draws.Pick("catch-up-bytes", [512 * 1024, 1, 300, 4096]),
+        ChunkBytes = _draws.Pick("chunk-bytes", [4096, 1, 500, 64 * 1024]),
+        IndexesBehindMax = (ulong)(5 + Draw("behind-max", 200)),
+    };
+
+    private FanoutPlan AddMishaps(FanoutPlan plan, TimeSpan safety) => plan with
+    {
+        CentreIsBlocked = plan.OtherCentre && OneIn("other-centre.blocked", 2),
+        Outage = OneIn("replica-outage", 3) ? PlannedOutage.DrawWithoutPauses(Draw).Faults : null,
+        OutageOrdinal = Draw("replica-outage.ordinal", plan.Replicas),
         Limits = FanoutLimits.Draw(Draw),
-        SharesForwarders = Draw("shares-forwarders", 3) == 1,
-        FirstRefusesForwards = Draw("first-refuses-forwards", 4) == 1,
-        EvictsSessions = Draw("evicts-sessions", 5) == 1,
-        Companions = Draw("companions", 6) == 1 ? Draw("companions.count", 200) : 0,
+        SharesForwarders = OneIn("shares-forwarders", 3),
+        FirstRefusesForwards = OneIn("first-refuses-forwards", 4),
+        EvictsSessions = OneIn("evicts-sessions", 5),
+        Companions = OneIn("companions", 6) ? Draw("companions.count", 200) : 0,
         ImpatiencePercent = Draw("impatience", 3) * 5,
-        Foreigner = Draw("foreigner", 4) == 3,
-        ReplacesCluster = Draw("replaces-cluster", 2) == 1,
-        NamesSilentFrom = plan.SafetyTime * (Draw("names-silent", 4) / 4.0),
-        Network = AddFaults(plan.Network) with { ResolvesNames = Draw("names", 4) == 3 },
-        FirstHostRefuses = Draw("names.first-refuses", 3) == 1,
-        Disk = Draw("disk-errors", 3) == 1 ? DiskFailures.Draw(_faults) : plan.Disk,
-        Faults = _faults.OfMachines(plan.SafetyTime, plan.Members + plan.Replicas + plan.Forwarders + plan.Writers),
-        Triggers = ScriptedPresets.DrawTriggers(_faults, plan.SafetyTime, FanoutProbes.Required),
+        Stranger = OneIn("stranger", 4),
+        Foreigner = OneIn("foreigner", 4),
+        ReplacesCluster = OneIn("replaces-cluster", 2),
+        NamesSilentFrom = safety * (Draw("names-silent", 4) / 4.0),
+        FirstHostRefuses = OneIn("names.first-refuses", 3),
     };
 
     /// <summary>
     /// Adds disk stalls, so that requests of read replicas wait for a member's log, and stops the members while a late replica catches up.
     /// The stalls are too short to make a stop time out.
     /// </summary>
-    private FanoutPlan AddStalls(FanoutPlan plan)
+    private ClusterPlan AddStalls(ClusterPlan plan)
     {
-        if (Draw("disk-stalls", 4) != 1)
-        {
-            return plan;
-        }
-
         TimeSpan late = plan.SafetyTime * LateShare;
-        TimeSpan stopAt = late + (plan.ReportInterval * (Draw("disk-stalls.stop", 100) / 100.0));
-        IEnumerable<MachineFault> stops = Enumerable.Range(0, plan.Members)
-            .Select(member => new MachineFault(stopAt, MachineFaultKind.Stop, member, 0, plan.ReportInterval));
-        return plan with
+        TimeSpan interval = plan.Replicas!.ReportInterval;
+        TimeSpan stopAt = late + (interval * (Draw("disk-stalls.stop", 100) / 100.0));
+        IEnumerable<PlannedFault> stops = Enumerable.Range(0, plan.Nodes)
+            .Select(member => new PlannedFault(stopAt, MachineFaultKind.Stop, FaultTarget.AnyMachine, member, interval, 0));
+        return !OneIn("disk-stalls", 4) ? plan : plan.With(stops) with
         {
-            LateReplicaAt = late,
+            Replicas = plan.Replicas with { LateReplicaAt = late },
             Disk = plan.Disk with
             {
-                StallPartsPerMillion = 1 + Draw("disk-stalls.rate", 500_000), StallTimeMax = StallFaults.BriefStallMax,
+                StallPartsPerMillion = 1 + Draw("disk-stalls.rate", 500_000), StallTimeMax = WorkloadPrograms.BriefStallMax,
             },
-            Faults = [.. plan.Faults.Concat(stops).OrderBy(static fault => fault.At)],
         };
     }
 
-    /// <summary>In some runs, connections and message sockets have the same quirks as those of Linux and NetMQ.</summary>
-    private NetworkOptions AddFaults(NetworkOptions network)
-    {
-        NetworkFaultOptions faults = _faults.OfNetwork();
-        return Draw("linux", 4) != 3
-            ? network with { Faults = faults }
-            : network with
-            {
-                Faults = faults.WithLinuxRetransmission() with { MutePartsPerMillion = _faults.Rate("network.mute", 50_000) },
-                PendingReadResets = true,
-                Messaging = MessagingOptions.Faithful,
-            };
-    }
+    private bool OneIn(string option, int runs) => Draw(option, runs) == 1;
 
-    private int Draw(string option, int bound) => choices.Draw($"fanout.{option}", bound);
+    private int Draw(string option, int bound) => _draws.Draw(option, bound);
 }

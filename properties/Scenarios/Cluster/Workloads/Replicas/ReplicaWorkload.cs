@@ -4,7 +4,6 @@
 using System.Collections.Immutable;
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
-using SimGraph.Properties.Cluster.Faults;
 using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
@@ -45,16 +44,13 @@ internal sealed class ReplicaWorkload : Workload
     private readonly List<WriterHistory> _histories = [];
     private readonly FanoutStranger? _stranger;
     private readonly FanoutForeigner? _foreigner;
-    private readonly TimeSpan _nameLatency;
     private long _chunksSent;
 
     private ReplicaWorkload(ClusterRun run)
         : base(run)
     {
-        _plan = run.Plan.Replicas! with { Network = run.Plan.Network };
+        _plan = run.Plan.Replicas!;
         _checker = new FanoutChecker(World, Cluster.Commits);
-        _nameLatency = World.Network.Names.Latency;
-        Restrictions.BriefStalls.AppliesIf(_plan.Disk.StallPartsPerMillion > 0, World);
         AddNames();
         AddFollowers();
         AddWriters();
@@ -65,21 +61,17 @@ internal sealed class ReplicaWorkload : Workload
     public static WorkloadKind Kind { get; } = new(
         "replicas", static plan => plan.Replicas is not null, static run => new ReplicaWorkload(run))
     {
-        AddTo = static (plan, choices, profile) => new FanoutPlanner(choices, profile).AddTo(plan),
+        AddTo = static (plan, planner) => new FanoutPlanner(planner).AddTo(plan),
         Clients = static plan =>
             plan.Replicas!.Writers + plan.Replicas.Forwarders + ((plan.Nodes + plan.Spares) * plan.Replicas.Limits.ForwardersMax),
         CommandBytes = 4 * 1024,
 
         // A forwarded write cannot name a level, and a write for all members cannot succeed while one is faulty.
         IntolerableDefaults = [WriteAcknowledgement.All],
-        ConfigureMember = static (plan, options) => StallFaults.Tighten(
-            plan.Replicas is { EvictsSessions: true } replicas
-                ? options with
-                {
-                    State = options.State with { SessionsMax = Math.Max(1, plan.Clients + replicas.Writers + replicas.Forwarders - 1) },
-                }
-                : options,
-            plan.Replicas!.StallLimit),
+        ConfigureMember = static (plan, options) => plan.Replicas is not { EvictsSessions: true } replicas ? options : options with
+        {
+            State = options.State with { SessionsMax = Math.Max(1, plan.Clients + replicas.Writers + replicas.Forwarders - 1) },
+        },
     };
 
     public override IEnumerable<Machine> Writers => _writers.Select(static writer => writer.Machine);
@@ -113,26 +105,13 @@ internal sealed class ReplicaWorkload : Workload
             });
         }
 
-        IEnumerable<Machine> members = Cluster.Founders.Take(_plan.Members).Select(static node => node.Machine);
-        FaultInjector.StartScript(Run, _plan, [.. members, .. _followers.Select(static one => one.Machine), .. Writers], faults);
         faults.Run("watch", WatchAsync);
         faults.Run("names", SilenceNamesAsync);
         AddGoals();
     }
 
-    public override Task BeginRecoveryAsync()
-    {
-        World.Network.Names.Latency = _nameLatency;
-        if (Late is { } late)
-        {
-            Run.Programs.Release(late.Machine);
-        }
-
-        return Task.CompletedTask;
-    }
-
     /// <summary>The replicas must also get the last entry when no further write tells them that they lack it.</summary>
-    public override async Task ServeDuringOutageAsync(MajorityProgress majority)
+    public override async Task ServeAsync(MajorityProgress majority)
     {
         await majority.RequireAnswersAsync("fanout.no-progress", "a writer", () => Acknowledged);
         await CatchUpDuringWritesAsync(_followers, findProblem => majority.UntilAsync(NoConvergence, findProblem));
@@ -145,10 +124,10 @@ internal sealed class ReplicaWorkload : Workload
     }
 
     /// <summary>A read replica that stays faulty must keep neither the writers from writing nor the others from catching up.</summary>
-    public override Task CatchUpAsync()
+    private Task CatchUpAsync()
     {
-        Machine[] faulty = _plan.Outage?.Among([.. _followers.Select(static follower => follower.Machine)]) ?? [];
-        return Run.CheckDespiteAsync(_plan.Outage?.Faults, faulty, async () =>
+        Machine[] faulty = _plan.Outage is null ? [] : [_followers[_plan.OutageOrdinal % _followers.Count].Machine];
+        return Run.CheckDespiteAsync(_plan.Outage, faulty, async () =>
         {
             await Run.WaitForProgressAsync(() => Acknowledged, "fanout.no-progress");
             await CatchUpDuringWritesAsync(
@@ -157,7 +136,7 @@ internal sealed class ReplicaWorkload : Workload
         });
     }
 
-    public override async Task FinishAsync()
+    private async Task ReplaceClusterAsync()
     {
         if (_plan.ReplacesCluster)
         {
@@ -194,8 +173,10 @@ internal sealed class ReplicaWorkload : Workload
         }
     }
 
-    public override async Task EndWritesAsync()
+    public override async Task QuiesceAsync()
     {
+        await CatchUpAsync();
+
         // Once one writer has stopped, there are enough sessions for the others.
         bool lacksSession = Restrictions.WorkableLimits.AppliesIf(_plan.EvictsSessions && _writers.Count > 1, World);
         FanoutWriter[] staying = [.. _writers.SkipLast(lacksSession ? 1 : 0)];
@@ -204,7 +185,7 @@ internal sealed class ReplicaWorkload : Workload
         await Run.Programs.EndAsync(Writers, Run.Plan.StopLimit);
     }
 
-    public override async Task CheckAsync()
+    public override async Task AuditAsync()
     {
         await (_stranger?.Machine.StopAsync(Run.Plan.StopLimit) ?? Task.CompletedTask);
         await (_foreigner?.Machine.StopAsync(Run.Plan.StopLimit) ?? Task.CompletedTask);
@@ -212,10 +193,13 @@ internal sealed class ReplicaWorkload : Workload
 
     private async Task SilenceNamesAsync(CancellationToken cancellationToken)
     {
-        if (_plan.Network.ResolvesNames && _plan.NamesSilentFrom > TimeSpan.Zero)
+        if (Run.Plan.Network.ResolvesNames && _plan.NamesSilentFrom > TimeSpan.Zero)
         {
             await Run.Platform.Clock.DelayAsync(_plan.NamesSilentFrom, cancellationToken);
+            TimeSpan latency = World.Network.Names.Latency;
             World.Network.Names.Latency = Timeout.InfiniteTimeSpan;
+            await Run.Platform.Clock.TryDelayAsync(Timeout.InfiniteTimeSpan, cancellationToken);
+            World.Network.Names.Latency = latency;
         }
     }
 
@@ -243,7 +227,7 @@ internal sealed class ReplicaWorkload : Workload
         }
     }
 
-    public override async Task ConvergeAsync()
+    public override async Task CheckAsync()
     {
         Task RequireAsync(Func<FanoutFollower, bool> holds, string check, Func<string> problem) =>
             Run.WaitForAllAsync(() => _followers.Where(one => !holds(one)).Select(static one => one.Machine), check, problem);
@@ -262,6 +246,8 @@ internal sealed class ReplicaWorkload : Workload
                 _histories[i].Audit(follower.Machine.Name, follower.Answers[i].Value);
             }
         }
+
+        await ReplaceClusterAsync();
     }
 
     private void AddGoals()
@@ -293,7 +279,7 @@ internal sealed class ReplicaWorkload : Workload
         {
             DataCentres = _plan.OtherCentre ? [centre] : [],
             AcceptsForwardedWrites = !_plan.FirstRefusesForwards || node != Cluster.Nodes[0]
-                || Restrictions.WorkableLimits.AppliesIf(_plan.Members < 3, World),
+                || Restrictions.WorkableLimits.AppliesIf(Run.Plan is { Nodes: < 3 } or { Changes.Count: > 0 }, World),
             BeatInterval = _plan.ReportInterval,
             Health = new HealthOptions
             {
@@ -319,7 +305,7 @@ internal sealed class ReplicaWorkload : Workload
     /// <summary>Each member's name first resolves to a machine that is down or does not listen, and then to the member.</summary>
     private void AddNames()
     {
-        if (_plan.Network.ResolvesNames)
+        if (Run.Plan.Network.ResolvesNames)
         {
             Run.Programs.AddMachine(GoneName);
             foreach (string host in Hosts)
@@ -332,7 +318,7 @@ internal sealed class ReplicaWorkload : Workload
 
     private ImmutableArray<FanoutSource> Sources(bool connects)
     {
-        IEnumerable<string> hosts = Hosts.Select(host => _plan.Network.ResolvesNames ? $"{host}.test" : host);
+        IEnumerable<string> hosts = Hosts.Select(host => Run.Plan.Network.ResolvesNames ? $"{host}.test" : host);
         hosts = _plan.Stranger ? hosts.Append(StrangerName) : hosts;
         hosts = _plan.Foreigner && connects ? hosts.Append(ForeignerName) : hosts;
         return [.. hosts.Select(PublisherComponent.Source)];
@@ -358,7 +344,7 @@ internal sealed class ReplicaWorkload : Workload
                 CatchUpBytes = _plan.Limits.RequestedBytes,
                 FailuresMax = _plan.Limits.FailuresMax,
             };
-            var machine = Run.Programs.AddServer(name, _plan.Disk);
+            var machine = Run.Programs.AddServer(name, Run.Plan.Disk);
             _followers.Add(Run.Programs.Add(new FanoutFollower(World, machine, options, _checker, _histories)));
         }
     }

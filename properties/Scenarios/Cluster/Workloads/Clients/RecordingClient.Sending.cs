@@ -12,7 +12,7 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Cluster.Workloads.Clients;
 
-internal sealed partial class ClientWorkload
+internal sealed partial class RecordingClient
 {
     /// <param name="command">The command to send.</param>
     /// <param name="action">Its entry in the history; null for setup commands.</param>
@@ -47,7 +47,7 @@ internal sealed partial class ClientWorkload
     /// <summary>Null selects the overload without a level. Setup commands use a quorum, because the workload depends on them.</summary>
     private WriteAcknowledgement? NextAcknowledgement(GraphAction? action)
     {
-        if (options.Acknowledgements is not { } plan)
+        if (plan.Acknowledgements is not { } levels)
         {
             return null;
         }
@@ -59,17 +59,17 @@ internal sealed partial class ClientWorkload
 
         // Both that overload and ClusterDefault use the default of the nodes.
         int drawn = _acknowledgements!.Next(100);
-        WriteAcknowledgement level = plan.Of(drawn) == WriteAcknowledgement.ClusterDefault ? plan.Default : plan.Of(drawn);
+        WriteAcknowledgement level = levels.Of(drawn) == WriteAcknowledgement.ClusterDefault ? levels.Default : levels.Of(drawn);
         return Restrictions.AcknowledgeAll.AppliesIf(level == WriteAcknowledgement.All && (AvoidsAll || world.Hold.IsActive), world)
             ? WriteAcknowledgement.Quorum
-            : drawn < plan.DefaultPercent / 2 ? null : plan.Of(drawn);
+            : drawn < levels.DefaultPercent / 2 ? null : levels.Of(drawn);
     }
 
     /// <summary>Returns null if the write was only accepted.</summary>
     private async Task<GraphOutcome?> SendAsync(
         GraphCommand command, WriteAcknowledgement? acknowledgement, CancellationToken cancellationToken)
     {
-        WriteAcknowledgement byDefault = options.Acknowledgements?.Default ?? WriteAcknowledgement.Quorum;
+        WriteAcknowledgement byDefault = plan.Acknowledgements?.Default ?? WriteAcknowledgement.Quorum;
         if (acknowledgement is not { } wanted)
         {
             GraphOutcome outcome = await _client!.WriteAsync(command, cancellationToken);
@@ -93,7 +93,7 @@ internal sealed partial class ClientWorkload
         world.Count("client.writes");
         try
         {
-            using var deadline = Deadline.After(_platform!.Clock, options.OperationTimeout, stop);
+            using var deadline = Deadline.After(_platform!.Clock, plan.OperationLimit, stop);
             if (await SendAsync(command, acknowledgement, deadline.Token) is not { } outcome)
             {
                 _accepted++;
@@ -138,8 +138,8 @@ internal sealed partial class ClientWorkload
         world.Count("client.reads");
         try
         {
-            using var deadline = Deadline.After(_platform!.Clock, options.OperationTimeout, stop);
-            ReadMode mode = options.LeaseReadPercent > 0 && _random!.Next(100) < options.LeaseReadPercent ? ReadMode.Lease
+            using var deadline = Deadline.After(_platform!.Clock, plan.OperationLimit, stop);
+            ReadMode mode = plan.LeaseReadPercent > 0 && _random!.Next(100) < plan.LeaseReadPercent ? ReadMode.Lease
                 : ReadMode.Quorum;
             GraphAnswer answer = await _client!.ReadAsync(query, mode, deadline.Token);
             Acknowledged++;

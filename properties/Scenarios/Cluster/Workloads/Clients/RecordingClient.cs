@@ -1,6 +1,7 @@
 // A client. It runs one operation at a time, and records the results in the history. An operation ends as acknowledged,
 // certainly not applied, or unknown.
 
+using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Properties.Tracing;
 using SimGraph.Replication;
@@ -15,8 +16,8 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Properties.Cluster.Workloads.Clients;
 
-internal sealed partial class ClientWorkload(World world, Machine machine, int number, WorkloadOptions options, WorkloadHistory history)
-    : IAsyncDisposable
+internal sealed partial class RecordingClient(
+    World world, Machine machine, int number, ClusterPlan plan, ClientOptions client, WorkloadHistory history) : IAsyncDisposable
 {
     private const int InitialNodeBytes = 4096;
     private static readonly TimeSpan SetUpPollInterval = TimeSpan.FromMilliseconds(20);
@@ -51,14 +52,14 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         _platform = platform;
         _random = platform.Random.Get("workload");
         _acknowledgements = platform.Random.Get("workload.acknowledgement");
-        _sizes = options.Sizes is null ? null : platform.Random.Get("workload.size");
-        _client = shared?.CreateClient() ?? new GraphClient(platform, options.Client);
+        _sizes = plan.Sizes is null ? null : platform.Random.Get("workload.size");
+        _client = shared?.CreateClient() ?? new GraphClient(platform, client);
         try
         {
             await SetUpAsync(stop);
             for (long done = 0; !stop.IsCancellationRequested; done++)
             {
-                if (done == options.OperationsMax)
+                if (done == plan.OperationsMax)
                 {
                     HasWork = false;
                     await _resumed.WaitAsync(stop);
@@ -72,7 +73,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
 
                 long answered = Answered;
                 await StepAsync(stop);
-                if (options.ThinkTimeMax > TimeSpan.Zero)
+                if (plan.ThinkTimeMax > TimeSpan.Zero)
                 {
                     await platform.Clock.DelayAsync(NextThinkTime(), stop);
                 }
@@ -95,7 +96,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         await DisposeAsync();
     }
 
-    /// <summary>Lets the client continue beyond <see cref="WorkloadOptions.OperationsMax"/>.</summary>
+    /// <summary>Lets the client continue beyond <see cref="ClusterPlan.OperationsMax"/>.</summary>
     public void Resume()
     {
         _healed = (world.Now, Acknowledged);
@@ -110,11 +111,12 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
         }
     }
 
+    /// <summary>The pauses of clients that share a process end together.</summary>
     private TimeSpan NextThinkTime()
     {
-        long period = Math.Max(1, options.ThinkTimeMax.Ticks / 2);
-        return options.WorksInBursts ? TimeSpan.FromTicks(period - (_platform!.Clock.Elapsed().Ticks % period))
-            : options.ThinkTimeMax * _random!.NextDouble();
+        long period = Math.Max(1, plan.ThinkTimeMax.Ticks / 2);
+        return plan.ClientsPerProcess > 1 ? TimeSpan.FromTicks(period - (_platform!.Clock.Elapsed().Ticks % period))
+            : plan.ThinkTimeMax * _random!.NextDouble();
     }
 
     private async Task SetUpAsync(CancellationToken stop)
@@ -127,7 +129,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
             history.CounterNodes = [.. counters.Results.Select(result => result.Element)];
         }
 
-        for (int written = 0; written < options.InitialStateBytes; written += InitialNodeBytes)
+        for (int written = 0; number == 0 && written < plan.InitialStateBytes; written += InitialNodeBytes)
         {
             PropertyMap data = PropertyMap.Of((WorkloadHistory.LoadKey, PropertyValue.FromBytes(new byte[InitialNodeBytes])));
             await UntilDoneAsync(new GraphCommand(new CreateNode(LabelSet.Of("data"), data)), stop);
@@ -156,7 +158,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     private Task StepAsync(CancellationToken stop)
     {
         int choice = _random!.Next(100);
-        if (choice < options.ReadPercent)
+        if (choice < plan.ReadPercent || number >= plan.Clients - plan.Readers)
         {
             return (choice % 3) switch
             {
@@ -213,7 +215,7 @@ internal sealed partial class ClientWorkload(World world, Machine machine, int n
     /// <summary>Occasionally returns operations that make a command large without growing the state.</summary>
     private IEnumerable<GraphOperation> NextLoad()
     {
-        if (options.Sizes is not { } sizes || _sizes!.Next(100) >= sizes.LargePercent)
+        if (plan.Sizes is not { } sizes || _sizes!.Next(100) >= sizes.LargePercent)
         {
             yield break;
         }

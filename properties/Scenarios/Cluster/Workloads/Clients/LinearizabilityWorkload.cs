@@ -11,13 +11,12 @@ namespace SimGraph.Properties.Cluster.Workloads.Clients;
 /// <summary>
 /// Clients that read and write counters, registers and items. Every run has them, and their history must be linearizable.
 /// </summary>
-internal sealed class ClientsWorkload : Workload
+internal sealed class LinearizabilityWorkload : Workload
 {
-    private readonly List<(Machine Machine, ClientWorkload Client)> _clients = [];
+    private readonly List<(Machine Machine, RecordingClient Client)> _clients = [];
     private readonly WorkloadHistory _work;
-    private Machine? _shortLived;
 
-    private ClientsWorkload(ClusterRun run)
+    private LinearizabilityWorkload(ClusterRun run)
         : base(run)
     {
         _work = new WorkloadHistory(World, Plan.Counters, Plan.Clients);
@@ -26,7 +25,7 @@ internal sealed class ClientsWorkload : Workload
         Cluster.AppliedByLeader = Plan.Acknowledgements is null ? null : _work.Accepted.AppliedByLeader;
     }
 
-    public static WorkloadKind Kind { get; } = new("clients", static _ => true, static run => new ClientsWorkload(run))
+    public static WorkloadKind Kind { get; } = new("clients", static _ => true, static run => new LinearizabilityWorkload(run))
     {
         Clients = static plan => plan.Clients,
         ConfigureMember = static (plan, options) => !plan.EvictsSessions ? options
@@ -53,7 +52,7 @@ internal sealed class ClientsWorkload : Workload
             Boot(numbers);
         }
 
-        foreach ((Machine machine, ClientWorkload client) in _clients)
+        foreach ((Machine machine, RecordingClient client) in _clients)
         {
             Run.AddGoal(
                 MajorityProgress.Check, $"{machine.Name} receives no acknowledgements", () => client.Answered,
@@ -62,21 +61,20 @@ internal sealed class ClientsWorkload : Workload
 
         if (Plan.EvictsSessions)
         {
-            _shortLived = Run.Programs.AddMachine("visitors");
-            _shortLived.Boot(new ShortLivedClients(World, Plan, Cluster.Client).RunAsync);
+            Machine shortLived = Run.Programs.AddMachine("visitors");
+            Run.Programs.EndingWithFaults.Add(shortLived);
+            shortLived.Boot(new ShortLivedClients(World, Plan, Cluster.Client).RunAsync);
         }
     }
 
-    public override Task BeginRecoveryAsync() => _shortLived?.StopAsync(Plan.StopLimit) ?? Task.CompletedTask;
-
-    public override async Task ServeDuringOutageAsync(MajorityProgress majority)
+    public override async Task ServeAsync(MajorityProgress majority)
     {
         _clients.ForEach(static one => one.Client.Resume());
         await majority.ServeAsync(_clients.ConvertAll(static one => one.Client), Plan.Outage!.Operations);
         Hold(false);
     }
 
-    public override async Task EndWritesAsync()
+    public override async Task QuiesceAsync()
     {
         _clients.ForEach(static one => one.Client.Resume());
         await Run.WaitForProgressAsync(() => _clients.Select(static one => one.Client.Acknowledged), "liveness.no-progress");
@@ -87,7 +85,7 @@ internal sealed class ClientsWorkload : Workload
     }
 
     /// <summary>Compares one member's graph with the clients' results.</summary>
-    public override Task ConvergeAsync()
+    public override Task CheckAsync()
     {
         ClusterNode node = Cluster.Members.First();
         node.Inspect(async (state, cancellationToken) =>
@@ -99,7 +97,7 @@ internal sealed class ClientsWorkload : Workload
         return IdleClusterChecks.WaitForInspectionsAsync(Run, node);
     }
 
-    public override Task FinishAsync()
+    public override Task AuditAsync()
     {
         ClientHistoryJudge.Judge(World, _work.Clients);
         _work.Accepted.Audit(Cluster.Commits.Newest);
@@ -109,7 +107,8 @@ internal sealed class ClientsWorkload : Workload
     private void Boot(int[] numbers)
     {
         Machine machine = Run.Programs.AddMachine($"c{numbers[0] + 1}");
-        ClientWorkload[] clients = [.. numbers.Select(number => new ClientWorkload(World, machine, number, OptionsOf(number), _work))];
+        RecordingClient[] clients =
+            [.. numbers.Select(number => new RecordingClient(World, machine, number, Plan, Cluster.Client, _work))];
         _clients.AddRange(clients.Select(client => (machine, client)));
         SilentConnections.Watch(machine, Cluster.Client.RequestLimit);
         machine.Boot(async (platform, stop) =>
@@ -119,9 +118,4 @@ internal sealed class ClientsWorkload : Workload
             await (shared?.StopAsync() ?? Task.CompletedTask);
         });
     }
-
-    private WorkloadOptions OptionsOf(int client) => new(
-        Cluster.Client, Plan.OperationLimit, Plan.ThinkTimeMax, client >= Plan.Clients - Plan.Readers ? 100 : Plan.ReadPercent,
-        Plan.LeaseReadPercent, Plan.OperationsMax, Plan.Acknowledgements, Plan.Sizes, WorksInBursts: Plan.ClientsPerProcess > 1,
-        InitialStateBytes: client == 0 ? Plan.InitialStateBytes : 0);
 }

@@ -1,0 +1,170 @@
+// A later election or restart often repairs the damage of a fault before a check sees it, and a random fault usually aborts a maneuver or
+// a series of changes. So each run has one main source of faults, and draws how likely each of the others is: in half of the runs, no other
+// source is active.
+
+using System.Collections.Immutable;
+using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Network;
+using static SimGraph.Simulation.Faults.MachineFaultKind;
+
+namespace SimGraph.Properties.Cluster.Plan;
+
+/// <summary>Draws the faults of a cluster from sources that can be combined freely.</summary>
+internal sealed class FaultSources(ClusterPlanner planner)
+{
+    private const int AmountMax = 100_000;
+    private const int Interruptions = 5;
+
+    private static readonly ImmutableArray<int> OtherSourcesPercents = [0, 0, 0, 15, 30, 60];
+    private static readonly ImmutableArray<FaultTarget> Targets =
+        [FaultTarget.Numbered, FaultTarget.Follower, FaultTarget.Leader, FaultTarget.Leader];
+
+    /// <summary>Faults that change the role or the state of a lagging node: they hit that node, or the leader.</summary>
+    private static readonly ImmutableArray<(MachineFaultKind Kind, bool HitsLeader)> SecondFaults =
+    [
+        (CutFromPeers, false), (CutFromPeers, false), (CutFromPeers, false), (Stop, false), (StopOnHungDisk, false),
+        (Crash, true), (Crash, true), (Stop, true), (Stop, true), (CutFromPeers, true),
+    ];
+
+    private static readonly ImmutableArray<(string Probe, MachineFaultKind Kind, int SkipMax)> SnapshotSteps =
+    [
+        ("raft.snapshot-needed", ResetConnections, 3), ("repl.snapshot-send.step", ResetConnections, 12),
+        ("repl.snapshot-receive.step", Crash, 12), ("repl.snapshot-receive.step", Stop, 12),
+    ];
+
+    private readonly FaultDraws _faults = new(planner.Profile, planner.Draw);
+
+    /// <summary>The weight says how often a source is the main one. Some sources need a cluster that survives the loss of a node.</summary>
+    private (string Name, int Weight, int NodesMin, Func<ClusterPlan, ClusterPlan> AddTo)[] All =>
+    [
+        ("script", 4, 1, AddScript),
+        ("network", 1, 1, AddNetwork),
+        ("disk", 1, 1, AddDisk),
+        ("events", 3, 1, AddTriggers),
+        ("lags", 3, 1, AddLags),
+        ("catch-ups", 2, 3, AddCatchUps),
+        ("maneuvers", 3, 3, AddManeuvers),
+        ("operator", 4, 1, new ChangeDraws(planner).AddTo),
+        ("damage", 2, 3, AddDamage),
+    ];
+
+    public ClusterPlan AddTo(ClusterPlan plan)
+    {
+        var sources = Array.FindAll(All, source => source.NodesMin <= plan.Nodes);
+        string main = planner.Pick("source", [.. sources.SelectMany(static source => Enumerable.Repeat(source.Name, source.Weight))]);
+        int percent = planner.Profile == Profiles.Swarm ? planner.Pick("sources", OtherSourcesPercents) : 75;
+        return sources.Where(source => source.Name == main || planner.Draw($"source.{source.Name}", 100) < percent)
+            .Aggregate(AddChance(plan), static (before, source) => source.AddTo(before));
+    }
+
+    public ClusterPlan AddOrdinary(ClusterPlan plan) => AddDisk(AddNetwork(AddScript(AddChance(plan))));
+
+    /// <summary>These cause no election and no restart, so they hide nothing.</summary>
+    private ClusterPlan AddChance(ClusterPlan plan) => plan with
+    {
+        ChancePoints = _faults.Enabled("chance-points"),
+        ClockOffsetMax = TimeSpan.FromSeconds(_faults.Enabled("clock-offset") ? planner.Draw("clock-offset-length", 100_000) : 0),
+        ClockDriftPartsPerMillionMax = _faults.Enabled("clock-drift") ? 1 + planner.Draw("clock-drift-rate", 100_000) : 0,
+    };
+
+    private ClusterPlan AddNetwork(ClusterPlan plan)
+    {
+        NetworkFaultOptions faults = _faults.OfNetwork() with { MutePartsPerMillion = _faults.Rate("network.mute", 50_000) };
+        return plan with
+        {
+            Network = plan.Network with
+            {
+                Faults = planner.Draw("network.linux-retransmission", 4) == 1 ? faults.WithLinuxRetransmission() : faults,
+            },
+        };
+    }
+
+    private ClusterPlan AddDisk(ClusterPlan plan) => plan with { Disk = _faults.OfClusterDisk() };
+
+    private ClusterPlan AddScript(ClusterPlan plan)
+    {
+        int pace = (int)plan.FaultPace.TotalMilliseconds;
+        List<PlannedFault> script = _faults.OfScript(
+            ClusterFaults.Scripted, static kind => kind.ToString(),
+            new(First: (pace / 2)..(4 * pace), PauseMax: pace..(6 * pace), DurationMax: (pace / 2)..(12 * pace)) { PauseMin = 1 },
+            plan.SafetyTime,
+            (at, kind, duration) => new PlannedFault(
+                at, kind, planner.Pick("script.target", Targets), planner.Draw("script.ordinal", ClusterPlan.NodesMax), duration(),
+                planner.Draw("script.amount", 2 * AmountMax) - AmountMax));
+        return plan.With(script.Concat(_faults.OfStarvation(plan.SafetyTime, ClusterPlan.NodesMax).Select(static one => new PlannedFault(
+            one.At, Starve, one.Machine < 2 ? FaultTarget.Leader : FaultTarget.Numbered, one.Machine, one.Duration, one.Other))));
+    }
+
+    /// <summary>Faults at rare sites may wait for a node that joins late, or the other nodes would use them up.</summary>
+    private ClusterPlan AddTriggers(ClusterPlan plan)
+    {
+        IEnumerable<TriggeredFault<MachineFaultKind>> atSites = _faults.AtRareSites(
+            plan.SafetyTime,
+            [FailedDiskCall, SlowDiskCall, Crash, PowerLoss, Stop],
+            [ResetConnections, ResetConnections, Crash, Stop, CutFromPeers]);
+        return plan.With(
+        [
+            .. _faults.AtEvents(plan.SafetyTime, ClusterProbes.OfNodes, ClusterFaults.Scripted),
+            .. _faults.OfStarvationAtEvents(plan.SafetyTime, ClusterProbes.OfNodes),
+            .. atSites.Select(fault => plan.LateJoinAt > fault.From ? fault with { From = plan.LateJoinAt } : fault),
+        ]);
+    }
+
+    /// <summary>
+    /// Adds long starvations, one after the other, and a second fault within each. A state in memory never waits, so it could not lag.
+    /// </summary>
+    private ClusterPlan AddLags(ClusterPlan plan)
+    {
+        var lines = new List<PlannedFault>();
+        for (TimeSpan at = plan.ElectionTimeout * 3; at < plan.SafetyTime;)
+        {
+            TimeSpan duration = (plan.ElectionTimeout * 3) + (plan.FaultPace * planner.Draw("lag.duration", 5));
+            FaultTarget target = planner.Draw("lag.leader", 4) == 0 ? FaultTarget.Leader : FaultTarget.Follower;
+            var lag = new PlannedFault(
+                at, Starve, target, planner.Draw("lag.ordinal", ClusterPlan.NodesMax), duration, _faults.OfStarvedWork());
+            (MachineFaultKind kind, bool hitsLeader) = planner.Pick("lag.second", SecondFaults);
+
+            // Any follower may become the next leader, so all of them lag.
+            int lagging = hitsLeader && target == FaultTarget.Follower ? Math.Max(1, plan.Nodes - 1) : 1;
+            lines.AddRange(Enumerable.Range(lag.Ordinal, lagging).Select(ordinal => lag with { Ordinal = ordinal }));
+            lines.Add(new PlannedFault(
+                at + (duration * (10 + planner.Draw("lag.second.at", 20)) / 100), kind, hitsLeader ? FaultTarget.Leader : target,
+                lag.Ordinal, duration * (10 + planner.Draw("lag.second.duration", 50)) / 100, planner.Draw("lag.second.amount", 60_000)));
+            at += duration + plan.ElectionTimeout;
+        }
+
+        return plan.With(lines) with { ReadsFromDisk = true };
+    }
+
+    /// <summary>Lets a follower fall behind, and interrupts the steps by which it catches up.</summary>
+    private ClusterPlan AddCatchUps(ClusterPlan plan) => plan
+        .With([new PlannedFault(plan.ElectionTimeout * 3, Crash, FaultTarget.Follower, 0, plan.SafetyTime / 4, 0)])
+        .With(Enumerable.Range(0, Interruptions).Select(_ =>
+        {
+            (string probe, MachineFaultKind kind, int skipMax) = planner.Pick("catch-up.step", SnapshotSteps);
+            return new TriggeredFault<MachineFaultKind>(
+                From: TimeSpan.Zero, probe, planner.Draw("catch-up.skip", skipMax), Machine: 0, kind, Argument: 0,
+                plan.FaultPace * planner.Draw("catch-up.duration", 300) / 100);
+        }));
+
+    /// <summary>A clock that crawls exceeds the drift bound of leases.</summary>
+    private ClusterPlan AddManeuvers(ClusterPlan plan)
+    {
+        ManeuverKind[] kinds =
+        [
+            ManeuverKind.FormerLeaderReturns, ManeuverKind.LeadersAlternate, ManeuverKind.FollowerStopsWhileItWrites,
+            ManeuverKind.LeaderMissesTwoTerms, plan.LeaseReadPercent == 0 ? ManeuverKind.SlowLeaderStays : ManeuverKind.LeadersAlternate,
+        ];
+        var maneuvers = new List<PlannedManeuver>();
+        for (TimeSpan at = plan.ElectionTimeout * 3; at < plan.SafetyTime; at += plan.FaultPace * (1 + planner.Draw("maneuver.pause", 6)))
+        {
+            maneuvers.Add(new(at, planner.Pick("maneuver.kind", kinds), plan.ElectionTimeout * (2 + planner.Draw("maneuver.duration", 5))));
+        }
+
+        return plan with { Maneuvers = maneuvers };
+    }
+
+    private ClusterPlan AddDamage(ClusterPlan plan) =>
+        plan.Changes.Count > 0 ? plan.Under(Restrictions.LastCopy) : plan with { Damage = PlannedDamage.Draw(planner.Draw) };
+}
