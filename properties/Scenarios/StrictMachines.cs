@@ -11,5 +11,6 @@ internal static class StrictMachines
         ChangesAreAwaited = true,
         CallsAreAwaited = true,
         ReordersNames = true,
+        ReportsObligations = true,
     };
 }

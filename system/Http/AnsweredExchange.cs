@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Http;
@@ -42,6 +43,7 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
     public async ValueTask BeginAsync(HttpHead head, CancellationToken cancellationToken)
     {
         await exchange.BeginAsync(Cluster?.AddTo(head) ?? head, cancellationToken);
+        StopObserver.Current?.Answers(this, request: 0);
         Status = head.Status;
         _isStream = head.Length is null;
     }
@@ -62,6 +64,7 @@ internal sealed class AnsweredExchange(IHttpExchange exchange, TimeProvider cloc
         if (!IsHeadAnswered)
         {
             IsAborted = true;
+            StopObserver.Current?.Answers(this, request: 0);
             exchange.Cut();
         }
     }

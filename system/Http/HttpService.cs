@@ -19,6 +19,7 @@ using SimGraph.Http.Routing;
 using SimGraph.Query;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Audit;
@@ -118,6 +119,7 @@ public sealed class HttpService
             ? new AuditedExchange(exchange, _audit, token?.Owner) : null;
         var answered = new AnsweredExchange(audited ?? exchange, _platform.Clock, _options.WriteLimit);
         var request = new ServedRequest(answered, token, audited, _platform.Clock.Elapsed(), memory);
+        using IDisposable? owed = StopObserver.Current?.Handles(answered, request: 0, exchange.Target, exchange.Aborted);
         try
         {
             await _scope.Run("request", stopping => AnswerAsync(request, stopping)).Completion;

@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Properties.Tracing;
 using SimGraph.Replication.Folder;
@@ -20,7 +21,8 @@ internal sealed partial class ClusterNode
         var observer = new Observer(this);
         MemberComponent[] components = [.. _cluster.Workloads.SelectMany(workload => workload.CreateComponents(this, platform))];
         IReplicaObserver tapped = components.Aggregate((IReplicaObserver)observer, static (inner, component) => component.Tap(inner));
-        var replica = new ReplicaNode(platform, _options, ReplicaTrace.Around(Machine, _cuts.Watch(_options, tapped)));
+        Office = new StableLeader(this, _cluster, ReplicaTrace.Around(Machine, _cuts.Watch(_options, tapped)));
+        var replica = new ReplicaNode(platform, _options, Office);
         Replica = replica;
         var inspector = new TaskScope(platform.Tasks, "inspector");
         _inspectionWanted = new AsyncSignal();

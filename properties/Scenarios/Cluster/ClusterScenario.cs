@@ -56,7 +56,6 @@ public class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource, IDes
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
-        HasStandingRules = true,
         TracksTasks = TaskTracking.IsOn(options.Seed),
     };
 

@@ -40,9 +40,6 @@ internal static class Exemptions
     public static Exemption SnapshotLimit { get; } = new(
         "snapshot-limit", "A node that is configured to refuse the leader's state as too large is restarted with a higher limit.");
 
-    public static Exemption ElectionAfterOtherFault { get; } = new(
-        "election-after-other-fault", "A lagging state must not cause an election, but any other fault of the run may have caused it.");
-
     public static Exemption RetiringSender { get; } = new(
         "retiring-sender", "The task that sends to a former member may still be ending when the one for its successor begins.");
 
@@ -68,7 +65,7 @@ internal static class Exemptions
     public static ImmutableArray<Exemption> All { get; } =
     [
         DiskErrorEndsServer, DamageEndsNode, FolderTaken, SlowStop, UncertainVote, AbsentFounder, CutLogAccepted, NoProgressPromised,
-        CutFromLeader, SnapshotLimit, ElectionAfterOtherFault, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions,
+        CutFromLeader, SnapshotLimit, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions,
         DigestNotSeen, AuditLogLost, OutcomeNotAudited,
     ];
 }

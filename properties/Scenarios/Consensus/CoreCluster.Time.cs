@@ -94,7 +94,7 @@ internal sealed partial class CoreCluster
             _trace?.Acting = node.Id;
             node.ShowClock();
             ShowEmptyFolders(slot);
-            core.Tick();
+            node.Office!.Tick(core);
             Checker.OnStep(node);
         }
     }

@@ -164,6 +164,7 @@ internal sealed partial class CoreCluster
         }
 
         Nodes[slot].Start(_options[slot], _jitters[slot], _probes);
+        Nodes[slot].Office = new OfficePromises(_options[slot]);
         _trace?.Start(Nodes[slot]);
         Checker.OnStep(Nodes[slot]);
         return true;

@@ -70,6 +70,9 @@ internal sealed class CoreNode(NodeId id)
 
     public FollowerPromises Promises { get; } = new();
 
+    /// <summary>Null unless the driver ticks the core through it.</summary>
+    public OfficePromises? Office { get; set; }
+
     public LeaderEvidence Evidence { get; } = new();
 
     public IReadOnlyList<PendingRead> PendingReads => Evidence.Reads;
@@ -149,7 +152,14 @@ internal sealed class CoreNode(NodeId id)
         }
 
         Evidence.OnReceive(Core, message, incarnation);
-        Promises.Step(Core, message, incarnation);
+        if (Office is null)
+        {
+            Promises.Step(Core, message, incarnation);
+        }
+        else
+        {
+            Office.Step(Core, message, incarnation, Promises);
+        }
     }
 
     /// <summary>Passes the current clock reading to the core.</summary>
@@ -247,6 +257,7 @@ internal sealed class CoreNode(NodeId id)
     {
         Taken = Core!.TakeReady();
         Evidence.OnTaken(Core, Taken);
+        Office?.OnTaken(Core, Taken);
         Stage = 1;
         if (Taken.Snapshot is not null)
         {

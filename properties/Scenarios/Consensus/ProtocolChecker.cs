@@ -89,7 +89,7 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
         }
 
         CheckCommitIndex(node, core);
-        if (node.Promises.Check(core) is { } broken)
+        if ((node.Promises.Check(core) ?? node.Office?.Broken) is { } broken)
         {
             Fail(broken.What, $"n{node.Id} {broken.Detail}", broken.Rule);
         }

@@ -81,7 +81,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
             await StartAndStopAsync(platform);
         }
 
-        var watch = new DiscoveryWatch(world, platform.Probes, truth, machine, plan);
+        var watch = new DiscoveryWatch(world, platform.Probes, truth, machine, plan, Options());
         var service = new DiscoveryService(platform, Options(), CreateSeeds(platform), watch);
         try
         {
@@ -124,7 +124,7 @@ internal sealed class DiscoveryNode(World world, DiscoveryTruth truth, Machine m
     /// <summary>Stops a service while it starts. It must leak nothing, and must refuse to start again.</summary>
     private async Task StartAndStopAsync(IPlatform platform)
     {
-        var watch = new DiscoveryWatch(world, platform.Probes, truth, machine, plan);
+        var watch = new DiscoveryWatch(world, platform.Probes, truth, machine, plan, Options());
         var service = new DiscoveryService(platform, Options(), CreateSeeds(platform), watch);
         Task starting = service.StartAsync(Uninterrupted.Token);
         await StopAsync(service, 1);

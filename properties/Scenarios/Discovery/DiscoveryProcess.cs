@@ -8,6 +8,10 @@ internal sealed class DiscoveryProcess(Machine machine, MemberRecord record)
 {
     public Machine Machine => machine;
 
+    public Incarnation Incarnation { get; } = machine.Process!;
+
+    public TimeSpan StartedAt { get; } = machine.World.Now;
+
     public MemberRecord Record => record;
 
     /// <summary>The clock of each machine, by its index, when this process ended; null while it runs.</summary>

@@ -40,7 +40,6 @@ public sealed class DiscoveryScenario : WorldScenario<DiscoveryPlan>, IProtocolS
     {
         Network = plan.Network,
         ChancePoints = plan.ChancePoints,
-        HasStandingRules = true,
         TracksTasks = TaskTracking.IsOn(options.Seed),
     };
 

@@ -1,6 +1,7 @@
 // Checks one running service against the ground truth. The service must not:
 // - report a process as healthy that cannot have answered within the failure timeout, because it had ended or their link was cut.
 //   This catches gossip about dead members, stale answers and clock jumps;
+// - report a member that has answered as dead, if no fault has touched either process or their link since;
 // - omit itself, or report itself as anything but alive;
 // - return to an older epoch or revision, or accept another machine with the epoch of a member that has answered it;
 // - keep a silent member forever;
@@ -15,7 +16,8 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Discovery;
 
 internal sealed class DiscoveryWatch(
-    World world, IProbes probes, DiscoveryTruth truth, Machine machine, DiscoveryPlan plan) : IDiscoveryObserver
+    World world, IProbes probes, DiscoveryTruth truth, Machine machine, DiscoveryPlan plan, DiscoveryOptions options)
+    : IDiscoveryObserver
 {
     /// <summary>Allows for four ticks of the service, and for a busy scheduler.</summary>
     private static readonly TimeSpan NotificationTimeout = TimeSpan.FromSeconds(1);
@@ -39,7 +41,11 @@ internal sealed class DiscoveryWatch(
     /// <summary>A starved task of the service misses its ticks, as in a pause.</summary>
     private bool IsHeldBack => machine.IsPaused || machine.Process is { IsStarving: true };
 
-    public void Begin(DiscoveryService service) => _service = service;
+    public void Begin(DiscoveryService service)
+    {
+        _service = service;
+        world.ToleratedDelay = SuspectedMembers.ToleratedDelay(options);
+    }
 
     /// <summary>The program forgets a dead member, whose death the observer may not have received yet.</summary>
     public void ExpectRemoval(NodeId node) => _forgotten = node;
@@ -121,6 +127,8 @@ internal sealed class DiscoveryWatch(
         }
 
         CheckSelf(members);
+        SuspectedMembers.Check(machine.Process!, members, options, (record, since) =>
+            truth.Find(record) is { } process && process.StartedAt < since ? process.Incarnation : null);
         foreach (ObservedMember member in members.All)
         {
             if (member.Node != members.Self)

@@ -41,7 +41,6 @@ public sealed class QueryScenario : WorldScenario<QueryPlan>
     protected override WorldOptions Configure(WorldOptions options, QueryPlan plan) => options with
     {
         ChancePoints = plan.ChancePoints,
-        HasStandingRules = true,
         TracksTasks = TaskTracking.IsOn(options.Seed),
         VirtualTimeMax = TimeSpan.FromHours(2),
     };

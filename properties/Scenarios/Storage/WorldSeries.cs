@@ -124,7 +124,6 @@ internal sealed class WorldSeries(
         {
             Seed = Seeds.Derive(seed, (ulong)number),
             ChancePoints = chancePoints,
-            HasStandingRules = true,
             TracksTasks = TaskTracking.IsOn(seed),
             VirtualTimeMax = VirtualTimeMax,
             CaptureStacks = request.CaptureStacks,

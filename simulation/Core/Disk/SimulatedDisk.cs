@@ -235,7 +235,9 @@ public sealed partial class SimulatedDisk : MachineDevice
         process.Rules?.CallBegins(operation.Owner);
         _inFlight.Add(operation);
         Changes += operation.OnlyReads ? 0 : 1;
-        _world.Scheduler.Schedule(operation, Duration(latency, operation.Path));
+        long duration = Duration(latency, operation.Path);
+        process.Disturbances.NoteDelay(duration);
+        _world.Scheduler.Schedule(operation, duration);
         ulong action = ((ulong)operation.Error * 2) + (operation.OnlyReads ? 0UL : 1);
         _world.Trace.Triggers.ObserveSite(_machine, onDisk: true, action, operation.Path);
         return operation;
@@ -379,6 +381,7 @@ public sealed partial class SimulatedDisk : MachineDevice
     {
         TearingEvents += kind is DiskFaultKind.Full or DiskFaultKind.Stall or DiskFaultKind.ReadError ? 0 : 1;
         _world.CountFault(FaultNames[(int)kind]);
+        _machine.Process?.Disturbances.Note(Disturbance.OfProcess);
         string? text = _world.Trace.IsRecording ? $"{FaultNames[(int)kind]} {Shown(path)}" : null;
         _world.Trace.Emit(TraceKind.Fault, _machine, (long)kind, 0, text);
     }

@@ -42,6 +42,9 @@ public sealed class MachineClock
     /// <summary>The time of past suspensions that <see cref="MonotonicTicks"/> has not counted.</summary>
     internal long MissedTicks { get; private set; }
 
+    /// <summary>Whether its rate is so wrong that its timeouts no longer match those of other machines.</summary>
+    public bool DriftsFar => Math.Abs(_drift) > 50_000;
+
     /// <summary>Moves the wall clock. The monotonic clock is unaffected.</summary>
     public void Jump(Machine machine, TimeSpan by)
     {
@@ -55,6 +58,7 @@ public sealed class MachineClock
     {
         Rebase();
         _drift = partsPerMillion;
+        machine.Process?.Disturbances.Note(Disturbance.OfProcess);
         _world.CountFault("clock.drift");
         _world.Trace.Emit(TraceKind.ClockDrift, machine, partsPerMillion);
     }

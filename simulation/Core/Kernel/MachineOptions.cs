@@ -83,6 +83,12 @@ public sealed record MachineOptions
     /// </summary>
     public IReadOnlyDictionary<string, string> Variables { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
+    /// <summary>
+    /// Whether its program reports its waits, leases and requests, and keeps the tight limits of the <see cref="StandingRules"/>. Sound
+    /// code that was not written for that may fail these checks.
+    /// </summary>
+    internal bool ReportsObligations { get; init; }
+
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()

@@ -62,6 +62,7 @@ internal sealed class SimulatedProbes(Machine machine) : IProbes
         }
 
         world.CountFault($"chance-point.{site}");
+        machine.Process?.Disturbances.Note(Disturbance.OfBackground);
         Visit(site);
         return true;
     }

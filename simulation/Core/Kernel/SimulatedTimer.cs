@@ -13,6 +13,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
     private readonly SimulatedTask? _creator;
     private LedgerEntry? _entry;
     private TimeSpan _period;
+    private long _armedAt;
     private long _ticksLeft;
     private bool _isHeld;
     private bool _isDisposed;
@@ -101,7 +102,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
             return;
         }
 
-        _process.Rules?.TimerFires(_creator);
+        _process.Rules?.TimerFires(_creator, _armedAt);
         bool repeats = _period > TimeSpan.Zero;
         string? stack = _entry?.CreationStack;
         Disarm();
@@ -137,6 +138,7 @@ internal sealed class SimulatedTimer : ScheduledEvent, ITimer
         Invariant.Check(_entry is null, "a timer is armed once at a time");
         _entry = _process.Ledger.Add(LedgerKind.Timer, "timer");
         _entry.Timer = this;
+        _armedAt = _process.World.Scheduler.NowTicks;
         _process.Register(this);
         _process.World.Scheduler.Schedule(this, _process.Machine.Clock.ToWorldTicks(due.Ticks));
     }

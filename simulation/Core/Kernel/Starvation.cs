@@ -47,6 +47,7 @@ internal sealed class Starvation(Incarnation process, StarvedWork work) : Schedu
         }
 
         _held.Add(item);
+        NoteDisturbance(_endTicks == long.MaxValue ? 0 : _endTicks - Scheduler.NowTicks);
         if (!_stops.ContainsKey(task))
         {
             _stops.Add(task, task.Stopping.UnsafeRegister(stopped => Release((SimulatedTask)stopped!), task));
@@ -65,6 +66,11 @@ internal sealed class Starvation(Incarnation process, StarvedWork work) : Schedu
     {
         Scheduler.Cancel(this);
         process.Forget(this);
+        if (_stops.Count > 0)
+        {
+            NoteDisturbance(0);
+        }
+
         foreach (ReadyItem item in _held)
         {
             _stops[item.Task].Unregister();
@@ -75,6 +81,9 @@ internal sealed class Starvation(Incarnation process, StarvedWork work) : Schedu
     }
 
     protected internal override void Fire() => End();
+
+    private void NoteDisturbance(long ticks) =>
+        process.Disturbances.Note(work.HoldsOnlyReads ? Disturbance.OfBackground : Disturbance.OfProcess, ticks);
 
     private void Release(SimulatedTask task)
     {

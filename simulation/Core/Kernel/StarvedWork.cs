@@ -5,10 +5,10 @@ namespace SimGraph.Simulation.Kernel;
 /// <summary>Selects the continuations that one <see cref="Starvation"/> holds back, and describes them.</summary>
 internal abstract class StarvedWork
 {
-    public const string ReadsCounter = "machine.starvation.reads";
+    public bool HoldsOnlyReads => this is Reads;
 
     /// <summary>The name under which the fault is counted.</summary>
-    public string Counter => this is Reads ? ReadsCounter : "machine.starvation";
+    public string Counter => HoldsOnlyReads ? "machine.starvation.reads" : "machine.starvation";
 
     /// <summary>The tasks whose paths contain a name as whole segments: <c>wal/flush</c>, or everything in the scope <c>wal</c>.</summary>
     public static StarvedWork Named(string name) =>

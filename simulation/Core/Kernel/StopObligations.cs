@@ -14,7 +14,8 @@ internal class StopObligations(Machine machine) : IStopObserver
     private const int ListedMax = 8;
 
     private readonly LinkedList<Lease> _leases = new();
-    private readonly List<Request> _unanswered = [];
+    private readonly Dictionary<(object Connection, ulong Number), Request> _unanswered = [];
+    private long _accepted;
 
     protected Machine Machine => machine;
 
@@ -32,21 +33,20 @@ internal class StopObligations(Machine machine) : IStopObserver
         return lease;
     }
 
-    public void Accepts(object connection, ulong request, object kind) =>
-        _unanswered.Add(new Request(connection, request, kind, CurrentTask, machine.World.Now));
+    public void Accepts(object connection, ulong request, object kind, CancellationToken expiry = default) =>
+        Handles(connection, request, kind, expiry);
 
-    public void Answers(object connection, ulong request)
+    public IDisposable Handles(object connection, ulong request, object kind, CancellationToken expiry)
     {
-        // Requests are few, and are mostly answered in their order.
-        for (int i = 0; i < _unanswered.Count; i++)
+        if (!_unanswered.TryGetValue((connection, request), out Request? accepted) || !accepted.IsOwed)
         {
-            if (_unanswered[i].Connection == connection && _unanswered[i].Number == request)
-            {
-                _unanswered.RemoveAt(i);
-                return;
-            }
+            _unanswered[(connection, request)] = accepted = new Request(this, connection, request, kind, expiry);
         }
+
+        return accepted;
     }
+
+    public void Answers(object connection, ulong request) => _unanswered.Remove((connection, request));
 
     public void AbandonsRequests() => _unanswered.Clear();
 
@@ -63,19 +63,50 @@ internal class StopObligations(Machine machine) : IStopObserver
     }
 
     /// <summary>Call it when the server has stopped. A client that has given up excuses nothing: its retry would hide the loss.</summary>
-    public void RequireAllAnswered()
-    {
-        if (_unanswered is [var first, ..])
-        {
-            machine.Fail(
-                ViolationClass.Liveness, "liveness.request-unanswered",
-                FormattableString.Invariant(
-                    $"{machine.Name} has stopped, and has never answered request {first.Number} ({first.Kind}), which task {first.Task} ")
-                + FormattableString.Invariant($"accepted at {first.At.TotalSeconds:0.000} s; unanswered requests: {_unanswered.Count}"));
-        }
-    }
+    public void RequireAllAnswered() => RequireAnswered(TimeSpan.MaxValue, "has stopped");
 
-    private readonly record struct Request(object Connection, ulong Number, object Kind, string Task, TimeSpan At);
+    /// <summary>Whether a request that was accepted before the given time has no answer yet.</summary>
+    public bool OwesAnswer(TimeSpan acceptedBefore) => OldestOwed(acceptedBefore) is not null;
+
+    /// <summary>Fails if <see cref="OwesAnswer"/> is true.</summary>
+    public void RequireAnswered(TimeSpan acceptedBefore, string situation) => OldestOwed(acceptedBefore)?.Fail(situation);
+
+    private Request? OldestOwed(TimeSpan acceptedBefore) =>
+        _unanswered.Values.Where(request => request.IsOwed && request.At < acceptedBefore).MinBy(static request => request.Order);
+
+    private sealed class Request(StopObligations server, object connection, ulong number, object kind, CancellationToken expiry)
+        : IDisposable
+    {
+        private readonly string _task = server.CurrentTask;
+
+        public long Order { get; } = server._accepted++;
+
+        public TimeSpan At { get; } = server.Machine.World.Now;
+
+        public bool IsOwed => !expiry.IsCancellationRequested;
+
+        public void Dispose()
+        {
+            if (server._unanswered.GetValueOrDefault((connection, number)) == this && server._unanswered.Remove((connection, number))
+                && IsOwed)
+            {
+                // If an exception has ended the handler, it is reported first, because it says more.
+                Incarnation? process = server.Machine.Process;
+                _ = new Alarm(server.Machine.World, StopRule.Instant, () =>
+                {
+                    if (IsOwed && process is { IsAlive: true })
+                    {
+                        Fail("has finished with a request");
+                    }
+                });
+            }
+        }
+
+        public void Fail(string situation) => server.Machine.Fail(
+            ViolationClass.Liveness, "liveness.request-unanswered",
+            FormattableString.Invariant($"{server.Machine.Name} {situation}, and has never answered request {number} ({kind}), which task ")
+                + FormattableString.Invariant($"{_task} accepted at {At.TotalSeconds:0.000} s"));
+    }
 
     private sealed class Lease(string what, string task, CancellationToken expiry) : IDisposable
     {

@@ -207,6 +207,11 @@ public sealed partial class World
     public bool Chance(ChoiceSite site, Machine machine, int partsPerMillion) =>
         partsPerMillion > 0 && Choose(site, machine, 1_000_000) < (uint)partsPerMillion;
 
+    internal long ChoicesMade { get; private set; }
+
+    /// <summary>A call of a disk or a transmission that takes longer is one of the <see cref="Disturbances"/>.</summary>
+    internal TimeSpan ToleratedDelay { get; set; } = TimeSpan.MaxValue;
+
     /// <summary>Counts an injected fault.</summary>
     public void CountFault(string kind) => CountFaults(kind, 1);
 
@@ -239,6 +244,7 @@ public sealed partial class World
     /// </summary>
     internal uint Ask(ChoiceSite site, int machine, ulong ordinal, uint bound)
     {
+        ChoicesMade++;
         try
         {
             return _choices.Next(site, machine, ordinal, bound);

@@ -71,9 +71,6 @@ public sealed record WorldOptions
     /// <summary>Supplies the faults of <see cref="Faults.RandomFaults"/>; null to draw them.</summary>
     internal RandomFaultSource? RandomFaults { get; init; }
 
-    /// <summary>Whether the <see cref="StandingRules"/> hold on the machines that require stop tokens.</summary>
-    internal bool HasStandingRules { get; init; }
-
     /// <summary>Checks the ranges.</summary>
     /// <exception cref="ArgumentOutOfRangeException">A value is out of its range.</exception>
     public void Validate()

@@ -21,6 +21,8 @@ internal sealed partial class BytePipe
         int length = Math.Min(bytes.Length, Room);
         if (length == 0)
         {
+            // Whatever follows on this connection waits for round trips.
+            _link.NoteFault();
             return 0;
         }
 
@@ -60,6 +62,7 @@ internal sealed partial class BytePipe
     /// </summary>
     public void SendReset(bool bySender = true)
     {
+        NoteObstacle();
         _isSenderGone |= bySender;
         if (_isHeld)
         {
@@ -178,6 +181,7 @@ internal sealed partial class BytePipe
     /// <summary>Simulates a middlebox that drops the connection and sends a reset to one or both ends.</summary>
     private void Break(bool resetReceiver, bool resetSender)
     {
+        _link.NoteFault();
         if (resetReceiver)
         {
             Launch(FlightKind.Reset, 0, 0);
@@ -190,9 +194,20 @@ internal sealed partial class BytePipe
         }
     }
 
+    /// <summary>A fault goes on disturbing for as long as a connection that it has hit is in use.</summary>
+    private void NoteObstacle()
+    {
+        if (_isSilent || _isHeld || _isBroken || _isUnacknowledged)
+        {
+            _link.NoteFault();
+        }
+    }
+
     private void Launch(FlightKind kind, int length, long delayTicks)
     {
         _lastArrival = Math.Max(_lastArrival, _link.ArrivalOf(length) + delayTicks);
+        _link.NoteDelay(_lastArrival - _scheduler.NowTicks, _lastArrival);
+        NoteObstacle();
         _flights.Add(new Flight(kind, length, _lastArrival, _scheduler.CurrentCause));
         if (!IsScheduled && !_isHeld)
         {

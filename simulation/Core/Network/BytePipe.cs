@@ -75,6 +75,7 @@ internal sealed partial class BytePipe : ScheduledEvent
     /// <summary>Stops retransmission. Data in transit may still arrive, but held data is lost.</summary>
     public void SenderVanished()
     {
+        NoteObstacle();
         _isSenderGone = true;
         StopRetransmitTimer();
         if (_isHeld)
@@ -110,6 +111,7 @@ internal sealed partial class BytePipe : ScheduledEvent
             return;
         }
 
+        _link.NoteFault();
         _isHeld = false;
         if (IsSenderGone)
         {
@@ -121,6 +123,7 @@ internal sealed partial class BytePipe : ScheduledEvent
             TimeSpan outage = TimeSpan.FromTicks(_scheduler.NowTicks - _heldSince);
             TimeSpan waitMax = outage < options.RetransmitWaitMax ? outage : options.RetransmitWaitMax;
             long wait = _network.Faults.Duration(_sender.Host.Machine, TimeSpan.Zero, waitMax);
+            _link.NoteDelay(wait, _scheduler.NowTicks + wait);
             _scheduler.Schedule(this, wait + _link.ArrivalOf(0) - _scheduler.NowTicks);
         }
     }
@@ -163,14 +166,28 @@ internal sealed partial class BytePipe : ScheduledEvent
     {
         if (_link.From == _link.To && IsScheduled && (_receiver.Socket is not null || _flights.First.Kind == FlightKind.Established))
         {
-            long cause = _scheduler.CurrentCause;
-            _scheduler.Cancel(this);
-            DeliverUntil(long.MaxValue);
-            _scheduler.CurrentCause = cause;
+            DeliverEarly(long.MaxValue);
+        }
+    }
+
+    /// <summary>Delivers the last step of the handshake now, if it is on its way.</summary>
+    public void DeliverHandshake()
+    {
+        if (IsScheduled && IsInTransit && _flights.First.Kind == FlightKind.Established)
+        {
+            DeliverEarly(_flights.First.Arrival);
         }
     }
 
     protected internal override void Fire() => DeliverUntil(_scheduler.NowTicks);
+
+    private void DeliverEarly(long ticks)
+    {
+        long cause = _scheduler.CurrentCause;
+        _scheduler.Cancel(this);
+        DeliverUntil(ticks);
+        _scheduler.CurrentCause = cause;
+    }
 
     private void DeliverUntil(long ticks)
     {
@@ -210,6 +227,7 @@ internal sealed partial class BytePipe : ScheduledEvent
 
     private void Hold()
     {
+        _link.NoteFault();
         if (IsSenderGone)
         {
             DropFlights();
@@ -321,6 +339,7 @@ internal sealed partial class BytePipe : ScheduledEvent
 
     private void WithholdAcknowledgements()
     {
+        _link.NoteFault();
         if (!_isUnacknowledged)
         {
             _isUnacknowledged = true;

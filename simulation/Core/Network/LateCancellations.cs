@@ -6,7 +6,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Simulation.Network;
 
-/// <summary>Decides whether a cancellation comes too late, for the processes that have <see cref="StandingRules"/>.</summary>
+/// <summary>Decides whether a cancellation comes too late. Never for the scenario itself, or for a hosted program.</summary>
 internal sealed class LateCancellations(World world)
 {
     /// <summary>Whether a run has late cancellations. A recording without this choice has none.</summary>
@@ -16,14 +16,17 @@ internal sealed class LateCancellations(World world)
 
     private const uint OffOneIn = 4;
 
+    /// <summary>A long recording stores only its first choices. For a later one, a replay could not tell whether it has that.</summary>
+    private const int EarlierChoicesMax = 100_000;
+
     private bool? _isOn;
 
-    /// <summary>Makes the choice of the run at its first connect, because a long recording stores only its first choices.</summary>
+    /// <summary>Makes the choice of the run at its first connect, so that a run without a network has none.</summary>
     public void NoteConnect(Incarnation process)
     {
         if (_isOn is null && process.Rules is not null)
         {
-            _isOn = world.ChooseOptional(OfRun, OffOneIn) != 0;
+            _isOn = world.ChoicesMade < EarlierChoicesMax && world.ChooseOptional(OfRun, OffOneIn) != 0;
         }
     }
 

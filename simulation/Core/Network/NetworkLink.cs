@@ -30,6 +30,19 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
     /// <summary>Names the current fault; null if there is none.</summary>
     public string? Fault => IsCut ? "cut" : network.World.Scheduler.NowTicks < Math.Max(_clogUntil, _slowUntil) ? "slow" : null;
 
+    /// <summary>Until when, in ticks, data was lost or late. See <see cref="Disturbances"/>.</summary>
+    public long DisturbedUntil { get; private set; }
+
+    public void NoteFault() => DisturbedUntil = Math.Max(DisturbedUntil, network.World.Scheduler.NowTicks);
+
+    public void NoteDelay(long ticks, long arrival)
+    {
+        if (ticks > network.World.ToleratedDelay.Ticks)
+        {
+            DisturbedUntil = Math.Max(DisturbedUntil, arrival);
+        }
+    }
+
     public void SetCut(bool cut)
     {
         _isCut = cut;

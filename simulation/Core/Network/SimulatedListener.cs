@@ -8,9 +8,6 @@ namespace SimGraph.Simulation.Network;
 /// <summary>An open port and its backlog. The kernel fills the backlog even while the process is paused.</summary>
 internal sealed class SimulatedListener : IListener
 {
-    /// <summary>How long a late cancellation lets an accept wait for a handshake in progress.</summary>
-    private static readonly TimeSpan CancellationDelay = TimeSpan.FromMilliseconds(5);
-
     private readonly SimulatedNetwork _network;
     private readonly Incarnation _process;
     private readonly LedgerEntry _entry;
@@ -19,7 +16,7 @@ internal sealed class SimulatedListener : IListener
 
     // A connection arrives in an event of the network, but belongs to the code that has called accept.
     private (string Task, string? Stack)? _acceptor;
-    private Alarm? _cancellation;
+    private ConnectAttempt? _newestHandshake;
     private int _inHandshake;
     private bool _isClosed;
 
@@ -74,7 +71,6 @@ internal sealed class SimulatedListener : IListener
 
         Host.Machine.CheckStopToken("accept at", LocalAddress, cancellationToken);
         _acceptor = _process.Ledger.CurrentCreator();
-        ForgetCancellation();
 
         if (_backlog.TryDequeue(out SimulatedConnection? waiting))
         {
@@ -109,13 +105,18 @@ internal sealed class SimulatedListener : IListener
         }
     }
 
-    public void BeginHandshake() => _inHandshake++;
+    public void BeginHandshake(ConnectAttempt attempt)
+    {
+        _inHandshake++;
+        _newestHandshake = attempt;
+    }
 
     /// <summary>Frees the backlog slot that a handshake had reserved.</summary>
     public void EndHandshake()
     {
         Invariant.Check(_inHandshake > 0, "a handshake that ends has begun");
         _inHandshake--;
+        _newestHandshake = _inHandshake > 0 ? _newestHandshake : null;
     }
 
     /// <summary>Takes a connection whose handshake has completed.</summary>
@@ -132,11 +133,6 @@ internal sealed class SimulatedListener : IListener
         }
         else if (_accepting.IsWaiting)
         {
-            if (_cancellation is not null)
-            {
-                _network.World.Count("network.cancelled-accept-succeeded");
-            }
-
             _accepting.Complete(HandOut(end));
         }
         else
@@ -171,7 +167,6 @@ internal sealed class SimulatedListener : IListener
     private void Close()
     {
         _isClosed = true;
-        ForgetCancellation();
         Host.Close(this);
         _network.World.Trace.Emit(TraceKind.Listen, Host.Machine, LocalAddress.Port, 0);
         while (_backlog.TryDequeue(out SimulatedConnection? waiting))
@@ -187,23 +182,13 @@ internal sealed class SimulatedListener : IListener
 
     private void CancelAccept(CancellationToken cancellationToken)
     {
-        if (_accepting.IsWaiting && _inHandshake > 0 && _network.LateCancellations.IsLate(_process))
+        // It takes no time, because cancelled work that takes time outlives a stop.
+        if (_accepting.IsWaiting && _newestHandshake is { } handshake && _network.LateCancellations.IsLate(_process))
         {
-            _cancellation = new Alarm(_network.World, CancellationDelay, () => EndAccept(cancellationToken));
-            return;
+            handshake.Hasten();
+            _network.World.Count("network.cancelled-accept-succeeded", by: _accepting.IsWaiting ? 0 : 1);
         }
 
-        EndAccept(cancellationToken);
-    }
-
-    private void ForgetCancellation()
-    {
-        _cancellation?.Dispose();
-        _cancellation = null;
-    }
-
-    private void EndAccept(CancellationToken cancellationToken)
-    {
         if (_accepting.IsWaiting)
         {
             _accepting.Fail(new OperationCanceledException(cancellationToken));

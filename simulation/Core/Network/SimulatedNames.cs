@@ -109,6 +109,11 @@ public sealed class SimulatedNames
                 names._world.CountFault(latency == Timeout.InfiniteTimeSpan ? "names.silence" : "names.failure");
             }
 
+            if (!names.IsHealthy || names.StaleTime > TimeSpan.Zero || latency > names._world.ToleratedDelay)
+            {
+                process.Disturbances.Note(Disturbance.OfProcess, Math.Max(0, latency.Ticks));
+            }
+
             await process.Clock.DelayAsync(latency == Timeout.InfiniteTimeSpan ? Forever : latency, cancellationToken);
             return names.Find(name);
         }

@@ -64,6 +64,16 @@ public static class Health
         }
     }
 
+    /// <summary>Whether a process runs, and nothing has held it up since the given time. See <see cref="Disturbances"/>.</summary>
+    internal static bool IsUndisturbed(Incarnation process, TimeSpan since, Disturbance least) =>
+        process is { IsAlive: true, IsStopping: false, Machine: { IsPaused: false, Clock.DriftsFar: false, Disk.IsFaulty: false } }
+        && process.Disturbances.Until(least) < since.Ticks;
+
+    /// <summary>Whether all data between two machines has arrived in time since the given time.</summary>
+    internal static bool AreUndisturbed(Machine first, Machine second, TimeSpan since) => AreConnected(first, second)
+        && first.World.Network.LinkBetween(first, second).DisturbedUntil < since.Ticks
+        && first.World.Network.LinkBetween(second, first).DisturbedUntil < since.Ticks;
+
     /// <summary>Lists the current faults of these machines, and of their links to all others.</summary>
     internal static string Describe(World world, IReadOnlyList<Machine> machines)
     {

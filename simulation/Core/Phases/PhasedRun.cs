@@ -259,26 +259,31 @@ public abstract class PhasedRun : IFaultyMachines
     }
 
     /// <summary>
-    /// Waits until each machine has been quiet for one interval. Call it when the clients have stopped. It finds machines that keep each
-    /// other busy, which the <see cref="StandingRules"/> of one process take for input.
+    /// Waits until each machine has answered its requests, and has been quiet for one interval. Call it when the clients have stopped. It
+    /// finds machines that keep each other busy, which the <see cref="StandingRules"/> of one process take for input.
     /// </summary>
     /// <param name="interval">The time of a few heartbeats.</param>
     /// <param name="activityMax">The <see cref="StandingRules.Activity"/> that an idle process may have in that time.</param>
     internal async Task RequireQuietAsync(TimeSpan interval, int activityMax)
     {
-        TimeSpan deadline = World.Now + Times.Recovery;
+        (TimeSpan start, TimeSpan deadline) = (World.Now, World.Now + Times.Recovery);
         Incarnation[] busy = [.. Machines.Select(static one => one.Process).OfType<Incarnation>().Where(static one => one.Rules != null)];
         while (busy.Length > 0)
         {
             long[] before = [.. busy.Select(static process => process.Rules!.Activity)];
             await Harness.Clock.DelayAsync(interval, CancellationToken.None);
-            busy = [.. busy.Where((process, index) => process.Rules!.Activity - before[index] > activityMax)];
+            busy =
+            [
+                .. busy.Where((process, index) =>
+                    process.IsAlive && (process.Rules!.Activity - before[index] > activityMax || process.Rules.OwesAnswer(start))),
+            ];
             if (busy is [var first, ..] && World.Now > deadline)
             {
+                first.Rules!.RequireAnswered(start, "is idle");
                 first.Machine.Fail(
                     ViolationClass.Liveness, "liveness.busy-while-idle",
                     $"{first.Machine.Name} has no requests, but still handles more than {activityMax} messages, timers and calls in "
-                        + $"{interval.TotalMilliseconds:0} ms; {first.Rules!.DescribeBusiest()}");
+                        + $"{interval.TotalMilliseconds:0} ms; {first.Rules.DescribeBusiest()}");
                 return;
             }
         }

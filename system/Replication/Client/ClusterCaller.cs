@@ -32,6 +32,7 @@ internal sealed class ClusterCaller
     private NetworkAddress? _reconnectTo;
     private NetworkAddress? _contacted;
     private bool _isRoundRobinAttempt;
+    private bool _wasServed;
     private ulong _requests = ClientRequest.IndexWanted;
 
     public ClusterCaller(IPlatform platform, ClientOptions options, ClusterBinding? binding = null, SharedConnections? shared = null)
@@ -148,7 +149,7 @@ internal sealed class ClusterCaller
 
             using var deadline = Deadline.After(
                 _platform.Clock, left < _options.RequestLimit ? left : _options.RequestLimit, cancellationToken);
-            sent = true;
+            (sent, _wasServed) = (true, false);
             Fallible<ClientResponse> response = await connection.TryAskAsync(new ClientRequest(++_requests, kind, body), deadline.Token);
             if (attempts.NeedsIndex && response.Value is { Status: ResponseStatus.Done, Index: 0 } done)
             {
@@ -164,6 +165,7 @@ internal sealed class ClusterCaller
             connection.Touch(_platform.Clock.Elapsed());
             _members.Mark(connection.Address, isSilent: false);
             attempts.Refusals = 0;
+            _wasServed = response.Value.Status is ResponseStatus.Done or ResponseStatus.Busy;
             ClientResponse? answer = await HandleResponseAsync(kind, response.Value, connection, attempts);
             isReusable = true;
             return answer;
@@ -203,6 +205,7 @@ internal sealed class ClusterCaller
         // The caller's own cancellation counts too, because a caller with a short timeout gives up before the connect timeout.
         bool isSilent = failure is OperationCanceledException or TimeoutException or NetworkException { Error: NetworkError.Unreachable };
         _members.Mark(_contacted, isSilent);
+        _wasServed = false;
         if (failure is not OperationCanceledException)
         {
             attempts.Note(failure);
@@ -321,6 +324,7 @@ internal sealed class ClusterCaller
             return hint;
         }
 
+        _platform.Probes.Always(!_wasServed, "client.stays-with-member-that-answers");
         await _members.RefreshAsync(cancellationToken);
         return _members.Next();
     }

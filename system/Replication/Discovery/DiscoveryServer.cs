@@ -149,6 +149,7 @@ internal sealed class DiscoveryServer(
                 }
 
                 DiscoveryRequest request = DiscoveryRequest.Decode(payload.Span);
+                using IDisposable? owed = StopObserver.Current?.Handles(guest.Connection, request: 0, kind, cancellationToken);
                 string? refusal = FindRefusalReason(request) ?? (request.Announced is null ? null : caller.MemberRefusal);
                 writer.Clear();
                 writer.Write(refusal is null ? table.Answer(request) : Refuse(refusal));
@@ -185,6 +186,7 @@ internal sealed class DiscoveryServer(
 
     private async Task SendAsync(IConnection connection, FrameWriter writer, CancellationToken cancellationToken)
     {
+        StopObserver.Current?.Answers(connection, request: 0);
         using var deadline = Deadline.After(platform.Clock, options.ExchangeLimit, cancellationToken);
         try
         {

@@ -16,9 +16,13 @@ internal interface IStopObserver
 
     /// <summary>A server takes a request from its queue. It then owes the answer, even if the client gives up meanwhile.</summary>
     /// <param name="connection">Identifies the connection.</param>
-    /// <param name="request">The number of the request on that connection.</param>
+    /// <param name="request">Its number on that connection. One answer also serves the repetitions that precede it.</param>
     /// <param name="kind">The kind of request, for the report.</param>
-    void Accepts(object connection, ulong request, object kind);
+    /// <param name="expiry">Cancelled when the connection ends.</param>
+    void Accepts(object connection, ulong request, object kind, CancellationToken expiry = default);
+
+    /// <summary>Acts as <see cref="Accepts"/>, for a handler that must have answered when it disposes the result.</summary>
+    IDisposable Handles(object connection, ulong request, object kind, CancellationToken expiry);
 
     /// <summary>The server answers a request, whether or not it has reported it as accepted.</summary>
     void Answers(object connection, ulong request);

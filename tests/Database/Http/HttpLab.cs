@@ -136,10 +136,10 @@ internal sealed class HttpLab
     {
         Machines[index].Boot(async (platform, stop) =>
         {
-            await using var changes = new ChangeFeed(
-                platform, new TaskScope(platform.Tasks, "changes"), applied: 0, new ChangeFeedOptions { QueueMax = 4 });
+            await using var feedScope = new TaskScope(platform.Tasks, "changes");
+            await using var changes = new ChangeFeed(platform, feedScope, applied: 0, new ChangeFeedOptions { QueueMax = 4 });
             var node = new ReplicaNode(platform, ConfigureNode(ClusterAround.Options(index + 1, Machines.Length)), new ChangeTap(changes));
-            var scope = new TaskScope(platform.Tasks, "audit");
+            await using var scope = new TaskScope(platform.Tasks, "audit");
             AuditLog audit = await AuditLog.OpenAsync(platform, scope, new AuditOptions(), stop);
             var parts = new HttpParts(node, changes) { Audit = audit, Tokens = Tokens is null ? null : () => Tokens };
             var service = new HttpService(NodePortGuard.Protect(platform, parts, KeyOf(index + 1)), parts, options);

@@ -14,7 +14,7 @@ namespace SimGraph.Tests.Simulation;
 public sealed class StandingRulesTests
 {
     private static readonly TimeSpan Millisecond = TimeSpan.FromMilliseconds(1);
-    private static readonly MachineOptions Strict = new() { RequiresStopTokens = true };
+    private static readonly MachineOptions Strict = new() { ReportsObligations = true };
     private static readonly NetworkAddress Here = new("m", 1);
 
     [Theory]
@@ -24,8 +24,8 @@ public sealed class StandingRulesTests
         expected, ViolationOf((platform, stop) => platform.Clock.DelayAsync(Millisecond, hasToken ? stop : CancellationToken.None)));
 
     [Fact]
-    public void The_rules_hold_only_in_a_world_that_asks_for_them() => Assert.Null(
-        ViolationOf(static (platform, _) => platform.Clock.DelayAsync(Millisecond, CancellationToken.None), hasRules: false));
+    public void An_ordinary_program_may_wait_without_a_token() => Assert.Null(
+        ViolationOf(static (platform, _) => platform.Clock.DelayAsync(Millisecond, CancellationToken.None), new MachineOptions()));
 
     [Theory]
     [InlineData(false, "stop.not-released")]
@@ -52,6 +52,55 @@ public sealed class StandingRulesTests
     }));
 
     [Theory]
+    [InlineData("forgets", "liveness.request-unanswered")]
+    [InlineData("answers", null)]
+    [InlineData("loses the connection", null)]
+    public void A_handler_answers_before_it_ends(string action, string? expected) =>
+        Assert.Equal(expected, ViolationOf(async (platform, stop) =>
+        {
+            using var connection = new CancellationTokenSource();
+            using (StopObserver.Current!.Handles(platform, request: 1, "read", connection.Token))
+            {
+                StopObserver.Current.Answers(platform, request: action == "answers" ? 1UL : 2);
+                await (action == "loses the connection" ? connection.CancelAsync() : Task.CompletedTask);
+            }
+
+            // A client that gives up afterwards excuses nothing.
+            await platform.Clock.DelayAsync(Millisecond, stop);
+            connection.Cancel();
+        }));
+
+    [Theory]
+    [InlineData(1_000, null)]
+    [InlineData(3_000, "liveness.busy-retry")]
+    public void An_ordinary_program_may_have_a_batch_of_calls_fail(int calls, string? expected) => Assert.Equal(expected, ViolationOf(
+        async (platform, stop) =>
+        {
+            for (int call = 0; call < calls; call++)
+            {
+                await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
+            }
+        },
+        new MachineOptions()));
+
+    [Theory]
+    [InlineData(1_000, 1, null)]
+    [InlineData(1_000, 20, null)]
+    [InlineData(10, 1, "liveness.busy-without-input")]
+    public void An_ordinary_program_may_poll_every_millisecond(int microseconds, int timers, string? expected) =>
+        Assert.Equal(expected, ViolationOf(
+            async (platform, stop) =>
+            {
+                await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
+                for (int round = 0; round < 11_000 / timers; round++)
+                {
+                    await Task.WhenAll(
+                        Enumerable.Range(0, timers).Select(_ => platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(microseconds), stop)));
+                }
+            },
+            new MachineOptions()));
+
+    [Theory]
     [InlineData("connect", 0, "liveness.busy-retry")]
     [InlineData("connect", 1, null)]
     [InlineData("open", 0, "liveness.busy-retry")]
@@ -59,7 +108,7 @@ public sealed class StandingRulesTests
     [InlineData("open others", 0, null)]
     public void A_retry_needs_a_pause(string call, int pause, string? check) => Assert.Equal(check, ViolationOf(async (platform, stop) =>
     {
-        for (int attempt = 0; attempt <= StandingRules.FailuresWithoutPauseMax; attempt++)
+        for (int attempt = 0; attempt <= 100; attempt++)
         {
             try
             {
@@ -85,36 +134,39 @@ public sealed class StandingRulesTests
                 await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
             }
 
-            for (int round = 0; round <= StandingRules.WakeUpsWithoutInputMax; round++)
+            for (int round = 0; round <= 900; round++)
             {
                 await platform.Clock.DelayAsync(Millisecond * interval, stop);
             }
         }));
 
     [Theory]
-    [InlineData(0, "liveness.busy-while-idle")]
-    [InlineData(20, null)]
-    public void An_idle_system_becomes_quiet(int pause, string? expected)
+    [InlineData(0, false, "liveness.busy-while-idle")]
+    [InlineData(20, true, "liveness.request-unanswered")]
+    [InlineData(20, false, null)]
+    public void An_idle_system_becomes_quiet(int pause, bool keepsRequest, string? expected)
     {
-        RunResult result = Worlds.Run(
-            1, (world, harness) => new IdleRun(world, harness, Millisecond * pause).RunAsync(),
-            static options => options with { HasStandingRules = true });
+        RunResult result = Worlds.Run(1, (world, harness) => new IdleRun(world, harness, Millisecond * pause, keepsRequest).RunAsync());
 
         Assert.Equal(expected, result.Violation?.Name);
     }
 
-    private static string? ViolationOf(Func<IPlatform, CancellationToken, Task> program, bool hasRules = true) => Worlds.Run(
-        1, async (world, _) => await world.AddMachine("m", Strict).Boot(program).Exited,
-        options => options with { HasStandingRules = hasRules }).Violation?.Name;
+    private static string? ViolationOf(Func<IPlatform, CancellationToken, Task> program, MachineOptions? options = null) =>
+        Worlds.Run(1, async (world, _) => await world.AddMachine("m", options ?? Strict).Boot(program).Exited).Violation?.Name;
 
     /// <summary>One machine that polls its disk, so that it always has input.</summary>
-    private sealed class IdleRun(World world, IPlatform harness, TimeSpan pause)
+    private sealed class IdleRun(World world, IPlatform harness, TimeSpan pause, bool keepsRequest)
         : PhasedRun(world, harness, new PhaseTimes(Millisecond, Millisecond * 300, Worlds.StopTimeout))
     {
         public override IReadOnlyList<Machine> Machines { get; } = [world.AddMachine("m", Strict)];
 
         public override void Boot(Machine machine) => machine.Boot(async (platform, stop) =>
         {
+            if (keepsRequest)
+            {
+                StopObserver.Current!.Accepts(platform, request: 1, "read", stop);
+            }
+
             while (!await platform.Disk.ExistsAsync("work", stop))
             {
                 await platform.Clock.DelayAsync(pause, stop);

@@ -11,7 +11,6 @@ namespace SimGraph.Properties.Cluster.Checkers;
 internal sealed class ElectionChecker(ICheckedWorld world, FollowedMemberships memberships)
 {
     private readonly SortedDictionary<ulong, NodeId> _leaders = [];
-    private readonly List<(ulong Term, TimeSpan At)> _elections = [];
     private readonly SortedDictionary<NodeId, ulong> _terms = [];
     private readonly SortedDictionary<NodeId, ulong> _ledTerms = [];
     private readonly SortedDictionary<NodeId, (ConsensusRole Role, ulong Term, NodeId? Leader)> _roles = [];
@@ -21,9 +20,6 @@ internal sealed class ElectionChecker(ICheckedWorld world, FollowedMemberships m
 
     /// <summary>The newest term that has a leader; 0 for none.</summary>
     public ulong NewestTerm { get; private set; }
-
-    /// <summary>Whether a later term had a leader by that time.</summary>
-    public bool HadEnded(ulong term, TimeSpan time) => _elections.Exists(election => election.Term > term && election.At <= time);
 
     /// <summary>Describes the role that a node has last reported.</summary>
     public string Describe(NodeId node) => !_roles.TryGetValue(node, out (ConsensusRole Role, ulong Term, NodeId? Leader) last) ? "starting"
@@ -105,7 +101,6 @@ internal sealed class ElectionChecker(ICheckedWorld world, FollowedMemberships m
         }
 
         _leaders.Add(term, node);
-        _elections.Add((term, world.Now));
         NewestTerm = Math.Max(NewestTerm, term);
         world.Count("cluster.elections");
     }

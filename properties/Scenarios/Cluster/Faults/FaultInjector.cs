@@ -80,11 +80,6 @@ internal sealed class FaultInjector(ClusterRun run, TaskScope scope)
         {
             await run.Platform.Clock.DelayAsync(start + fault.At - World.Now, cancellationToken);
             scope.Run($"fault-{++line}", token => InjectAsync(fault, Cluster.Resolve(fault).Machine, token));
-            if (Plan is { KeepsLeader: true, Changes: [], Priorities: 0, ChancePoints: false, Limits: null, Sizes: null })
-            {
-                TimeSpan tolerated = Cluster.Resolve(fault).ToleratedPartOf(fault.Duration);
-                scope.Run($"leader-{line}", token => new StableLeader(World, run.Platform.Clock, Cluster).WatchAsync(tolerated, token));
-            }
         }
     }
 

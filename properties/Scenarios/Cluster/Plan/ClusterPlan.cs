@@ -136,9 +136,6 @@ public sealed record ClusterPlan
     /// <summary>Scripted faults, in order of time.</summary>
     public IReadOnlyList<PlannedFault> Faults { get; init; } = [];
 
-    /// <summary>Whether the options give no reason for an election, so that a lagging state must not cause one.</summary>
-    public bool KeepsLeader { get; init; }
-
     /// <summary>Faults that wait for events.</summary>
     public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
 

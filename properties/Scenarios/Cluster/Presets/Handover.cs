@@ -22,7 +22,7 @@ internal static class Handover
         if (draw("handover.hangs", 2) == 0)
         {
             var hang = new PlannedFault(at, MachineFaultKind.Starve, FaultTarget.Leader, 0, HangDuration, (int)StarvationTarget.Reads);
-            return plan with { KeepsLeader = true, SafetyTime = at + HangWatchTime, Faults = [hang] };
+            return plan with { SafetyTime = at + HangWatchTime, Faults = [hang] };
         }
 
         bool followerFails = draw("handover.follower-fails", 2) == 0;

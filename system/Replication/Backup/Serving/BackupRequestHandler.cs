@@ -28,6 +28,7 @@ internal sealed class BackupRequestHandler(
     public async Task ServeAsync(ClientRequest clientRequest, ClientLink link, CancellationToken cancellationToken)
     {
         var request = BackupRequest.Decode(clientRequest.Body.Span);
+        using IDisposable? owed = StopObserver.Current?.Handles(link, clientRequest.Id, request.Action, cancellationToken);
         try
         {
             await AnswerAsync(request, clientRequest.Id, link, cancellationToken);

@@ -7,6 +7,7 @@ using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
 
@@ -38,6 +39,8 @@ internal sealed class CatchUpRequestHandler(
             {
                 while (_jobs.TryReceive(out CatchUpJob job))
                 {
+                    using IDisposable? owed = job.Replica.IsEmpty ? null
+                        : StopObserver.Current?.Handles(this, job.Request, FanoutKind.CatchUp, cancellationToken);
                     await ServeAsync(job, cancellationToken);
                 }
             }
@@ -100,12 +103,8 @@ internal sealed class CatchUpRequestHandler(
             Cluster = checksHistory ? node.Cluster : null,
             NeedsState = checksHistory && copyEnd > 0 && feed.Recall(copyEnd).Index > copyEnd,
         };
-        if (!await node.InspectAsync(inspection, cancellationToken))
-        {
-            return;
-        }
-
-        CatchUpResult result = await inspection.WaitAsync(cancellationToken);
+        CatchUpResult result =
+            await node.InspectAsync(inspection, cancellationToken) ? await inspection.WaitAsync(cancellationToken) : default;
         if (result.Entries is { } entries)
         {
             platform.Probes.Reachable("fanout.catch-up-by-entries");
@@ -119,9 +118,10 @@ internal sealed class CatchUpRequestHandler(
             await EndAsync(replaced);
             await SendChunkAsync(job, transfer, cancellationToken);
         }
-        else if (result.Reason != RefusalReason.None)
+        else
         {
-            await RefuseAsync(job, result.Reason, cancellationToken);
+            // A node that has stopped gives no reason. "Busy" would tell the replica that the entry has been discarded.
+            await RefuseAsync(job, result.Reason == RefusalReason.None ? RefusalReason.NothingNewer : result.Reason, cancellationToken);
         }
     }
 
@@ -163,12 +163,17 @@ internal sealed class CatchUpRequestHandler(
         }
     }
 
-    private async Task RefuseAsync(CatchUpJob job, RefusalReason reason, CancellationToken cancellationToken) =>
-        await replies.PostAsync(new Message(job.Replica, new RefusalMessage(job.Request, reason).Encode()), cancellationToken);
+    private Task RefuseAsync(CatchUpJob job, RefusalReason reason, CancellationToken cancellationToken) =>
+        AnswerAsync(job, new Message(job.Replica, new RefusalMessage(job.Request, reason).Encode()), cancellationToken);
 
-    private async Task ReplyAsync(CatchUpJob job, HistoryPosition history, byte[] payload, CancellationToken cancellationToken) =>
-        await replies.PostAsync(
-            HistoryFrame.Answer(job.Replica, job.Request, history with { Cluster = node.Cluster }, payload), cancellationToken);
+    private Task ReplyAsync(CatchUpJob job, HistoryPosition history, byte[] payload, CancellationToken cancellationToken) => AnswerAsync(
+        job, HistoryFrame.Answer(job.Replica, job.Request, history with { Cluster = node.Cluster }, payload), cancellationToken);
+
+    private async Task AnswerAsync(CatchUpJob job, Message answer, CancellationToken cancellationToken)
+    {
+        await replies.PostAsync(answer, cancellationToken);
+        StopObserver.Current?.Answers(this, job.Request);
+    }
 
     private StateTransfer? FindTransfer(ReadOnlyMemory<byte> replica)
     {

@@ -10,6 +10,7 @@ using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 
 namespace SimGraph.Replication.Fanout.Publishing;
@@ -104,6 +105,7 @@ internal sealed class ControlRequestHandler(
             return;
         }
 
+        using IDisposable? owed = StopObserver.Current?.Handles(this, report.Number, FanoutKind.Report, CancellationToken.None);
         ulong last = feed.Last.Index;
         TimeSpan now = platform.Clock.Elapsed();
         monitor.Published(last, now);
@@ -115,6 +117,7 @@ internal sealed class ControlRequestHandler(
         HistoryPosition history = feed.Recall(report.Applied.Index) with { Cluster = node.Cluster };
         replies.TryPost(
             HistoryFrame.Answer(replica, report.Number, history, new StandingMessage(report.Number, last, after.Health).Encode()));
+        StopObserver.Current?.Answers(this, report.Number);
 
         // A node whose loop hangs, as on a stalled disk, gets no further entries either, but cannot notice that.
         if (node.Status is { Leader: null } or { IsOutdated: true })

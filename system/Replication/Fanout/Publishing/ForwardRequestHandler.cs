@@ -11,6 +11,7 @@ using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Messaging;
+using SimGraph.Runtime.Probes;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Log;
 
@@ -34,9 +35,13 @@ internal sealed class ForwardRequestHandler(
             Message message = await pull.ReceiveAsync(cancellationToken);
 
             // A member that does not know its cluster yet can neither check a session nor name its cluster; the client tries again.
-            if (Read(message) is { } request && (cluster().IsKnown || !HistoryFrame.IsWantedBy(request.Ticket)) && Begin(request))
+            if (Read(message) is { } request && (cluster().IsKnown || !HistoryFrame.IsWantedBy(request.Ticket)))
             {
-                await _waiting.PostAsync(request, cancellationToken);
+                StopObserver.Current?.Accepts(request.ReplyTo, request.Ticket, FanoutKind.Forward, cancellationToken);
+                if (Begin(request))
+                {
+                    await _waiting.PostAsync(request, cancellationToken);
+                }
             }
         }
     }
@@ -50,6 +55,8 @@ internal sealed class ForwardRequestHandler(
             while (true)
             {
                 ForwardRequest request = await TakeAsync(cancellationToken);
+                using IDisposable? owed =
+                    StopObserver.Current?.Handles(request.ReplyTo, request.Ticket, FanoutKind.Forward, cancellationToken);
                 (ForwardReply reply, ulong index) = await SubmitAsync(caller, request, cancellationToken);
                 lock (_gate)
                 {
@@ -60,6 +67,7 @@ internal sealed class ForwardRequestHandler(
                 await replies.PostAsync(
                     HistoryFrame.Answer(Encoding.UTF8.GetBytes(request.ReplyTo), request.Ticket, history, reply.Encode()),
                     cancellationToken);
+                StopObserver.Current?.Answers(request.ReplyTo, request.Ticket);
             }
         }
         finally

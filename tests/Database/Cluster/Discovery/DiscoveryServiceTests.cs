@@ -4,6 +4,7 @@ using SimGraph.Properties;
 using SimGraph.Replication.Discovery;
 using SimGraph.Replication.Wire;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
@@ -255,11 +256,11 @@ public sealed class DiscoveryServiceTests
         where TException : Exception
     {
         var service = new DiscoveryService(platform, Options(1, Seed.Host), NoSeeds);
-        await Assert.ThrowsAsync<TException>(() => service.StartAsync(CancellationToken.None));
+        await Assert.ThrowsAsync<TException>(() => service.StartAsync(Uninterrupted.Token));
         Assert.Null(service.Members);
         await service.StopAsync();
         await service.StopAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => service.StartAsync(CancellationToken.None));
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => service.StartAsync(Uninterrupted.Token));
     }
 
     private static async Task<string> AskAsync(IPlatform harness, DiscoveryRequest request)

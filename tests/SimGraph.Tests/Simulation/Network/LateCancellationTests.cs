@@ -19,17 +19,13 @@ public sealed class LateCancellationTests
     public void A_choice_decides_whether_a_cancelled_call_succeeds(string call, FixedAnswer answer, bool succeeds) =>
         Assert.Equal(succeeds, Succeeds(call, ChoicesWith(answer)));
 
-    [Fact]
-    public void A_world_without_standing_rules_has_no_late_cancellation() =>
-        Assert.False(Succeeds("connect", ChoicesWith(FixedAnswer.Largest), hasRules: false));
-
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public void A_replay_has_a_late_cancellation_only_if_its_recording_has_the_choice(bool hasChoice)
     {
         var recorded = new RecordingChoices(ChoicesWith(FixedAnswer.Largest));
-        Succeeds("connect", recorded, hasRules: hasChoice);
+        Succeeds("connect", hasChoice ? recorded : new WithoutChoiceOfRun(recorded));
 
         Assert.Equal(hasChoice, Succeeds("connect", new ReplayChoices(recorded.Recording)));
     }
@@ -38,12 +34,12 @@ public sealed class LateCancellationTests
         FixedSites.Of(1, (LateCancellations.OfRun, FixedAnswer.Largest), (LateCancellations.OfCall, answer));
 
     /// <summary>Cancels one end of a handshake after its request has arrived.</summary>
-    private static bool Succeeds(string call, IChoiceSource choices, bool hasRules = true)
+    private static bool Succeeds(string call, IChoiceSource choices)
     {
         bool succeeds = false;
         RunResult result = Worlds.Run(
             1,
-            async (world, _) => await world.AddMachine("m", new() { RequiresStopTokens = true }).Boot(async (platform, stop) =>
+            async (world, _) => await world.AddMachine("m", new()).Boot(async (platform, stop) =>
             {
                 using var cancellation = new CancellationTokenSource();
                 await using IListener listener = await platform.Network.ListenAsync(Here, stop);
@@ -54,7 +50,7 @@ public sealed class LateCancellationTests
                 succeeds = await cancelled;
                 await connected;
             }).Exited,
-            options => options with { Choices = choices, Network = NetworkRun.Exact, HasStandingRules = hasRules });
+            options => options with { Choices = choices, Network = NetworkRun.Exact });
         Assert.Null(result.Violation);
         return succeeds;
     }
@@ -70,5 +66,12 @@ public sealed class LateCancellationTests
         {
             return false;
         }
+    }
+
+    /// <summary>Makes the recording of a release that did not know late cancellations.</summary>
+    private sealed class WithoutChoiceOfRun(IChoiceSource inner) : IChoiceSource
+    {
+        public uint Next(ChoiceSite site, int machine, ulong ordinal, uint bound) =>
+            site.Name == LateCancellations.OfRun ? 0 : inner.Next(site, machine, ordinal, bound);
     }
 }

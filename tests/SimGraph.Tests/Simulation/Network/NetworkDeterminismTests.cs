@@ -26,11 +26,11 @@ public sealed class NetworkDeterminismTests
     }
 
     [Fact, Slow]
-    public void Without_faults_only_latency_and_schedule_are_drawn()
+    public void Without_faults_only_timing_is_drawn()
     {
         var choices = new CountingChoices(new SeededChoices(1));
         RunTraffic(1, NetworkFaultOptions.None, choices);
-        Assert.Equal(["network.latency", "schedule", "schedule.due"], choices.Sites.Order(StringComparer.Ordinal));
+        Assert.Equal([LateCancellations.OfRun, "network.latency", "schedule", "schedule.due"], choices.Sites.Order(StringComparer.Ordinal));
     }
 
     [Fact, Slow]
