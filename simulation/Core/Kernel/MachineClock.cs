@@ -43,7 +43,7 @@ public sealed class MachineClock
     internal long MissedTicks { get; private set; }
 
     /// <summary>Whether its rate is so wrong that its timeouts no longer match those of other machines.</summary>
-    public bool DriftsFar => Math.Abs(_drift) > 50_000;
+    internal bool DriftsFar => Math.Abs(_drift) > 50_000;
 
     /// <summary>Moves the wall clock. The monotonic clock is unaffected.</summary>
     public void Jump(Machine machine, TimeSpan by)
