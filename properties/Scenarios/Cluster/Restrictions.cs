@@ -16,7 +16,9 @@ internal static class Restrictions
         "wiped-founders", "If most of the first members have empty folders, and no other node reaches them, they look like a new cluster.");
 
     public static Exemption UnrecordedFolder { get; } = New(
-        "unrecorded-folder", "The checkers know a lost or damaged disk by its record in the membership, so it must have one.");
+        "unrecorded-folder",
+        "A folder without a record in the membership may be a wiped one. So a disk that is lost or damaged must have one, and a majority "
+            + "beside it too.");
 
     public static Exemption NeededFounder { get; } = New(
         "needed-founder", "While the others may need a founder to elect a leader, it may lose its disk, but must then start again.");

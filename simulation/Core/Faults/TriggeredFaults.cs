@@ -21,12 +21,6 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
     /// <param name="inject">Injects a fault into a machine, and completes when the fault has ended.</param>
     public void Start<TKind>(
         IReadOnlyList<TriggeredFault<TKind>> script, Func<TriggeredFault<TKind>, Machine, CancellationToken, Task> inject)
-        where TKind : struct, Enum => Start(script, inject, static kind => kind.ToString());
-
-    /// <summary>Names the tasks by <paramref name="keyOf"/>. The schedule of a seed depends on these names.</summary>
-    internal void Start<TKind>(
-        IReadOnlyList<TriggeredFault<TKind>> script, Func<TriggeredFault<TKind>, Machine, CancellationToken, Task> inject,
-        Func<TKind, string> keyOf)
         where TKind : struct, Enum
     {
         ArgumentNullException.ThrowIfNull(script);
@@ -53,7 +47,7 @@ public sealed class TriggeredFaults(TimeProvider clock, IReadOnlyList<Machine> m
 
             world.Trace.Triggers.Expect(fault.Event);
             var trigger = new FaultTrigger(watched) { From = fault.From, Event = fault.Event, Skip = fault.Skip };
-            scope.Run($"trigger-{keyOf(fault.Kind)}", token => trigger.PlayAsync(clock, machine => InjectAsync(machine, token), token));
+            scope.Run($"trigger-{fault.Kind}", token => trigger.PlayAsync(clock, machine => InjectAsync(machine, token), token));
 
             Task InjectAsync(Machine machine, CancellationToken token)
             {

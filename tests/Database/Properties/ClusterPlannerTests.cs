@@ -18,8 +18,8 @@ public sealed class ClusterPlannerTests
     {
         Assert.Equal(Enumerable.Range(1, 7), _plans.Select(static plan => plan.Nodes).Distinct().Order());
         Assert.Equal(Enumerable.Range(1, 5), _plans.Select(static plan => plan.Clients).Distinct().Order());
-        Assert.InRange(_plans.Average(static plan => plan.Clients), 2, 2.8);
-        Assert.InRange(_plans.Count(static plan => plan.ThinkTimeMax == TimeSpan.Zero), 30, 130);
+        Assert.InRange(_plans.Average(static plan => plan.Clients), 2.5, 3);
+        Assert.InRange(_plans.Count(static plan => plan.ThinkTimeMax == TimeSpan.Zero), 20, 100);
     }
 
     [Fact]

@@ -9,11 +9,11 @@ namespace SimGraph.Properties.Cluster.Plan;
 /// </summary>
 internal sealed class ChangeDraws(ClusterPlanner planner)
 {
+    /// <summary>The operator's two clients, or one of them and the steady writer.</summary>
+    public const int Connections = 2;
+
     private const int OrdinalBound = 840;
     private const int ChangesMax = 20;
-
-    /// <summary>The operator's two clients.</summary>
-    private const int Connections = 2;
 
     /// <summary>A run takes its changes from one of these lists. The last one needs five nodes to get far.</summary>
     private static readonly ImmutableArray<ImmutableArray<ChangeKind>> Families =
@@ -29,15 +29,13 @@ internal sealed class ChangeDraws(ClusterPlanner planner)
     public ClusterPlan AddTo(ClusterPlan plan)
     {
         int family = planner.Draw("operator.family", Families.Length);
-        return plan.Under(Restrictions.KnownAddresses, plan.NodesMove) with
+        return plan.Under(Restrictions.KnownAddresses, plan.NodesMove).Admitting(Connections) with
         {
             Nodes = family == Families.Length - 1 ? Math.Max(plan.Nodes, planner.Pick("operator.nodes", [3, 4, 5, 5])) : plan.Nodes,
             Changes = DrawChanges(plan, Families[family]),
             Spares = 2,
             NodesMove = false,
             SharesAdministrator = planner.Draw("operator.shares-administrator", 4) == 1,
-            Limits = plan.Limits is { ClientConnections: > 0 } low
-                ? low with { ClientConnections = low.ClientConnections + Connections } : plan.Limits,
         };
     }
 

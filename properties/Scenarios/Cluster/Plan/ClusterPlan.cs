@@ -225,5 +225,9 @@ public sealed record ClusterPlan
     internal ClusterPlan With(IEnumerable<TriggeredFault<MachineFaultKind>> triggers) =>
         this with { Triggers = [.. Triggers, .. triggers] };
 
+    /// <summary>Raises a low limit of connections, so that it admits further clients.</summary>
+    internal ClusterPlan Admitting(int clients) => Limits is not { ClientConnections: > 0 } low ? this
+        : this with { Limits = low with { ClientConnections = low.ClientConnections + clients } };
+
     internal bool Sets(string option) => Options.Any(planned => planned.Name == option);
 }

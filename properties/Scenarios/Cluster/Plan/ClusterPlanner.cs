@@ -18,7 +18,7 @@ public sealed class ClusterPlanner
     // More nodes, clients and heartbeats make a run more expensive, but hardly more likely to fail, so cheap shapes are frequent.
     private static readonly int[] Depths = [1, 1, 1, 1, 1, 1, 2, 2, 2, 4];
     private static readonly int[] Nodes = [1, 1, 2, 2, 2, .. Enumerable.Repeat(3, 19), 4, 4, 5, 5, 5, 5, 6, 7];
-    private static readonly int[] Clients = [1, 1, 1, 2, 2, 2, 2, 2, 3, 3, 3, 3, 3, 4, 4, 5];
+    private static readonly int[] Clients = [1, 1, 2, 2, 2, 2, 3, 3, 3, 3, 3, 3, 3, 4, 4, 5];
     private static readonly int[] HeartbeatMilliseconds = [20, 50, 100, 100, 100, 100, 100, 250, 250, 250, 250, 500, 500, 1000];
     private static readonly int[] RequestLimitPercents = [400, 400, 100, 50];
     private static readonly int[] FlushEntries = [4, 4, 4, 8, 8, 20, 50, 1000];
@@ -46,10 +46,10 @@ public sealed class ClusterPlanner
 
     /// <summary>Draws a plan without optional workloads.</summary>
     /// <param name="nodesMax">The most initial voters.</param>
-    /// <param name="waitsLong">Whether the checks will wait for many seconds, which frequent heartbeats make expensive.</param>
+    /// <param name="waitsLong">Whether the checks will wait for many seconds, which a busy cluster makes expensive.</param>
     public ClusterPlan Draw(int nodesMax = ClusterPlan.NodesMax, bool waitsLong = false)
     {
-        ClusterPlan shape = DrawShape(nodesMax, heartbeatMillisecondsMin: waitsLong ? 100 : 0);
+        ClusterPlan shape = DrawShape(nodesMax, waitsLong);
         return HasFaults ? new FaultSources(this).AddTo(new SettingDraws(Draw).AddTo(shape)) : shape;
     }
 
@@ -57,7 +57,7 @@ public sealed class ClusterPlanner
     public ClusterPlan Draw(Func<ClusterPlan, ClusterPlan> reshape)
     {
         ArgumentNullException.ThrowIfNull(reshape);
-        ClusterPlan shape = reshape(DrawShape(ClusterPlan.NodesMax, heartbeatMillisecondsMin: 0));
+        ClusterPlan shape = reshape(DrawShape(ClusterPlan.NodesMax, waitsLong: false));
         return HasFaults ? new FaultSources(this).AddOrdinary(shape) : shape;
     }
 
@@ -67,10 +67,10 @@ public sealed class ClusterPlanner
     internal T Pick<T>(string option, IReadOnlyList<T> values) => values[Draw(option, values.Count)];
 
     /// <summary>The duration and the clients' pauses follow from the depth, so that slow and fast clusters cost about the same.</summary>
-    private ClusterPlan DrawShape(int nodesMax, int heartbeatMillisecondsMin)
+    private ClusterPlan DrawShape(int nodesMax, bool waitsLong)
     {
         int clients = Pick("clients", Clients);
-        TimeSpan heartbeat = TimeSpan.FromMilliseconds(Math.Max(heartbeatMillisecondsMin, Pick("heartbeat", HeartbeatMilliseconds)));
+        TimeSpan heartbeat = TimeSpan.FromMilliseconds(Math.Max(waitsLong ? 100 : 0, Pick("heartbeat", HeartbeatMilliseconds)));
         var plan = new ClusterPlan { HeartbeatInterval = heartbeat, ElectionTimeout = heartbeat * (3 + Draw("election-timeout", 6)) };
         TimeSpan safety = (plan.ElectionTimeout * 4) + (plan.FaultPace * (8 + Draw("safety-time", 12 * Depth)));
         int operations = Depth * OperationsPerDepth * (2 + Draw("operations", 5)) / 4;
@@ -80,11 +80,11 @@ public sealed class ClusterPlanner
             Clients = clients,
             SafetyTime = safety,
             FlushEntries = Pick("snapshot-entries", FlushEntries),
-            ThinkTimeMax = Depth > 1 && Draw("restless", 6) == 1 ? TimeSpan.Zero : safety * 2 * clients / operations,
+            ThinkTimeMax = Depth > 1 && !waitsLong && Draw("restless", 8) == 1 ? TimeSpan.Zero : safety * 2 * clients / operations,
             OperationLimit = TimeSpan.FromSeconds(2 + Draw("operation-limit", 20)),
             RequestLimitPercent = Pick("request-limit", RequestLimitPercents),
             ReadPercent = Draw("reads", 3) * Draw("reads.percent", 35),
-            Readers = clients > 1 && Draw("readers", 2) == 0 ? 1 + Draw("readers.count", clients - 1) : 0,
+            Readers = clients > 1 && Draw("readers", 3) > 0 ? 1 + Draw("readers.count", clients - 1) : 0,
             Counters = 1 + Draw("counters", 3),
             Network = new NetworkOptions { LatencyBase = TimeSpan.FromMicroseconds(50 + Draw("latency", 5_000)) },
         };

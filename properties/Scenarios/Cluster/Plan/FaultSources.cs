@@ -5,6 +5,7 @@
 using System.Collections.Immutable;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
@@ -15,6 +16,10 @@ internal sealed class FaultSources(ClusterPlanner planner)
 {
     private const int AmountMax = 100_000;
     private const int Interruptions = 5;
+    private const int SlowCalls = 10;
+
+    /// <summary>With so few entries between flushes, most of a state is in tables, and a node that lags needs a snapshot.</summary>
+    private const int FewEntries = 8;
 
     private static readonly ImmutableArray<int> OtherSourcesPercents = [0, 0, 0, 15, 30, 60];
     private static readonly ImmutableArray<FaultTarget> Targets =
@@ -42,10 +47,11 @@ internal sealed class FaultSources(ClusterPlanner planner)
         ("network", 1, 1, AddNetwork),
         ("disk", 1, 1, AddDisk),
         ("events", 3, 1, AddTriggers),
-        ("lags", 3, 1, AddLags),
+        ("lags", 4, 1, AddLags),
+        ("slow-calls", 2, 1, AddSlowCalls),
         ("catch-ups", 2, 3, AddCatchUps),
-        ("maneuvers", 3, 3, AddManeuvers),
-        ("operator", 4, 1, new ChangeDraws(planner).AddTo),
+        ("maneuvers", 4, 3, AddManeuvers),
+        ("operator", 5, 1, new ChangeDraws(planner).AddTo),
         ("damage", 2, 3, AddDamage),
     ];
 
@@ -55,7 +61,7 @@ internal sealed class FaultSources(ClusterPlanner planner)
         string main = planner.Pick("source", [.. sources.SelectMany(static source => Enumerable.Repeat(source.Name, source.Weight))]);
         int percent = planner.Profile == Profiles.Swarm ? planner.Pick("sources", OtherSourcesPercents) : 75;
         return sources.Where(source => source.Name == main || planner.Draw($"source.{source.Name}", 100) < percent)
-            .Aggregate(AddChance(plan), static (before, source) => source.AddTo(before));
+            .Aggregate(AddDelays(AddChance(plan)), static (before, source) => source.AddTo(before));
     }
 
     public ClusterPlan AddOrdinary(ClusterPlan plan) => AddDisk(AddNetwork(AddScript(AddChance(plan))));
@@ -67,6 +73,15 @@ internal sealed class FaultSources(ClusterPlanner planner)
         ClockOffsetMax = TimeSpan.FromSeconds(_faults.Enabled("clock-offset") ? planner.Draw("clock-offset-length", 100_000) : 0),
         ClockDriftPartsPerMillionMax = _faults.Enabled("clock-drift") ? 1 + planner.Draw("clock-drift-rate", 100_000) : 0,
     };
+
+    /// <summary>
+    /// In a third of the runs, the first followers are far away, and disks stall briefly. That causes no election either, but lets other
+    /// work overtake a commit.
+    /// </summary>
+    private ClusterPlan AddDelays(ClusterPlan plan) => planner.Draw("delays", 3) != 1 ? plan : plan
+        .With(Enumerable.Range(0, plan.Nodes - 1).Select(follower => new PlannedFault(
+            plan.ElectionTimeout * 3, Clog, FaultTarget.Follower, follower, plan.SafetyTime, (int)plan.FaultPace.TotalMilliseconds / 12)))
+        with { Disk = plan.Disk with { StallPartsPerMillion = 30_000, StallTimeMax = plan.FaultPace / 4 } };
 
     private ClusterPlan AddNetwork(ClusterPlan plan)
     {
@@ -134,7 +149,17 @@ internal sealed class FaultSources(ClusterPlanner planner)
             at += duration + plan.ElectionTimeout;
         }
 
-        return plan.With(lines) with { ReadsFromDisk = true };
+        return plan.With(lines) with { ReadsFromDisk = true, FlushEntries = Math.Min(plan.FlushEntries, FewEntries) };
+    }
+
+    /// <summary>Holds back single operations after one kind of disk call, while flushes and compactions continue around them.</summary>
+    private ClusterPlan AddSlowCalls(ClusterPlan plan)
+    {
+        string call = planner.Pick("slow-calls.call", ["read", "read", "read", "write", "flush", "file"]);
+        return plan.With(Enumerable.Range(1, SlowCalls).Select(turn => new TriggeredFault<MachineFaultKind>(
+            plan.SafetyTime * turn / (SlowCalls + 1), call, Skip: 0, Machine: 0, Starve, (int)StarvationTarget.Operation,
+            plan.SafetyTime * (1 + planner.Draw("slow-calls.duration", 4)) / 12)))
+            with { ReadsFromDisk = true, FlushEntries = Math.Min(plan.FlushEntries, FewEntries / 2) };
     }
 
     /// <summary>Lets a follower fall behind, and interrupts the steps by which it catches up.</summary>
@@ -148,23 +173,26 @@ internal sealed class FaultSources(ClusterPlanner planner)
                 plan.FaultPace * planner.Draw("catch-up.duration", 300) / 100);
         }));
 
-    /// <summary>A clock that crawls exceeds the drift bound of leases.</summary>
+    /// <summary>A clock that crawls exceeds the drift bound of leases, so such a run has none.</summary>
     private ClusterPlan AddManeuvers(ClusterPlan plan)
     {
         ManeuverKind[] kinds =
         [
             ManeuverKind.FormerLeaderReturns, ManeuverKind.LeadersAlternate, ManeuverKind.FollowerStopsWhileItWrites,
-            ManeuverKind.LeaderMissesTwoTerms, plan.LeaseReadPercent == 0 ? ManeuverKind.SlowLeaderStays : ManeuverKind.LeadersAlternate,
+            ManeuverKind.LeaderMissesTwoTerms, ManeuverKind.SlowLeaderStays,
         ];
+        kinds = [planner.Pick("maneuvers.kind", kinds), planner.Pick("maneuvers.kind", kinds)];
         var maneuvers = new List<PlannedManeuver>();
         for (TimeSpan at = plan.ElectionTimeout * 3; at < plan.SafetyTime; at += plan.FaultPace * (1 + planner.Draw("maneuver.pause", 6)))
         {
             maneuvers.Add(new(at, planner.Pick("maneuver.kind", kinds), plan.ElectionTimeout * (2 + planner.Draw("maneuver.duration", 5))));
         }
 
-        return plan with { Maneuvers = maneuvers };
+        plan = plan with { Maneuvers = maneuvers };
+        return kinds.Contains(ManeuverKind.SlowLeaderStays)
+            ? plan with { LeaseDriftBoundPartsPerMillion = -1, LeaseReadPercent = 0 } : plan;
     }
 
-    private ClusterPlan AddDamage(ClusterPlan plan) =>
-        plan.Changes.Count > 0 ? plan.Under(Restrictions.LastCopy) : plan with { Damage = PlannedDamage.Draw(planner.Draw) };
+    private ClusterPlan AddDamage(ClusterPlan plan) => plan.Changes.Count > 0 ? plan.Under(Restrictions.LastCopy)
+        : plan.Admitting(ChangeDraws.Connections) with { Damage = PlannedDamage.Draw(planner.Draw) };
 }

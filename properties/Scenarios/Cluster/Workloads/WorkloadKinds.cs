@@ -19,7 +19,10 @@ internal static class WorkloadKinds
     /// One run in this many has optional workloads, each with a probability of one half. With independent draws, pairs would be rare or
     /// most runs would be expensive. Such a run costs as much as eight others, so these runs take about a third of the time.
     /// </summary>
-    public const int OptionalOneIn = 20;
+    public const int OptionalOneIn = 24;
+
+    /// <summary>These workloads make the state large. With a round trip for each key, one backup would take minutes.</summary>
+    private const int ChunkBytesMin = 200;
 
     /// <summary>
     /// A run creates and calls its workloads in this order. So damage is repaired first, the others catch up while the ordinary clients
@@ -43,11 +46,10 @@ internal static class WorkloadKinds
     /// <summary>Raises the low limits of a plan by what a workload needs, and replaces a default that it cannot tolerate.</summary>
     public static ClusterPlan MakeRoom(ClusterPlan plan, WorkloadKind kind)
     {
-        if (plan.Limits is { ClientConnections: > 0 } limits)
+        plan = plan.Admitting(kind.Clients(plan)).Under(Restrictions.NetworkCapacity, plan.SnapshotChunkBytes < ChunkBytesMin) with
         {
-            plan = plan with { Limits = limits with { ClientConnections = limits.ClientConnections + kind.Clients(plan) } };
-        }
-
+            SnapshotChunkBytes = Math.Max(plan.SnapshotChunkBytes, ChunkBytesMin),
+        };
         if (plan.Sizes is { LogCommands: > 0 } sizes && sizes.RequestBytesMax < kind.CommandBytes)
         {
             plan = plan.Under(Restrictions.WorkableLimits) with { Sizes = sizes with { LogCommands = 0 } };

@@ -71,7 +71,7 @@ internal sealed partial class RecordingClient(
                     await platform.Clock.DelayAsync(HoldPollInterval, stop);
                 }
 
-                long answered = Answered;
+                (long answered, long acknowledged) = (Answered, Acknowledged);
                 await StepAsync(stop);
                 if (plan.ThinkTimeMax > TimeSpan.Zero)
                 {
@@ -79,8 +79,8 @@ internal sealed partial class RecordingClient(
                 }
 
                 // A client that has recovered slows down. Otherwise it writes at full speed for as long as another client is stuck, and
-                // that violation can take minutes of CPU time.
-                if (_healed is { } healed && Acknowledged >= healed.Acknowledged + 2)
+                // that violation can take minutes of CPU time. Checks count only acknowledgements, so nothing else earns such a pause.
+                if (_healed is { } healed && Acknowledged >= healed.Acknowledged + 2 && Acknowledged > acknowledged)
                 {
                     await platform.Clock.DelayAsync((world.Now - healed.At) / 16, stop);
                 }

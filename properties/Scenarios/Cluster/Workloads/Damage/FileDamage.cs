@@ -28,8 +28,9 @@ internal sealed class FileDamage(World world, IPlatform harness, ClusterPlan pla
         {
             await harness.Clock.DelayAsync(damage.Pause, cancellationToken);
             ClusterNode victim = cluster.Founders[damage.Ordinal % Minority];
-            IEnumerable<ClusterNode> hit = damage.Kind == DamageKind.TornWriteOnAll ? cluster.Founders : [victim];
-            while (Restrictions.UnrecordedFolder.AppliesIf(!hit.All(cluster.IsRecorded), world))
+            IEnumerable<ClusterNode> needed =
+                damage.Kind == DamageKind.TornWriteOnAll ? cluster.Founders : cluster.Founders.Skip(Minority).Append(victim);
+            while (Restrictions.UnrecordedFolder.AppliesIf(!needed.All(cluster.IsRecorded), world))
             {
                 await harness.Clock.DelayAsync(plan.HeartbeatInterval, cancellationToken);
             }

@@ -61,7 +61,7 @@ internal sealed class GraphCommandWorkload : Workload, IMachineProgram
     {
         Random random = platform.Random.Get("workload");
         var client = new GraphClient(platform, Cluster.Client);
-        while (await platform.Clock.TryDelayAsync(Run.Plan.GraphCommandPauseMax * random.NextDouble(), stop))
+        while (await platform.Clock.TryDelayAsync((Run.Plan.GraphCommandPauseMax * random.NextDouble()) + Run.ExtraPause, stop))
         {
             try
             {

@@ -52,7 +52,7 @@ internal sealed class HttpVisitor(
         {
             while (true)
             {
-                await platform.Clock.DelayAsync(Plan.ThinkTimeMax * _random.NextDouble(), stop);
+                await platform.Clock.DelayAsync((Plan.ThinkTimeMax * _random.NextDouble()) + run.ExtraPause, stop);
                 await StepAsync(stop);
             }
         }

@@ -185,7 +185,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
         Member chosen = Array.Find(choices, voter => change.IsFollowUp && voter.Id == _previous)
             ?? choices[change.Ordinal % choices.Length];
         ClusterNode node = NodeOf(chosen);
-        bool isDispensable = present.Length - 1 > members.Voters.Length / 2;
+        bool isDispensable = present.Count(static voter => voter.Incarnation != 0) - 1 > members.Voters.Length / 2;
         switch (change.Kind)
         {
             case ChangeKind.Grow:

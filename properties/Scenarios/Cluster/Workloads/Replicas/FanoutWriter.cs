@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Runtime;
@@ -11,7 +12,7 @@ namespace SimGraph.Properties.Fanout;
 
 /// <summary>Increments its counters concurrently through one client: an ordinary TCP client, or one that forwards over ZeroMQ.</summary>
 internal sealed class FanoutWriter(
-    World world, Machine machine, FanoutPlan plan, ClientOptions? client, ForwardingOptions? forwarding, WriterHistory[] histories)
+    World world, Machine machine, ClusterRun run, ClientOptions? client, ForwardingOptions? forwarding, WriterHistory[] histories)
     : IMachineProgram
 {
     private static readonly TimeSpan OperationTimeout = TimeSpan.FromSeconds(10);
@@ -19,6 +20,8 @@ internal sealed class FanoutWriter(
     public Machine Machine => machine;
 
     public long Acknowledged => histories.Sum(static history => history.Acknowledged);
+
+    private FanoutPlan Plan => run.Plan.Replicas!;
 
     public void Boot() => machine.Boot(RunAsync);
 
@@ -54,7 +57,7 @@ internal sealed class FanoutWriter(
         Random random = platform.Random.Get("workload");
         while (true)
         {
-            await platform.Clock.DelayAsync(plan.ThinkTimeMax * random.NextDouble(), stop);
+            await platform.Clock.DelayAsync((Plan.ThinkTimeMax * random.NextDouble()) + run.ExtraPause, stop);
             history.Sent();
 
             // Commands vary in length, so that a response to a different command is detected.
@@ -81,11 +84,11 @@ internal sealed class FanoutWriter(
             stop.ThrowIfCancellationRequested();
             var create = new CreateNode(LabelSet.Of("counter"), PropertyMap.Empty);
             (GraphOutcome? created, _) = await TryAsync(
-                platform, write, new GraphCommand([.. Enumerable.Repeat(create, 1 + plan.Companions)]), stop);
+                platform, write, new GraphCommand([.. Enumerable.Repeat(create, 1 + Plan.Companions)]), stop);
             history.Node = created?.Results[0].Element;
 
             // A shared client refuses an operation at once if it has too many.
-            await (created is null ? platform.Clock.DelayAsync(plan.ThinkTimeMax, stop) : Task.CompletedTask);
+            await (created is null ? platform.Clock.DelayAsync(Plan.ThinkTimeMax, stop) : Task.CompletedTask);
         }
     }
 
@@ -96,8 +99,8 @@ internal sealed class FanoutWriter(
         try
         {
             Random random = platform.Random.Get("patience");
-            bool isImpatient = random.Next(100) < plan.ImpatiencePercent;
-            TimeSpan patience = isImpatient ? plan.ReplyLimit / (1 << random.Next(8)) : OperationTimeout;
+            bool isImpatient = random.Next(100) < Plan.ImpatiencePercent;
+            TimeSpan patience = isImpatient ? Plan.ReplyLimit / (1 << random.Next(8)) : OperationTimeout;
             using var deadline = Deadline.After(platform.Clock, patience, stop);
             GraphOutcome outcome = await write(command, deadline.Token);
             world.Count($"fanout.{kind}");

@@ -376,7 +376,7 @@ internal sealed class ReplicaWorkload : Workload
         WriterHistory[] histories = forwarding is not null && _plan.SharesForwarders
             ? [new(World, name), new(World, $"{name}, second writer")] : [new(World, name)];
         _histories.AddRange(histories);
-        _writers.Add(Run.Programs.Add(new FanoutWriter(World, Run.Programs.AddMachine(name), _plan, client, forwarding, histories)));
+        _writers.Add(Run.Programs.Add(new FanoutWriter(World, Run.Programs.AddMachine(name), Run, client, forwarding, histories)));
     }
 
     private static string ReplicaName(int number) => $"r{number}";
