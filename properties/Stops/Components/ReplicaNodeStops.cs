@@ -180,6 +180,7 @@ internal sealed class ReplicaNodeStops : DatabaseSubject
             catch (Exception exception) when (exception is BackupException or OperationCanceledException)
             {
                 // The member or this machine is stopping.
+                await platform.Clock.TryDelayAsync(TimeSpan.FromMilliseconds(10), stop);
             }
         }
     });
