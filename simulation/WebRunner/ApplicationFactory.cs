@@ -23,8 +23,10 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
 
     public ApplicationControl Control =>
         (Start, ObserveAsync, DescribeRoutes, _settings.Missing, Settings,
-            () => _stopping.IsCancellationRequested, ClearCaches, Dispose,
+            () => _stopping.IsCancellationRequested, () => Cache?.Count > 0, () => Cache?.Clear(), Dispose,
             OnOpening, _settings.Suspects);
+
+    private MemoryCache? Cache => Services.GetService<IMemoryCache>() as MemoryCache;
 
     private InputWatch Inputs => field ??= new(setup.Own, _json);
 
@@ -45,7 +47,8 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
         _stopping = Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
     }
 
-    private string DescribeRoutes() => JsonSerializer.Serialize(Inputs.Shapes = new RouteReader(Services, setup.Own).Read(), _json);
+    private string DescribeRoutes() =>
+        JsonSerializer.Serialize(Inputs.Shapes = new RouteReader(Services, setup.Own).Read(_schema.Contexts), _json);
 
     private KeyValuePair<string, string?>[] Settings() => _settings.Given();
 
@@ -54,8 +57,6 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
         _settings.OnOpening((DbConnection)connection);
         _schema.OnOpening((DbConnection)connection);
     }
-
-    private void ClearCaches() => (Services.GetService<IMemoryCache>() as MemoryCache)?.Clear();
 
     private Task<(int, string[], byte[])> ObserveAsync(string method, string path, string[] headers, byte[] body) => setup.IsSearch
         ? Inputs.ObserveAsync(() => RequestSender.SendAsync(Server, method, path, headers, body))

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -34,6 +35,7 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
 
         _contexts =
             [.. services.Select(static one => one.ServiceType).Where(static type => ContextDatabase.IsContext(type.BaseType)).Distinct()];
+        services.AddSingleton<IStartupFilter>(new ModelRows(_contexts, setup.Replaced));
         if (setup.CreatesOwnSchema)
         {
             services.Insert(0, ServiceDescriptor.Singleton<IHostedService>(provider => new FirstService(() => Create(provider))));

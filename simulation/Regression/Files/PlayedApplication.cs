@@ -52,8 +52,6 @@ internal sealed class PlayedApplication : IWebApplication, IAsyncDisposable
         };
     }
 
-    public void Reset() => throw new NotSupportedException("Only the search for requests resets an application.");
-
     public string? VariableOf(string name) => Environment.GetEnvironmentVariable(name);
 
     public byte[]? ReadFile(string path) =>

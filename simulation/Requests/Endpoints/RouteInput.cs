@@ -23,6 +23,9 @@ internal sealed class RouteInput
     /// <summary>For a member of a derived type: the value that its first sibling, the discriminator, has for that type.</summary>
     public string? Subtype { get; set; }
 
+    /// <summary>The table to which it refers, if it is a foreign key of the model.</summary>
+    public string? References { get; set; }
+
     /// <summary>Whether no metadata has it, and the handler has looked it up by its name. Its type is then unknown.</summary>
     public bool IsDiscovered { get; init; }
 

@@ -10,6 +10,12 @@ internal sealed record RouteShape(string Method, string Pattern, string Template
     public const string Json = "application/json", JsonPatch = "application/json-patch+json";
     public const string UrlEncoded = "application/x-www-form-urlencoded", Multipart = "multipart/form-data";
 
+    /// <summary>Begins the paths at which SimGraph inserts a row from the model of EF Core. The name of the entity follows.</summary>
+    public const string ModelRows = "/_simgraph/rows/";
+
+    /// <summary>The table of such a path; null for a route of the application.</summary>
+    public string? Table { get; init; }
+
     public List<RouteInput> Inputs { get; init; } = [];
 
     /// <summary>The members that the application binds itself, as with <c>BindAsync</c>. See <see cref="RouteInput.Member"/>.</summary>

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.HttpFiles;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Search;
 using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Search.Screenings;
@@ -10,14 +11,15 @@ namespace SimGraph.Hosting.Requests.Generation;
 // Starting an application costs more than the first pass of a route. So the host of the search also executes that pass, and what the
 // search has seen of a file takes the place of its first run. Like any batch, this only clears trials and yields suspects.
 //
-// A suspected error needs a new host, so the search pauses for it. The next run of the search sends the same requests again, and skips
-// the first passes that have been done. To bound that repetition, the next pause comes only after twice as many attempts.
+// A suspected error needs a new host, so the search must pause for it. Its next run sends the same requests again, and skips the first
+// passes that have been done. That is expensive, and no route should wait for the confirmations of others. So it pauses only twice: for
+// the first error, and before its long turns.
 //
 // A generated file runs alone only to supply the second request of an overlap, to confirm a status 500, and at the very end, to show the
 // work that it leaves behind.
 /// <summary>Observes the files that a <see cref="RouteSearch"/> finds, and gives them their first pass.</summary>
 /// <param name="runner">Sends the requests of the search.</param>
-/// <param name="options">Its <see cref="TrialSearchOptions.IsWanted"/> selects the routes that get their first pass.</param>
+/// <param name="options">Its <see cref="TrialSearchOptions.IsWanted"/> selects the routes that the search must reach.</param>
 /// <param name="screen">Sends a request, and executes a job on its copies. Returns null if the request cannot be copied.</param>
 internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions options, Func<HttpMessage, ScreenJob, Screening?> screen)
 {
@@ -31,8 +33,16 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
     /// <summary>The names of the tests whose first pass has begun, in this run of the search or in an earlier one.</summary>
     public List<string> Screened { get; init; } = [];
 
-    /// <summary>Whether the search may pause by choice after this many attempts.</summary>
-    public Predicate<int> MayPauseAfter { get; init; } = static _ => true;
+    /// <summary>The latest pause that the search has made, in this run or in an earlier one.</summary>
+    public SearchPauses Pauses { get; set; }
+
+    /// <summary>Whether the search may pause by choice.</summary>
+    public Func<bool> MayPause { get; init; } = static () => true;
+
+    /// <summary>False if the search only reaches the routes.</summary>
+    public bool RunsTrials { get; init; } = true;
+
+    public Func<Route, bool> IsWanted => options.IsWanted;
 
     /// <summary>The start of the host, if it inserts rows. It counts as a request of every file.</summary>
     public IReadOnlyList<ObservedRequest> HostStart { get; init; } = [];
@@ -75,7 +85,7 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
         _targets.Add(test);
         RequestTarget[] added = [.. _targets.Distinct(_chosen.Contains).Where(one => one.Test.Name == test.Name && !one.IsPreparation)];
         _chosen.AddRange(added);
-        if (options.IsWanted(file.Route) && !Screened.Contains(test.Name))
+        if (RunsTrials && IsWanted(file.Route) && !Screened.Contains(test.Name))
         {
             _waiting.AddRange(added.Select(target => (new RequestSearch(target, _targets, options), step)));
         }
@@ -90,6 +100,11 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
         {
             _waiting.Remove((search, step));
             Screen(search, step);
+            if (_suspectsError)
+            {
+                Pause(SearchPauses.FirstError);
+            }
+
             if (IsHostDamaged)
             {
                 runner.Pause();
@@ -97,21 +112,20 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
         }
     }
 
-    /// <summary>Pauses the search if an error waits for its confirmation.</summary>
-    public void PauseForSuspects()
-    {
-        if (_suspectsError && MayPauseAfter(runner.Attempts))
-        {
-            runner.Pause();
-        }
-    }
-
     /// <summary>Asks for a new host if this one has had trials, because they may have changed its memory.</summary>
     public void LeaveUsedHost()
     {
-        if (_reports is not [] && MayPauseAfter(int.MaxValue) && runner.MayContinue())
+        if (_reports is not [])
         {
-            IsHostDamaged = true;
+            Pause(SearchPauses.Breadth);
+        }
+    }
+
+    private void Pause(SearchPauses moment)
+    {
+        if (Pauses < moment && MayPause() && runner.MayContinue())
+        {
+            Pauses = moment;
             runner.Pause();
         }
     }

@@ -23,8 +23,8 @@ internal sealed record GeneratedRequests
     /// <summary>See <see cref="FirstPasses.IsHostDamaged"/>.</summary>
     public bool IsHostDamaged { get; init; }
 
-    /// <summary>See <see cref="SequenceRunner.Attempts"/>.</summary>
-    public int Attempts { get; init; }
+    /// <summary>See <see cref="FirstPasses.Pauses"/>.</summary>
+    public SearchPauses Pauses { get; init; }
 
     /// <summary>See <see cref="FirstPasses.Screened"/>.</summary>
     public IReadOnlyList<string> Screened { get; init; } = [];

@@ -13,22 +13,24 @@ internal static partial class InputNames
     [GeneratedRegex(@"\p{Lu}+s?(?!\p{Ll})|\p{Lu}?\p{Ll}+")]
     private static partial Regex Word();
 
-    [GeneratedRegex("(ies|es|s|y|e)$")]
-    private static partial Regex Ending();
-
     /// <summary>Returns "product id" for <c>ProductId</c> and for <c>product_id</c>.</summary>
     public static string WordsOf(string name) =>
         string.Join(' ', Word().Matches(name).Select(static word => word.Value)).ToLowerInvariant();
 
     /// <summary>Returns "categor" for <c>Categories</c> and for <c>category</c>.</summary>
-    public static string StemOf(string name) => Ending().Replace(string.Concat(name.Where(char.IsLetter)).ToLowerInvariant(), string.Empty);
+    public static string StemOf(string name)
+    {
+        string letters = (name.All(char.IsLetter) ? name : string.Concat(name.Where(char.IsLetter))).ToLowerInvariant();
+        return letters[..^(letters switch { [.., 'i', 'e', 's'] => 3, [.., 'e', 's'] => 2, [.., 's' or 'y' or 'e'] => 1, _ => 0 })];
+    }
 
     public static bool IsMentioned(string name, string text) =>
         name is not [] && $" {WordsOf(text)} ".Contains($" {WordsOf(name)} ", StringComparison.Ordinal);
 
     public static bool IsId(string name) => WordsOf(name).Split(' ') is [.., "id" or "ids" or "uuid" or "guid"] or ["id", ..];
 
-    public static bool IsKey(RouteInput input) => input.Kind == InputKind.Guid || (IsId(input.Name) && input.Children is []);
+    public static bool IsKey(RouteInput input) =>
+        input.References is not null || input.Kind == InputKind.Guid || (IsId(input.Name) && input.Children is []);
 
     /// <summary>Whether a route changes an existing row. A form can only POST, so its path tells, as in <c>/Movies/Edit</c>.</summary>
     public static bool IsUpdate(RouteShape shape) =>
@@ -38,7 +40,7 @@ internal static partial class InputNames
     public static bool IsOwnKey(RouteInput input, RouteShape shape)
     {
         bool creates = shape.Method == "POST" && !shape.Template.EndsWith('}') && !IsUpdate(shape);
-        bool identifiesParent = IsKey(input) && (SubjectOf(input.Name) is [] || input.IsKeyOfParent);
+        bool identifiesParent = IsKey(input) && input.References is null && (SubjectOf(input.Name) is [] || input.IsKeyOfParent);
         bool isMember = !shape.Inputs.Contains(input);
         return creates && identifiesParent && isMember;
     }

@@ -11,14 +11,9 @@ namespace SimGraph.Hosting.Requests.Generation;
 // For one route, this is a best-first search. It sends the likeliest request, and learns from the refusal: which inputs it names, and
 // which tables the handler has read. A change that gets further, or gets a new refusal, is continued first.
 //
-// The routes take turns in rounds, because each success can supply a login, a key or a precondition for the others. When no route makes
-// progress, logins are invented, and then the successful requests are varied in search of other statements. There are no random choices,
-// and all limits count requests, so the result is the same on every machine, unless the user limits the time.
-//
-// A route that writes the application's own tables gets its first pass as soon as it is reached. Accounts and queries follow at the end.
-//
-// A team cannot repair the routes of a package, such as the dozens of pages of Identity. So these come last and get only short turns,
-// except those that are needed for a first login.
+// SearchOrder chooses the routes. Those that write come first, and each gets its first pass as soon as it is reached, accounts at the end.
+// Only then come the queries, the long turns, the variants of successful requests that execute other statements, and packages. There are
+// no random choices, and all limits count requests, so the result is the same on every machine, unless the user limits the time.
 //
 // OpenAPI is not read, because many services do not publish it, and it lacks policies. Responses of other services are not invented,
 // because findings would then depend on guesses.
@@ -28,15 +23,15 @@ namespace SimGraph.Hosting.Requests.Generation;
 // secrets.
 //
 // A route gets about 80 attempts, and as many again that begin with the user's own files. Scaffolded pages of Identity count as routes of
-// a package, unless they use a service of the application. Each run of the search may take 20 CPU minutes, or two thirds of what --time or
-// --cpu-time has left.
+// a package, unless they use a service of the application. Each run of the search may take 20 CPU minutes, or three quarters of what --time
+// or --cpu-time has left.
 //
 // Between its attempts, the search restores rows and clears IMemoryCache. Other state in memory remains, so a generated file may fail in
 // its own run. Its route is then reported as not checked.
 /// <summary>Finds sequences of requests that reach the routes of an application.</summary>
 internal sealed class RouteSearch
 {
-    private const int QuickTurn = 5, FullTurn = 30, AttemptsPerRoute = 80, SequencesPerRoute = 3;
+    private const int SequencesPerRoute = 3;
 
     // These are added to the costs of the changes that follow an attempt.
     private const int AfterProgress = -10, AfterNewRefusal = -2, AfterSetback = 8;
@@ -47,23 +42,24 @@ internal sealed class RouteSearch
     private readonly StepProposals _proposals;
     private readonly InputDelivery _delivery;
     private readonly SearchedRoute[] _routes;
-    private readonly SearchedRoute[] _searched;
-    private readonly Dictionary<Route, int> _spent = [];
+    private readonly SearchedRoute[] _wanted;
+    private readonly SearchOrder _order;
     private readonly Dictionary<string, RequestStep> _withRivals = [];
     private readonly HashSet<Route> _reachedByFiles = [];
-    private bool _includesPackages;
-    private bool _hasStalled;
 
-    /// <param name="shapes">The routes.</param>
+    /// <param name="shapes">The routes, including those that insert rows from the model.</param>
     /// <param name="omitted">Those that get no request, because one has ended an earlier search.</param>
     /// <param name="runner">Sends the requests.</param>
     /// <param name="firstPasses">Receives each file that reaches its route.</param>
     public RouteSearch(IEnumerable<RouteShape> shapes, IReadOnlyList<string> omitted, SequenceRunner runner, FirstPasses firstPasses)
     {
         HashSet<string> names = [];
-        _routes =
+        SearchedRoute[] all =
             [.. shapes.OrderBy(OrderOf).Select((shape, number) => new SearchedRoute(shape, number, GeneratedFile.NameOf(shape, names)))];
-        _searched = Array.FindAll(_routes, route => !omitted.Contains($"{route.Route}"));
+        _routes = Array.FindAll(all, static route => route.Shape.Table is null);
+        SearchedRoute[] allowed = Array.FindAll(all, route => !omitted.Contains($"{route.Route}"));
+        _wanted = [.. allowed.Intersect(_routes).Where(route => firstPasses.IsWanted(route.Route))];
+        _order = new([.. allowed.Intersect(_routes)], [.. allowed.Except(_routes)], _catalog, Search) { MayContinue = runner.MayContinue };
         (_runner, _firstPasses, _proposals) = (runner, firstPasses, new StepProposals(_catalog));
         _delivery = new InputDelivery(runner, new InputChoices(_catalog));
     }
@@ -81,30 +77,26 @@ internal sealed class RouteSearch
         ];
         _delivery.OfUser.AddRange(kept.Select(static attempt => attempt.Exchange));
         _reachedByFiles.UnionWith(kept.Select(static attempt => attempt.Exchange.Route));
-        ReachRoutes();
+        _order.OfFiles.AddRange(kept);
+        SearchedRoute[] own = Array.FindAll(_wanted, static route => !route.Shape.IsInPackage);
+        _order.Reach(own.Where(static route => route.Writes), SearchOrder.MediumTurn);
+        _firstPasses.Run(RequestRank.Account);
 
-        // A file cannot be repeated for the second user, so only the routes that need it begin with it.
-        if (kept is not [])
+        // A GET may write too.
+        _order.TryOnce(own.Where(static route => !route.Writes));
+        if (own.Any(static route => route.Successes is []))
         {
-            Array.ForEach(kept, _catalog.Add);
-            _spent.Clear();
-            ReachRoutes();
+            _firstPasses.LeaveUsedHost();
         }
 
-        // Invented users, and then the rows of further branches, each give the remaining routes another chance.
-        _catalog.InventsUsers = _searched.All(static route => !route.Successes.Exists(static one => one.Step.HasLogin));
-        ReachRoutes();
-        SearchedRoute[] writers =
-            Array.FindAll(_searched, static route => !route.Shape.IsInPackage && route.Successes.Exists(InputDelivery.Writes));
-        Array.ForEach(writers, FindBranches);
-        ReachRoutes();
+        _order.Reach(own, SearchOrder.LongTurn);
+        _order.TryOnce(_order.PartnersOf(own));
+
+        // The rows of further branches give the remaining routes another chance.
+        Array.ForEach(Array.FindAll(own, static route => route.Successes.Exists(InputDelivery.Writes)), FindBranches);
+        _order.Reach(own, SearchOrder.LongTurn);
         _firstPasses.Run(RequestRank.Query);
-        if (_searched.Any(static route => route.Shape.IsInPackage))
-        {
-            _includesPackages = true;
-            ReachRoutes();
-        }
-
+        _order.Reach(_wanted.Except(own), SearchOrder.ShortTurn);
         _firstPasses.Run(RequestRank.Package);
     }
 
@@ -119,22 +111,24 @@ internal sealed class RouteSearch
         Screened = _firstPasses.Screened,
         IsCutShort = _runner.IsCutShort,
         IsPaused = _runner.IsPaused || _firstPasses.IsHostDamaged,
+        Pauses = _firstPasses.Pauses,
         IsHostDamaged = _firstPasses.IsHostDamaged,
-        Attempts = _runner.Attempts,
         MissingInputs = [.. from route in _routes from name in _delivery.MissingOf(route) select (route.Route, name)],
         HasWorkingFile = _reachedByFiles.Count > 0,
         Current = _runner.Current,
     };
 
-    // Registrations and logins come first, and a route that needs keys follows those that may create them.
-    private static (bool, bool, int, int, int) OrderOf(RouteShape shape)
+    // Registrations and logins come first, and a route that needs keys follows those that may create them. Routes with a
+    // login follow each other, because a request without one discards the kept state.
+    private static (bool, bool, bool, int, bool, int, int) OrderOf(RouteShape shape)
     {
         RouteInput[] inputs = [.. shape.Inputs.SelectMany(static input => input.WithDescendants())];
         int keys = inputs.Count(static input => input.Place == InputPlace.Path || (InputNames.IsKey(input) && !input.IsOptional));
         bool isEntrance = SearchedRoute.IsEntranceOf(shape);
         int stage = shape.Method switch { "POST" => keys == 0 ? 0 : 2, "GET" => keys == 0 ? 1 : 3, "DELETE" => 5, _ => 4 };
         bool registers = isEntrance && InputNames.Has(shape.Template, "regist|sign ?up");
-        return (!isEntrance, shape.IsInPackage, stage, keys, registers ? 0 : shape.Template.Length);
+        int length = registers ? 0 : shape.Template.Length;
+        return (shape.Table is not null, !isEntrance, shape.IsInPackage, stage, shape.NeedsLogin, keys, length);
     }
 
     private static int CostAfter(Attempt attempt, Attempt? previous)
@@ -169,48 +163,13 @@ internal sealed class RouteSearch
     private IEnumerable<ObservedTest> ObserveBestAttempt(SearchedRoute route) =>
         from file in FilesOf(route) where file is { Refusal: not null, IsTest: true } select _firstPasses.Observe(file, route.Best!.Step);
 
-    // Most refusals only mean that another route must come first, so long turns wait until short ones make no progress.
-    private void ReachRoutes()
-    {
-        int turn = QuickTurn;
-        while (turn > 0 && _runner is { IsCutShort: false, IsPaused: false })
-        {
-            int known = _catalog.Count;
-            foreach (SearchedRoute route in _searched.Where(IsDue))
-            {
-                int before = _runner.Attempts, spent = _spent.GetValueOrDefault(route.Route);
-
-                // A route that has used up its attempts still tries what the others have found since.
-                int allowed = route.Shape.IsInPackage && _includesPackages ? QuickTurn : AttemptsPerRoute;
-                Search(route, spent < allowed ? Math.Min(turn, allowed) : 2);
-                _spent[route.Route] = spent + _runner.Attempts - before;
-            }
-
-            // The trials may be the reason for the remaining refusals. A new host is cheapest before the first long turn.
-            if (_catalog.Count == known && !_hasStalled && _searched.Any(IsDue))
-            {
-                _hasStalled = true;
-                _firstPasses.LeaveUsedHost();
-            }
-
-            int afterStall = turn == QuickTurn ? FullTurn : 0;
-            turn = _catalog.Count > known ? QuickTurn : afterStall;
-        }
-    }
-
-    private bool IsDue(SearchedRoute route)
-    {
-        bool mayGiveFirstLogin = route.IsEntrance && !_catalog.Logins.Any(static login => login.Source?.Route is { IsEntrance: true });
-        return route.Successes is [] && (!route.Shape.IsInPackage || _includesPackages || mayGiveFirstLogin);
-    }
-
-    private void Search(SearchedRoute route, int attempts)
+    private int Search(SearchedRoute route, int attempts)
     {
         var queue = new PriorityQueue<(RequestStep Step, Attempt? Previous, int Level), (int Cost, int Number)>();
         queue.Enqueue((OfferedValues.AddTo(_proposals.First(route), _catalog.Values), null, 0), default);
         HashSet<string> refusals = [];
-        int limit = _runner.Attempts + attempts, number = 0;
-        while (_runner.Attempts < limit && queue.TryDequeue(out var next, out _))
+        int before = _runner.Attempts, number = 0;
+        while (_runner.Attempts < before + attempts && queue.TryDequeue(out var next, out _))
         {
             if (Try(next.Step) is not { } attempt)
             {
@@ -219,8 +178,9 @@ internal sealed class RouteSearch
 
             if (attempt.Reaches)
             {
-                Accept(Periods.Exclusive(_delivery.Completed(Shrink(attempt), _proposals.First(route)), Try));
-                return;
+                bool isOfModel = route.Shape.Table is not null;
+                Accept(isOfModel ? attempt : Periods.Exclusive(_delivery.Completed(Shrink(attempt), _proposals.First(route)), Try));
+                break;
             }
 
             // The application may keep its data in memory. The key in the answer is useful all the same.
@@ -230,6 +190,11 @@ internal sealed class RouteSearch
             }
 
             route.Best = attempt.IsBetterThan(route.Best) ? attempt : route.Best;
+            if (attempts <= SearchOrder.ShortTurn && LacksRow(attempt))
+            {
+                break;
+            }
+
             if (refusals.Add(attempt.Signature))
             {
                 int level = next.Level + CostAfter(attempt, next.Previous);
@@ -240,7 +205,15 @@ internal sealed class RouteSearch
                 }
             }
         }
+
+        return _runner.Attempts - before;
     }
+
+    // Other values rarely help a request that has guessed a key in vain. It waits for a route that creates the row.
+    private bool LacksRow(Attempt refused) =>
+        refused.Step.GivenInputs().Any(input => InputNames.IsKey(input) && refused.Step[input].Source is null)
+        && refused.Exchange.Calls.LastOrDefault(static call => TableNames.ReadsTable(call) || TableNames.WritesTable(call)) is { } last
+        && (last.Writes ? last.IsError : (last.HasNoRows || last.AnswersNo) && !TableNames.ReadBy(last).Take(1).Any(_catalog.HasWriterOf));
 
     private Attempt? Try(RequestStep step)
     {
@@ -279,7 +252,12 @@ internal sealed class RouteSearch
         SearchedRoute route = success.Step.Route!;
         route.Successes.Add(success);
         _catalog.Add(success);
-        if (route is { Successes: [_], Shape.IsInPackage: false })
+        if (route.Shape.Table is not null)
+        {
+            return;
+        }
+
+        if (route is { Successes: [_], Shape.IsInPackage: false } && _wanted.Contains(route))
         {
             _withRivals[success.Step.Name] = new SecondRequests(_runner, new InputChoices(_catalog), Try).After(success);
         }
@@ -288,7 +266,6 @@ internal sealed class RouteSearch
             .SelectMany(static one => one.Exchange.Calls).SelectMany(TableNames.ReadBy).Distinct();
         _firstPasses.Add(GeneratedFile.OfSuccess(LastStepOf(success), route.Successes.Count - 1), LastStepOf(success), [.. loginTables]);
         _firstPasses.Run(RequestRank.Writes);
-        _firstPasses.PauseForSuspects();
     }
 
     private Attempt Shrink(Attempt success)

@@ -42,7 +42,7 @@ internal sealed class SearchedRoute(RouteShape shape, int number, string name)
     /// <summary>The first request that has got status 500.</summary>
     public Attempt? Crash { get; set; }
 
-    public static bool IsEntranceOf(RouteShape shape) => !shape.NeedsLogin && shape.Inputs
+    public static bool IsEntranceOf(RouteShape shape) => shape is { NeedsLogin: false, Table: null } && shape.Inputs
         .SelectMany(static input => input.WithDescendants()).Any(static input => InputNames.Has(input.Name.Split('.')[^1], "^password"));
 
     public static bool MayWrite(Route route) => route.HttpMethod is not ("GET" or "HEAD" or "OPTIONS");

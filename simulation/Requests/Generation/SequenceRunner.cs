@@ -3,8 +3,11 @@ using SimGraph.Hosting.Requests.Routes;
 
 namespace SimGraph.Hosting.Requests.Generation;
 
+// Most sequences begin alike, with a registration, a login and the rows that a route needs. So the state after such a beginning is kept,
+// and later sequences start from it. Keeping a state costs about as much as three requests, and a sequence with another beginning discards
+// it. Therefore a beginning is kept only when its repetitions have cost that much.
 /// <summary>Sends a step after exactly the steps that it needs. It restores the rows only if other steps have changed them.</summary>
-internal sealed class SequenceRunner(IWebApplication application, string? environment)
+internal sealed class SequenceRunner(ISearchedApplication application, string? environment)
 {
     // Stands for trials, or for a refused step that has changed something. No sequence has this text, so the next one restores the rows.
     private const string UnknownChange = "unknown";
@@ -12,8 +15,18 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
     // The start of the application may use up a short limit. These few steps cost less than that, and give the trials something to try.
     private const int AttemptsMin = 10;
 
+    // The unit is one call to a server.
+    private const int CostOfRequest = 4, CostOfKeeping = 20;
+    private const int KeptMax = 3;
+
+    // Tokens expire, and trials take virtual time. A login that is refused after the shorter time is repeated at once.
+    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10), SureLifetime = TimeSpan.FromSeconds(30);
+
     private readonly Dictionary<string, (Exchange[] Before, List<Exchange> Own)> _results = [];
-    private readonly List<(string Text, List<Exchange> Exchanges)> _sent = [];
+    private readonly Dictionary<string, int> _costs = [];
+    private readonly List<(SentStep[] Steps, HttpPlayer Player, DateTimeOffset At)> _kept = [];
+    private List<SentStep> _sent = [];
+    private string[] _previous = [];
     private HttpPlayer _player = new(application, environment);
 
     /// <summary>The number of steps that have been tried, without those whose result was known.</summary>
@@ -30,6 +43,8 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
 
     /// <summary>Whether <see cref="Pause"/> has been called.</summary>
     public bool IsPaused { get; private set; }
+
+    private TimeSpan Age => _kept is [var oldest, ..] ? application.Now - oldest.At : TimeSpan.Zero;
 
     public static string TextOf(RequestStep step) => string.Concat(step.Sequence().Select(StepText.Of));
 
@@ -51,6 +66,11 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
         {
             Attempts++;
             _results[key] = Send(step.Sequence());
+            if (_results[key].Own is [] or [{ AsksForLogin: true }] && step.HasLogin && Age > SureLifetime)
+            {
+                Rewind([]);
+                _results[key] = Send(step.Sequence());
+            }
         }
 
         return _results.GetValueOrDefault(key).Own ?? [];
@@ -63,9 +83,9 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
         return [.. before, .. own];
     }
 
-    /// <summary>Sends the beginning of a sequence again, and returns the next requests unsent; none if that fails.</summary>
+    /// <summary>Returns to the state after the beginning of a sequence, and returns the next requests unsent; none if that fails.</summary>
     /// <param name="step">A step that has run.</param>
-    /// <param name="sentCount">The number of requests to send.</param>
+    /// <param name="sentCount">The number of requests in that beginning.</param>
     /// <param name="unsentCount">The number of requests to return.</param>
     public HttpMessage[] SendUpTo(RequestStep step, int sentCount, int unsentCount)
     {
@@ -77,52 +97,102 @@ internal sealed class SequenceRunner(IWebApplication application, string? enviro
             return [];
         }
 
-        Restart();
-        bool isPrepared = position == 0 || Send(sequence[..position]).Own.Exists(static one => one.IsSuccess);
-        _sent.Add((UnknownChange, []));
+        _sent.Add(new(UnknownChange, []));
+        bool isPrepared = Prepare(sequence[..position]);
+        _sent.Add(new(UnknownChange, []));
         IEnumerable<string> texts = sequence.Skip(position).Take(unsentCount).Select(static one => StepText.Host + StepText.Of(one));
         HttpMessage[] next = [.. texts.Select(_player.Compose).OfType<HttpMessage>()];
         return isPrepared && next.Length == unsentCount ? next : [];
     }
 
-    private void Restart()
-    {
-        application.Reset();
-        _sent.Clear();
-        _player = new HttpPlayer(application, environment);
-    }
+    private static bool Begins(IReadOnlyList<SentStep> sent, string[] texts) =>
+        sent.Select(static one => one.Text).SequenceEqual(texts.Take(sent.Count));
 
     private (Exchange[] Before, List<Exchange> Own) Send(RequestStep[] sequence)
     {
-        string[] texts = Array.ConvertAll(sequence, StepText.Of);
-        if (_sent.Count >= texts.Length || !_sent.Select(static one => one.Text).SequenceEqual(texts.Take(_sent.Count)))
+        if (!Prepare(sequence[..^1]))
         {
-            Restart();
+            return ([], []);
         }
 
-        // A file of the user may have done what a generated step does, such as a registration.
-        bool toleratesRefusals = sequence[0].Route is null;
-        for (int index = _sent.Count; index < texts.Length; index++)
+        Exchange[] before = [.. _sent.SelectMany(static one => one.Exchanges)];
+        SentStep last = Play(sequence[^1]);
+        if (last.Exchanges.Exists(static one => one.Rows is not [] || one.Response.Cookies.Any()))
         {
-            Current = sequence[index].Route?.Route.ToString() ?? sequence[index].Name;
-            List<Exchange> sent = _player.Play("generated", StepText.Host + texts[index]);
-            Current = null;
-            bool isLast = index == texts.Length - 1, isRefused = sent is not [{ IsSuccess: true }];
-            if (!isLast && (toleratesRefusals || !isRefused))
-            {
-                _sent.Add((texts[index], sent));
-                continue;
-            }
-
-            Exchange[] before = [.. _sent.SelectMany(static one => one.Exchanges)];
-            if (sent.Exists(static one => one.Rows is not [] || one.Response.Cookies.Any()))
-            {
-                _sent.Add((isRefused ? UnknownChange : texts[index], sent));
-            }
-
-            return (before, isLast ? sent : []);
+            _sent.Add(last.IsRefused ? new(UnknownChange, []) : last);
         }
 
-        return ([], []);
+        return (before, last.Exchanges);
+    }
+
+    /// <summary>Reaches the state after some steps. Returns false if one of them is refused.</summary>
+    private bool Prepare(RequestStep[] steps)
+    {
+        string[] texts = Array.ConvertAll(steps, StepText.Of);
+        int repeated = texts.Zip(_previous).TakeWhile(static pair => pair.First == pair.Second).Count();
+        _previous = texts;
+        if (!Begins(_sent, texts) || Age > Lifetime)
+        {
+            Rewind(Age > Lifetime ? [] : texts);
+        }
+
+        foreach (RequestStep step in steps[_sent.Count..])
+        {
+            // A file of the user may have done what a generated step does, such as a registration.
+            _sent.Add(Play(step));
+            if (_sent[^1].IsRefused && steps[0].Route is not null)
+            {
+                _sent.Add(new(UnknownChange, []));
+                return false;
+            }
+
+            if (_sent.Count == repeated)
+            {
+                CountRepetition(steps);
+            }
+        }
+
+        return true;
+    }
+
+    /// <summary>Returns to the latest state with which some steps begin.</summary>
+    private void Rewind(string[] texts)
+    {
+        _kept.RemoveAll(state => !Begins(state.Steps, texts));
+        application.Reset(_kept.Count);
+        (_sent, _player) = _kept is [.., var latest] ? ([.. latest.Steps], latest.Player.Copy()) : (new List<SentStep>(), NewPlayer());
+
+        HttpPlayer NewPlayer() => new(application, environment);
+    }
+
+    private void CountRepetition(RequestStep[] steps)
+    {
+        string beginning = string.Concat(_sent.Select(static one => one.Text));
+        int cost = _costs[beginning] = _costs.GetValueOrDefault(beginning)
+            + _sent.Skip(_kept is [.., var latest] ? latest.Steps.Length : 0).SelectMany(static one => one.Exchanges)
+                .Sum(static one => CostOfRequest + one.Calls.Count);
+
+        // A write without a visible effect has changed the memory of the host, which only a repetition restores.
+        bool IsVisible() => _sent.Zip(steps).All(static step => step.First.Exchanges.TrueForAll(one =>
+            !one.IsSuccess || !SearchedRoute.MayWrite(one.Route) || new Attempt(step.Second, one).HasEffect));
+        if (cost >= CostOfKeeping && _kept.Count < KeptMax && IsVisible() && application.TryKeep())
+        {
+            _costs.Remove(beginning);
+            _kept.Add(([.. _sent], _player.Copy(), application.Now));
+        }
+    }
+
+    private SentStep Play(RequestStep step)
+    {
+        string text = StepText.Of(step);
+        Current = step.Route?.Route.ToString() ?? step.Name;
+        List<Exchange> sent = _player.Play("generated", StepText.Host + text);
+        Current = null;
+        return new(text, sent);
+    }
+
+    private sealed record SentStep(string Text, List<Exchange> Exchanges)
+    {
+        public bool IsRefused => Exchanges is not [{ IsSuccess: true }];
     }
 }

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Hosting.Requests.Rows;
 
 namespace SimGraph.Hosting.Requests.Generation;
 
@@ -30,6 +31,11 @@ internal sealed class StepCatalog
         .. _logins.Where(static login => login.Source!.Route is null).Take(Suggestions),
         .. InventsUsers ? InventedLogins() : [],
     ];
+
+    public int CountOf(Func<Attempt, bool> matches) => _attempts.Count(matches);
+
+    public bool HasWriterOf(string table) =>
+        _attempts.Exists(one => one.Exchange.Rows.Any(row => row.Kind == RowChangeKind.Inserted && TableNames.Matches(table, row.Table)));
 
     public void Add(Attempt attempt)
     {

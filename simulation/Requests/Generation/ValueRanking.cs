@@ -19,9 +19,11 @@ internal sealed class ValueRanking(SearchedRoute route, RouteInput input, string
     private readonly bool _isKey = InputNames.IsKey(input);
 
     /// <summary>What the input identifies: "product" for <c>productId</c>, or else the object around it, or the path before it.</summary>
-    private string Subject => field ??= InputNames.IsId(input.Name) && InputNames.SubjectOf(input.Name) is [_, ..] named
+    private string Subject => field ??= (input.References ?? NamedSubject) is [_, ..] named
         ? named
         : Parent?.Name ?? route.Shape.Template.Split($"{{{input.Name}}}")[0];
+
+    private string? NamedSubject => InputNames.IsId(input.Name) ? InputNames.SubjectOf(input.Name) : null;
 
     private RouteInput? Parent => route.Inputs.Except(route.Shape.Inputs).FirstOrDefault(other => other.Children.Contains(input));
 

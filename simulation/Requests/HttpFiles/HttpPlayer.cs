@@ -47,6 +47,15 @@ internal sealed partial class HttpPlayer(IWebApplication application, string? en
         return Try(path, () => PlayFile(path, text));
     }
 
+    /// <summary>Returns a client that continues with the same cookies and earlier responses.</summary>
+    public HttpPlayer Copy()
+    {
+        var copy = new HttpPlayer(application, environment);
+        copy._cookies.AddRange(_cookies);
+        copy._variables.Continue(_variables);
+        return copy;
+    }
+
     /// <summary>Returns the only request of a generated text, without sending it; null if it lacks a value.</summary>
     public HttpMessage? Compose(string text)
     {

@@ -17,8 +17,8 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
     private readonly HttpEnvironment _environment = new(application, environment);
 
     // Null stands for a request that has not been sent, and for a value that a script could not compute.
-    private readonly Dictionary<string, Exchange?> _exchanges = [];
-    private readonly Dictionary<string, string?> _globals = [];
+    private Dictionary<string, Exchange?> _exchanges = [];
+    private Dictionary<string, string?> _globals = [];
     private RequestScope _request = new(new HttpFile(string.Empty), Line: 0);
 
     private enum Context
@@ -49,6 +49,10 @@ internal sealed partial class HttpVariables(IWebApplication application, string?
 
         Assign(entry.Preparations);
     }
+
+    /// <summary>Takes over what another instance remembers.</summary>
+    public void Continue(HttpVariables earlier) =>
+        (_exchanges, _globals, _system.Draws) = (new(earlier._exchanges), new(earlier._globals), earlier._system.Draws);
 
     public void Remember(HttpEntry entry, Exchange exchange)
     {

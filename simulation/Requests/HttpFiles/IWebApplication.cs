@@ -8,9 +8,6 @@ internal interface IWebApplication
     /// <summary>Sends a request, and gives the application a moment for the work that follows.</summary>
     Exchange Send(HttpMessage request);
 
-    /// <summary>Returns to the rows that the application had after its start.</summary>
-    void Reset();
-
     /// <summary>Reads an environment variable.</summary>
     string? VariableOf(string name);
 

@@ -10,7 +10,8 @@ namespace SimGraph.Hosting.Requests.HttpFiles;
 /// </summary>
 internal sealed partial class SystemVariables(IWebApplication application)
 {
-    private int _draws;
+    /// <summary>The number of random values so far.</summary>
+    public int Draws { get; set; }
 
     [GeneratedRegex("""'[^']*'|"[^"]*"|[^\s(),]+""")]
     private static partial Regex Word();
@@ -72,5 +73,5 @@ internal sealed partial class SystemVariables(IWebApplication application)
     private string Letters(int length) => string.Concat(Draw(length).Select(static value => (char)('a' + (value % 26))));
 
     private byte[] Draw(int count) =>
-        [.. Enumerable.Range(0, count).Select(_ => (byte)XxHash3.HashToUInt64(BitConverter.GetBytes(_draws++)))];
+        [.. Enumerable.Range(0, count).Select(_ => (byte)XxHash3.HashToUInt64(BitConverter.GetBytes(Draws++)))];
 }

@@ -19,6 +19,7 @@ global using ApplicationControl = (
     System.Func<string[]> MissingSettings,
     System.Func<System.Collections.Generic.KeyValuePair<string, string?>[]> Settings,
     System.Func<bool> HasStopped,
+    System.Func<bool> HasCachedEntries,
     System.Action ClearCaches,
     System.Action Stop,
     System.Action<object> OnOpening,

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 
@@ -12,13 +13,13 @@ internal sealed record GenerationJob
     /// <summary>The names of the tests whose first pass an earlier run has begun.</summary>
     public IReadOnlyList<string> Screened { get; init; } = [];
 
-    /// <summary>The number of attempts from which a suspected error pauses it.</summary>
-    public int AttemptsBeforePause { get; init; }
+    /// <summary>See <see cref="FirstPasses.Pauses"/>.</summary>
+    public SearchPauses Pauses { get; init; }
 
     /// <summary>Whether any route gets its first pass.</summary>
     public bool RunsFirstPasses { get; init; } = true;
 
-    /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, only the routes that match get their first pass.</summary>
+    /// <summary>Each is a <see cref="RoutePattern"/>. If there are any, it only searches for the routes that match.</summary>
     public IReadOnlyList<string> Routes { get; init; } = [];
 
     /// <summary>The routes that other tests have tried already.</summary>
@@ -32,9 +33,9 @@ internal sealed record GenerationJob
 
     public Shortcuts Shortcuts { get; init; }
 
-    public bool GetsFirstPass(Route route) =>
-        RunsFirstPasses && !Covered.Contains(route) && (Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route)));
+    public bool IsWanted(Route route) =>
+        !Covered.Contains(route) && (Routes is [] || Routes.Any(pattern => RoutePattern.Matches(pattern, route)));
 
     /// <summary>Removes what a later command may change and still reuse the run. A missing first pass then runs alone.</summary>
-    public GenerationJob WithoutSelection() => this with { RunsFirstPasses = true, Routes = [], Covered = [], Limit = null };
+    public GenerationJob WithoutLimits() => this with { RunsFirstPasses = true, Limit = null };
 }

@@ -15,4 +15,12 @@ internal sealed record SearchLimit(TimeSpan? Time, TimeSpan? CpuTime)
         CpuClock? cpu = CpuTime is null ? null : new CpuClock(countsChildren: true);
         return () => new SearchLimit(Time - Stopwatch.GetElapsedTime(start), CpuTime - cpu?.Elapsed);
     }
+
+    /// <summary>Starts the clocks. The returned function tells whether the limit is used up, and is cheap to call.</summary>
+    public Func<bool> Watch()
+    {
+        long start = Stopwatch.GetTimestamp();
+        CpuClock? cpu = CpuTime is null ? null : new CpuClock(countsChildren: true);
+        return () => Stopwatch.GetElapsedTime(start) >= Time || cpu?.HasReached(CpuTime) == true;
+    }
 }

@@ -26,9 +26,12 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
     private MinimalApiBinding MinimalApis => field ??= new(services, _types);
 
     // Routing prefers an endpoint that names the method.
-    public RouteShape[] Read() =>
-        [.. RouteNames.HandlersOf(services).OrderBy(static one => one.Method == "*").Select(Describe)
-            .DistinctBy(static shape => (shape.Method, shape.Pattern))];
+    public RouteShape[] Read(IEnumerable<Type> contexts) =>
+    [
+        .. RouteNames.HandlersOf(services).OrderBy(static one => one.Method == "*").Select(Describe)
+            .DistinctBy(static shape => (shape.Method, shape.Pattern)),
+        .. new EntityReader(_types).Read(contexts, services),
+    ];
 
     // Scaffolding copies the pages of Identity into their area of the project. A team that extends one gives it a service of its own.
     private static bool UsesOnlyIdentity(Type page)

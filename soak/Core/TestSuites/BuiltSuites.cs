@@ -2,8 +2,6 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Testing.Driver.Applications;
 using SimGraph.Hosting.Testing.Driver.Builds;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
@@ -113,62 +111,20 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
     /// <exception cref="UsageException">No assembly has tests that can be listed.</exception>
     public SuiteReport Explore(SuiteOptions options, Action<string, SuiteProgress>? progress, CancellationToken cancellation)
     {
-        var all = new SuiteReport([], [], TimeSpan.Zero) { Skipped = Skipped };
         SuiteDeadline? deadline = options is { StopsSlowRuns: true, OnlyTrials: false, Time: { } time }
             ? new(time, TimeProvider.System) { Preparation = Preparation, CountsPreparation = options.IsTimeChosen } : null;
 
         // An assembly that earlier commands have not reached comes first. Generated requests fill what the tests leave.
         string[] paths = [.. Assemblies.OrderBy(path => (IsApplication(path), SuiteMemory.CampaignsOf(options.Memory?.Read(path) ?? [])))];
-        Route[]? coveredByTests = null;
-        foreach ((int index, string path) in paths.Index())
+        using var campaigns = new CampaignQueue(options, deadline, progress, cancellation)
         {
-            string name = Path.GetFileNameWithoutExtension(path);
-            if (deadline?.Listing == TimeSpan.Zero)
-            {
-                all = all with { Skipped = [.. all.Skipped, SkippedProject.Late(name)] };
-                continue;
-            }
-
-            try
-            {
-                cancellation.ThrowIfCancellationRequested();
-                Lazy<GeneratedSuite>? generated = null;
-                Route[] covered = IsApplication(path) ? coveredByTests ??= CoveredIn(all) : [];
-                deadline?.Share = ShareOfFirst(paths[index..]);
-                SuiteOptions part = options with
-                {
-                    Covered = covered,
-                    Deadline = deadline,
-                    Time = options.Time / paths.Length,
-                    CpuTime = options.CpuTime / paths.Length,
-                };
-                TestAssembly OpenWithRequests() => Generate(Find(path), ref part, out generated, cancellation) ?? Open(path, cancellation);
-                using TestAssembly assembly = deadline?.Open(OpenWithRequests) ?? OpenWithRequests();
-                var campaign = new SuiteCampaign(assembly, part, TimeProvider.System, now => progress?.Invoke(name, now));
-                SuiteReport one = Checked(() => campaign.Run(cancellation), cancellation);
-                all = all.Plus(WithCommands(generated?.Value.AddTo(one, options.IsSelected) ?? one, path));
-            }
-            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
-            {
-                break;
-            }
-            catch (UsageException exception) when (all.Tests.Count > 0 || index < built.Count - 1)
-            {
-                // One assembly that cannot run must not cost the findings of the others.
-                string reason = exception.Message.Replace("\n ", string.Empty, StringComparison.Ordinal);
-                all = all with { Skipped = [.. all.Skipped, new SkippedProject(name, reason)] };
-            }
-        }
-
-        return all;
+            IsApplication = IsApplication,
+            Open = (string path, ref SuiteOptions part, out Lazy<GeneratedSuite>? generated) =>
+                Generate(Find(path), ref part, out generated, cancellation) ?? Open(path, cancellation),
+            Complete = WithCommands,
+        };
+        return campaigns.Run(paths, Skipped);
     }
-
-    private static Route[] CoveredIn(SuiteReport report) =>
-    [
-        .. from route in report.Search?.Coverage ?? []
-           where route.IsReached && !route.Gaps.Contains(RequestGaps.NoSuccess)
-           select route.Route,
-    ];
 
     private BuiltTests Find(string assembly) => built.First(suite => suite.Assembly == assembly);
 
@@ -235,7 +191,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             Generation = search,
             MatchesFilters = test => assembly.Select([test]).Count > 0,
         };
-        Lazy<GeneratedSuite> suite = generated = new(() => Save(search.Report, job.Covered, tests, folder));
+        Lazy<GeneratedSuite> suite = generated = new(() => Save(search.Report, job, tests, folder));
         search.Changed += TakeFiles;
         TakeFiles();
         return assembly;
@@ -251,20 +207,17 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
         }
     }
 
-    private GeneratedSuite Save(HttpReport search, IReadOnlyList<Route> covered, BuiltTests tests, string folder)
+    private GeneratedSuite Save(HttpReport search, GenerationJob job, BuiltTests tests, string folder)
     {
         int applications = Assemblies.Count(IsApplication);
         folder = applications == 1 ? folder : Path.Join(folder, Path.GetFileNameWithoutExtension(tests.Source));
         bool hasTests = applications < built.Count || search.Generated!.HasWorkingFile;
-        var generated = new GeneratedSuite(search, covered, Path.GetDirectoryName(tests.Source)!, folder) { FollowsTests = hasTests };
+        var generated = new GeneratedSuite(search, job.Covered, Path.GetDirectoryName(tests.Source)!, folder)
+        {
+            FollowsTests = hasTests,
+            IsWanted = job.IsWanted,
+        };
         Note(generated.Heading);
         return generated;
-    }
-
-    // Half of the time is divided equally, and half by size, which estimates the number of tests before they are listed.
-    private static double ShareOfFirst(string[] paths)
-    {
-        double[] sizes = [.. paths.Select(static path => new FileInfo(path) is { Exists: true } file ? file.Length + 1.0 : 1)];
-        return ((1.0 / sizes.Length) + (sizes[0] / sizes.Sum())) / 2;
     }
 }

@@ -42,13 +42,18 @@ internal sealed class GeneratedSuite
     }
 
     public string Heading =>
-        $"{Reason}: {_routes.Length - Unreached.Length} of {Quantity.Count(_routes.Length, "route")} reached ({_place}).";
+        $"{Reason}: {Wanted.Except(Unreached).Count()} of {Quantity.Count(Wanted.Length, "route")} reached ({_place}).";
+
+    /// <summary>Whether the search has had to reach a route.</summary>
+    public Predicate<Route> IsWanted { get; init; } = static _ => true;
 
     /// <summary>Whether the project has compiled tests, or files of the user.</summary>
     public bool FollowsTests { get; init; }
 
     private string Reason =>
         FollowsTests ? "Requests are generated beyond the tests" : "No tests were found, so requests are generated";
+
+    private Route[] Wanted => Array.FindAll(_routes, IsWanted);
 
     private Route[] Unreached => [.. _routes.Except(_search.Generated!.Reached)];
 
@@ -99,7 +104,7 @@ internal sealed class GeneratedSuite
         }
     }
 
-    private string[] DescribeWriters() => new WriterReach(_search.Generated!, _routes) is { Total: > 0 } writers
+    private string[] DescribeWriters() => new WriterReach(_search.Generated!, Wanted) is { Total: > 0 } writers
         ? [$"Routes that write{(writers.OmitsPackages ? ", outside packages" : null)}: {writers.Reached} of {writers.Total} reached."]
         : [];
 

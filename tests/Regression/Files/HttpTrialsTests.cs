@@ -34,6 +34,14 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
     }
 
     [Fact]
+    public async Task A_file_can_create_a_row_from_the_model()
+    {
+        FindingException finding = await Assert.ThrowsAsync<FindingException>(() => RunAsync(Faulty, SetupOf("configured"), "model.http"));
+
+        Assert.Contains("Cookies 5 → 4", finding.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task SQLite_replaces_a_server_on_request()
     {
         var setup = new ApplicationOptions
@@ -170,12 +178,12 @@ public sealed class HttpTrialsTests(DatabaseServers servers) : IDisposable
             .Configure<IConfiguration>((_, settings) => _scratch = settings.GetConnectionString("Pantry")),
     };
 
-    private async Task<string> RunAsync(string route, ApplicationOptions setup)
+    private async Task<string> RunAsync(string route, ApplicationOptions setup, string file = "jars.http")
     {
         await File.WriteAllTextAsync(_realFile, RealContent);
         try
         {
-            return await HttpTrials.RunAsync(route, "Pantry", "jars.http", new() { Output = static _ => { } }, setup);
+            return await HttpTrials.RunAsync(route, "Pantry", file, new() { Output = static _ => { } }, setup);
         }
         finally
         {

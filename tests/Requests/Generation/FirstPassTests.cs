@@ -21,25 +21,25 @@ public sealed class FirstPassTests
     private bool _closesAfterTrials;
 
     [Fact]
-    public void A_writer_is_tried_when_it_is_reached_and_accounts_and_queries_at_the_end()
+    public void A_writer_is_tried_when_it_is_reached_and_accounts_before_any_query_is_sent()
     {
         GeneratedRequests found = Search(faulty: []);
 
         Assert.Equal(
-            ["send /a", "send /bb", "send /ccc", "try /ccc", "send /dddd", "try /dddd", "send /e", "try /a", "try /bb", "try /e"],
+            ["send /a", "send /bb", "send /ccc", "try /ccc", "send /dddd", "try /dddd", "try /a", "try /bb", "send /e", "try /e"],
             _events.Distinct());
         Assert.False(found.IsPaused);
         Assert.All(found.Observed, static file => Assert.NotEmpty(Assert.Single(file.FirstPasses).Report.Trials));
     }
 
     [Fact]
-    public void A_suspected_error_pauses_the_search_and_the_next_run_skips_that_pass()
+    public void Only_the_first_suspected_error_pauses_the_search_and_the_next_run_skips_that_pass()
     {
         GeneratedRequests paused = Search(faulty: ["POST /ccc"]);
         Assert.Equal((true, "try /ccc"), (paused.IsPaused, _events[^1]));
 
         _events.Clear();
-        GeneratedRequests whole = Search(faulty: ["POST /ccc"], paused.Screened);
+        GeneratedRequests whole = Search(faulty: ["POST /ccc", "POST /dddd"], paused);
 
         Assert.Equal((false, 5), (whole.IsPaused, whole.Reached.Count));
         Assert.DoesNotContain("try /ccc", _events);
@@ -53,14 +53,14 @@ public sealed class FirstPassTests
         Assert.Equal((true, 4), (first.IsPaused, first.Reached.Count));
 
         _events.Clear();
-        Assert.Equal(5, Search(faulty: [], first.Screened).Reached.Count);
+        Assert.Equal(5, Search(faulty: [], first).Reached.Count);
     }
 
     /// <summary>Returns a search in which no request gets a first pass.</summary>
     internal static RouteSearch WithoutTrials(IEnumerable<RouteShape> shapes, SequenceRunner runner) =>
-        new(shapes, [], runner, new FirstPasses(runner, new() { IsWanted = static _ => false }, static (_, _) => null));
+        new(shapes, [], runner, new FirstPasses(runner, new(), static (_, _) => null) { RunsTrials = false });
 
-    private GeneratedRequests Search(string[] faulty, params IEnumerable<string> screened)
+    private GeneratedRequests Search(string[] faulty, GeneratedRequests? earlier = null)
     {
         RouteInput password = new() { Name = "password", Place = InputPlace.Form, Kind = InputKind.Text };
         RouteShape[] shapes =
@@ -69,7 +69,9 @@ public sealed class FirstPassTests
             new("POST", "/dddd", "/dddd"), new("GET", "/e", "/e"),
         ];
         var runner = new SequenceRunner(new ScriptedApplication(Handle), environment: null);
-        var search = new RouteSearch(shapes, [], runner, new FirstPasses(runner, new(), Screen) { Screened = [.. screened] });
+        earlier ??= new();
+        var passes = new FirstPasses(runner, new(), Screen) { Screened = [.. earlier.Screened], Pauses = earlier.Pauses };
+        var search = new RouteSearch(shapes, [], runner, passes);
         search.Run([]);
         return search.Result();
 

@@ -16,7 +16,7 @@ public sealed class FormSearchTests
     [Fact]
     public void A_package_comes_last_except_for_its_login()
     {
-        GeneratedRequests result = Search([Post("/a") with { IsInPackage = true }, Post("/orders")]);
+        GeneratedRequests result = Search([Post("/a") with { IsInPackage = true }, Post("/orders") with { NeedsLogin = true }]);
 
         Assert.Equal(["/login", "/orders", "/a"], _paths.Distinct());
         Assert.Equal("post-orders", result.Files[0].Name);

@@ -1,23 +1,39 @@
 using System.Text;
+using SimGraph.Hosting.Requests.Generation;
 using SimGraph.Hosting.Requests.HttpFiles;
 
 namespace SimGraph.Tests.Requests.HttpFiles;
 
 /// <summary>An application whose answers a test computes, and whose files are in memory.</summary>
-internal sealed class ScriptedApplication(Func<HttpMessage, Exchange> answer) : IWebApplication
+internal sealed class ScriptedApplication(Func<HttpMessage, Exchange> answer) : ISearchedApplication
 {
-    public DateTimeOffset Now => new(2030, 1, 15, 12, 0, 0, TimeSpan.Zero);
+    private readonly List<Action> _kept = [];
+
+    public DateTimeOffset Now { get; set; } = new(2030, 1, 15, 12, 0, 0, TimeSpan.Zero);
 
     public Dictionary<string, byte[]> Files { get; } = [];
 
     public Action? Resetting { get; init; }
+
+    /// <summary>Returns the action that restores the current state; null if no state can be kept.</summary>
+    public Func<Action>? Keeping { get; init; }
 
     public static Exchange Answer(HttpMessage request, int status, string body, params string[] headers) =>
         new(request, status, new(headers, Encoding.UTF8.GetBytes(body)));
 
     public Exchange Send(HttpMessage request) => answer(request);
 
-    public void Reset() => Resetting?.Invoke();
+    public bool TryKeep()
+    {
+        _kept.AddRange(Keeping is null ? [] : [Keeping()]);
+        return Keeping is not null;
+    }
+
+    public void Reset(int kept = 0)
+    {
+        _kept.RemoveRange(kept, _kept.Count - kept);
+        _kept.LastOrDefault(Resetting)?.Invoke();
+    }
 
     public string? VariableOf(string name) => name == "KEY" ? "from-process" : null;
 

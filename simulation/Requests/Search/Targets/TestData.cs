@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Endpoints;
 using SimGraph.Hosting.Requests.Outcomes;
 
 namespace SimGraph.Hosting.Requests.Search.Targets;
@@ -9,12 +10,15 @@ internal static class TestData
     /// <param name="requests">The requests of a run, in the order of their beginnings.</param>
     public static ObservedRequest[] Without(IReadOnlyList<ObservedRequest> requests) =>
     [
-        .. from test in requests.Where(static request => !request.IsStart)
+        .. from test in requests.Where(static request => !request.IsStart && !InsertsFromModel(request))
             .GroupBy(static request => request.Test, static (_, all) => all.ToArray())
            from request in test.Where((request, index) => IsEntry(request) || !Serves(request, test, later: test.Skip(index + 1)))
            select request,
         .. requests.Where(static request => request.IsStart),
     ];
+
+    private static bool InsertsFromModel(ObservedRequest request) =>
+        request.Route.Pattern?.StartsWith(RouteShape.ModelRows, StringComparison.Ordinal) == true;
 
     // Endpoints and mediators are how clients reach the application, so their requests never only prepare data.
     private static bool IsEntry(ObservedRequest request) => request.IsHttp || request.Route.Message is not null;

@@ -32,7 +32,10 @@ internal sealed class SuiteCampaign(
 {
     private readonly SuiteOptions _options = options.Validated();
     private readonly HashSet<(FindingRank Rank, string? Cause)> _announced = [];
+    private readonly List<KeyValuePair<string, long>> _counters = [];
     private BuildIdentity? _build;
+    private (IReadOnlyList<TestMethod> Listed, SoloSeries[] Tests, Dictionary<string, TestMemory> Known, SeriesSource Source)? _begun;
+    private TimeSpan _elapsed;
 
     private string Name => Path.GetFileNameWithoutExtension(assembly.Path);
 
@@ -55,6 +58,16 @@ internal sealed class SuiteCampaign(
     /// <exception cref="UsageException">The tests cannot be listed.</exception>
     public SuiteReport Run(CancellationToken cancellation)
     {
+        Begin(onlyFirstPass: false, cancellation);
+        return Finish(limits: null, cancellation);
+    }
+
+    /// <summary>Lists the tests and executes runs. Returns how far the routes have come.</summary>
+    /// <param name="onlyFirstPass">Whether later passes and further seeds wait for <see cref="Finish"/>.</param>
+    /// <param name="cancellation">Ends the runs.</param>
+    /// <exception cref="UsageException">The tests cannot be listed.</exception>
+    public IReadOnlyList<RouteCoverage> Begin(bool onlyFirstPass, CancellationToken cancellation)
+    {
         if (_options.InjectsFaults && assembly.Plan.System.Services.Count > 1)
         {
             SystemSwarm.Checked(assembly.Plan);
@@ -66,7 +79,8 @@ internal sealed class SuiteCampaign(
         cancellation.ThrowIfCancellationRequested();
         if (listed is null)
         {
-            return new SuiteReport([], [], clock.GetElapsedTime(start)) { Skipped = [SkippedProject.Late(Name)] };
+            _elapsed = clock.GetElapsedTime(start);
+            return [];
         }
 
         Dictionary<string, TestMemory> known = _options.Memory?.Read(assembly.Path) ?? [];
@@ -82,27 +96,40 @@ internal sealed class SuiteCampaign(
             Confirmed = _options.Confirmed is null ? null : Announce,
             Cancellation = cancellation,
         };
+        source.Searches.OnlyFirstPass = onlyFirstPass;
+        Explore(source, cancellation);
+        (_begun, _elapsed) = ((listed, tests, known, source), clock.GetElapsedTime(start));
+        return onlyFirstPass ? source.Searches.Totals().Coverage : [];
+    }
 
-        // The source divides the time among its stages, and a hosted run limits its own CPU time.
-        var campaign = new ExplorerOptions
+    /// <summary>Follows <see cref="Begin"/>.</summary>
+    /// <param name="limits">Has the time for the runs that have waited; null if none have.</param>
+    /// <param name="cancellation">Ends the runs.</param>
+    public SuiteReport Finish(SuiteOptions? limits, CancellationToken cancellation)
+    {
+        if (_begun is not var (listed, tests, known, source))
         {
-            Seeds = long.MaxValue,
-            Jobs = _options.Jobs,
-            KeepGoing = true,
-            RunTimeMax = TimeSpan.MaxValue,
-            RunTwicePercent = _options.RunTwicePercent,
-        };
-        CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
+            return new SuiteReport([], [], _elapsed) { Skipped = [SkippedProject.Late(Name)] };
+        }
+
+        long start = clock.GetTimestamp();
+        if (limits is not null && !cancellation.IsCancellationRequested)
+        {
+            source.Resume(limits);
+            Explore(source, cancellation);
+        }
+
         source.IncludeVariants();
         Remember(listed, tests, known);
         tests = source.Tests;
         TestFinding[] findings = Review(FindingsOf(tests, source), source, cancellation);
         source.Searches.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
         IEnumerable<CoverageGap> gaps = source.Further.Concat(source.OwnTests).SelectMany(static series => series.Gaps);
-        return new SuiteReport(TotalsOf(source), [.. findings.OrderBy(static finding => finding.Order)], clock.GetElapsedTime(start))
+        _elapsed += clock.GetElapsedTime(start);
+        return new SuiteReport(TotalsOf(source), [.. findings.OrderBy(static finding => finding.Order)], _elapsed)
         {
             CombinedRuns = source.Further.Where(static series => series is not FaultSeries).Sum(static series => (long)series.Runs),
-            Counters = RunGaps.Add(explored.CountersAndFaults(), gaps),
+            Counters = RunGaps.Add(Premises.Sum(_counters), gaps),
             Search = _options.InjectsFaults ? source.Searches.Totals() : null,
             RequestNotes =
             [
@@ -121,6 +148,21 @@ internal sealed class SuiteCampaign(
     {
         string[] parts = [.. tests.SelectMany(static one => one.Quiet?.Substitution?.Replaced ?? []).Distinct()];
         return parts is [] || tests.Any(static one => HttpSuite.IsGenerated(one.Test)) ? [] : [$"Replaced: {string.Join("; ", parts)}"];
+    }
+
+    // The source divides the time among its stages, and a hosted run limits its own CPU time.
+    private void Explore(SeriesSource source, CancellationToken cancellation)
+    {
+        var campaign = new ExplorerOptions
+        {
+            Seeds = long.MaxValue,
+            Jobs = _options.Jobs,
+            KeepGoing = true,
+            RunTimeMax = TimeSpan.MaxValue,
+            RunTwicePercent = _options.RunTwicePercent,
+        };
+        CampaignReport explored = new Explorer(assembly.Scenario, campaign, source) { Watcher = source.Watch }.Run(cancellation);
+        _counters.AddRange(explored.CountersAndFaults());
     }
 
     private TestFinding[] FindingsOf(SoloSeries[] tests, SeriesSource source)

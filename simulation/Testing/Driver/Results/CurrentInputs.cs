@@ -97,7 +97,7 @@ internal sealed class CurrentInputs
             Source = null,
             Inputs = null,
             Http = whole.Http?.WithFilesOf(whole.Test.Tests),
-            Test = whole.Test with { Generation = whole.Test.Generation?.WithoutSelection() },
+            Test = whole.Test with { Generation = whole.Test.Generation?.WithoutLimits() },
         };
         string plan = RecordCodec.Encode(request with { Plan = used });
         return ContentCache.KeyOf([], SharedHash, plan, skipsMiddleware ? _middleware.Value : string.Empty);

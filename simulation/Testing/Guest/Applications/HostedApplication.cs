@@ -20,7 +20,7 @@ namespace SimGraph.Hosting.Testing.Guest.Applications;
 /// The started application of a web project. Create it as the program, and use it unsimulated on the same thread.
 /// </summary>
 internal sealed class HostedApplication(ObservedProcess process, ApplicationControl control, List<(string Name, string Text)> mail)
-    : IWebApplication
+    : ISearchedApplication
 {
     private const int FileMebibytesMax = 8;
 
@@ -31,8 +31,12 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
 
     private readonly CapturedProgram _program = Caller.CaptureProgram();
     private readonly HashSet<string> _admitted = [];
-    private HashSet<string> _changed = [];
+
+    // Each kept state is a mark of its own. Its rows are those that differ from the start, as are the latest ones.
+    private readonly Stack<(RowChange[] Rows, Action Discard)> _kept = [];
+    private RowChange[] _latest = [];
     private SecretValues? _secretsOfFiles;
+    private (KeyValuePair<string, string?>[] Settings, Lazy<SecretValues> Values)? _secretsOfSettings;
 
     public DateTimeOffset Now => process.Hosted.Machine.Clock.WallTime;
 
@@ -48,6 +52,8 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     /// <summary>Receives each request after its answer.</summary>
     public Action<Exchange>? Answered { get; init; }
 
+    private RowChange[] KeptRows => _kept.TryPeek(out (RowChange[] Rows, Action) top) ? top.Rows : [];
+
     public Exchange Send(HttpMessage request)
     {
         Exchange exchange = _program.Run(() => WaitsForRateLimit ? SendPastRateLimit(request) : SendAsProgram(request));
@@ -60,9 +66,10 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
 
         KeyValuePair<string, string?>[] settings = _program.Run(control.Settings);
         _secretsOfFiles ??= SecretValues.None.WithFiles(SettingsFiles);
-        IEnumerable<string> secrets = settings.SelectMany(static one => SecretValues.In(one.Key, $"{one.Value}"));
-        SecretValues? given = null;
-        string Hide(string text) => (given ??= new(secrets)).Hide(_secretsOfFiles.Hide(text));
+        Lazy<SecretValues> given = _secretsOfSettings is var (known, values) && known.SequenceEqual(settings) ? values
+            : new(() => new(settings.SelectMany(static one => SecretValues.In(one.Key, $"{one.Value}"))), LazyThreadSafetyMode.None);
+        _secretsOfSettings = (settings, given);
+        string Hide(string text) => given.Value.Hide(_secretsOfFiles.Hide(text));
         exchange = exchange with
         {
             HideSecrets = Hide,
@@ -78,19 +85,34 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
     public Screening? Screen(HttpMessage request, ScreenJob job)
     {
         var held = new HeldRequest(process, process.Session.Current!.Name, job);
-        _program.Run(() => process.Rows.WithInnerMark(() => SendHeld(request, held)));
+        _program.Run(() => SendHeld(request, held));
         return held.Screening;
     }
 
-    public void Reset()
+    // Each return clears the cache, in which a login may have stored its session.
+    public bool TryKeep()
     {
-        _changed = [];
-        _program.Run(control.ClearCaches);
-        if (!_program.Run(process.Rows.Restore))
+        if (_program.Run(control.HasCachedEntries))
         {
-            throw new InvalidOperationException(
-                process.Rows.Gaps is [.., var gap] ? gap.Reason : "A request has left a lock in the database.");
+            return false;
         }
+
+        _kept.Push((_latest, _program.Run(process.Rows.SetMarkAside)));
+        _program.Run(process.Rows.Mark);
+        return true;
+    }
+
+    public void Reset(int kept)
+    {
+        _program.Run(control.ClearCaches);
+        Restore();
+        while (_kept.Count > kept)
+        {
+            _program.Run(_kept.Pop().Discard);
+            Restore();
+        }
+
+        _latest = KeptRows;
     }
 
     public string? VariableOf(string name) => _program.Run(() => Environment.GetEnvironmentVariable(name));
@@ -115,24 +137,52 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
         }
     }
 
+    private static string TextOf(RowChange row) =>
+        $"{row.Table}\n{row.Key}\n{string.Join('\n', row.Columns.Select(static column => column.New))}";
+
+    private static (string, string) IdentityOf(RowChange row) => (row.Table, row.Key);
+
+    /// <summary>Joins two changes of one row into its change since the start; null if there is none.</summary>
+    private static RowChange? Join(RowChange? earlier, RowChange later) => (earlier?.Kind, later.Kind) switch
+    {
+        (RowChangeKind.Inserted, RowChangeKind.Deleted) => null,
+        (not null, RowChangeKind.Updated) => earlier! with
+        {
+            Columns =
+            [
+                .. earlier.Columns.Concat(later.Columns)
+                    .GroupBy(static column => column.Name, static (_, same) => same.First() with { New = same.Last().New }),
+            ],
+        },
+        _ => later,
+    };
+
+    private void Restore()
+    {
+        if (!_program.Run(process.Rows.Restore))
+        {
+            throw new InvalidOperationException(
+                process.Rows.Gaps is [.., var gap] ? gap.Reason : "A request has left a lock in the database.");
+        }
+    }
+
+    // A reference such as {{login.row.Users.Id}} must have the same value whichever states are kept, and when its file runs alone.
     private RowChange[] NewChanges()
     {
-        (RowChange Row, string Text)[] all =
+        IReadOnlyList<RowChange> sinceMark = _program.Run(process.Rows.Peek);
+        ILookup<(string, string), RowChange> kept = KeptRows.ToLookup(IdentityOf);
+        RowChange[] before = _latest;
+        _latest =
         [
-            .. from row in _program.Run(process.Rows.Peek)
-               select (row, $"{row.Table}\n{row.Key}\n{string.Join('\n', row.Columns.Select(static column => column.New))}"),
+            .. sinceMark.Select(row => Join(kept[IdentityOf(row)].FirstOrDefault(), row)).OfType<RowChange>(),
+            .. KeptRows.ExceptBy(sinceMark.Select(IdentityOf), IdentityOf),
         ];
 
-        // A row that an earlier request has inserted, and this one has deleted, no longer differs from the mark.
-        IEnumerable<RowChange> undone = _changed.Select(static text => text.Split('\n'))
-            .Select(static parts => new RowChange(parts[0], parts[1]) { Kind = RowChangeKind.Deleted });
-        RowChange[] changes =
-        [
-            .. all.Where(one => !_changed.Contains(one.Text)).Select(static one => one.Row),
-            .. undone.ExceptBy(all.Select(static one => (one.Row.Table, one.Row.Key)), static row => (row.Table, row.Key)),
-        ];
-        _changed = [.. all.Select(static one => one.Text)];
-        return changes;
+        // A row that an earlier request has inserted, and this one has deleted, no longer differs from the start.
+        IEnumerable<RowChange> undone = before.ExceptBy(_latest.Select(IdentityOf), IdentityOf)
+            .Select(static row => new RowChange(row.Table, row.Key) { Kind = RowChangeKind.Deleted, KeyName = row.KeyName });
+        HashSet<string> known = [.. before.Select(TextOf)];
+        return [.. _latest.Where(row => !known.Contains(TextOf(row))), .. undone];
     }
 
     private Exchange SendPastRateLimit(HttpMessage request)
@@ -157,9 +207,11 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
 #pragma warning disable VSTHRD002 // The main thread of the process has nothing else to do.
     private void SendHeld(HttpMessage request, HeldRequest held)
     {
+        Action returnToMark = process.Rows.SetMarkAside();
         process.Requests.NextToHold = held;
         control.Send(request.Method, request.Path, request.Headers, request.Body).Wait();
         process.Requests.NextToHold = null;
+        returnToMark();
     }
 
     private Exchange SendAsProgram(HttpMessage request)

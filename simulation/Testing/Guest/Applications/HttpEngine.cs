@@ -32,7 +32,7 @@ internal sealed class HttpEngine
     private readonly List<string> _replaced = [];
     private readonly List<Route> _sequence = [];
     private readonly List<(Route, int)> _answers = [];
-    private readonly Func<SearchLimit>? _timeLeft;
+    private readonly Func<bool> _isOutOfTime;
     private HttpReport _report = new();
     private ObservedProcess _observed = null!;
     private RouteSearch? _search;
@@ -43,7 +43,7 @@ internal sealed class HttpEngine
     public HttpEngine(TestSession session, HttpSuite suite, string toolFolder)
     {
         (_session, _suite) = (session, suite);
-        _timeLeft = session.Run.Generation?.Limit?.Start();
+        _isOutOfTime = session.Run.Generation?.Limit?.Watch() ?? (static () => false);
         session.Engine = Execute;
         session.Process.Assemblies.Added = Array.ConvertAll(Runner, name => Path.Join(toolFolder, $"{name}.dll"));
         session.Observer.Outside.RedirectsNames = true;
@@ -76,7 +76,7 @@ internal sealed class HttpEngine
     private static TrialSearchOptions OptionsOf(GenerationJob job, RouteShape[] shapes) => new()
     {
         HasDeadline = true,
-        IsWanted = job.GetsFirstPass,
+        IsWanted = job.IsWanted,
         InPackages = [.. from shape in shapes where shape.IsInPackage select Route.OfHttp(shape.Method, shape.Pattern)],
         AcceptedTables = job.AcceptedTables,
         Shortcuts = job.Shortcuts,
@@ -183,15 +183,16 @@ internal sealed class HttpEngine
         Caller.Unsimulated(() =>
         {
             RouteShape[] shapes = JsonSerializer.Deserialize<RouteShape[]>(routes, Json)!;
-            var runner = new SequenceRunner(application, _suite.Environment) { IsOutOfTime = () => _timeLeft?.Invoke().IsUsedUp == true };
+            var runner = new SequenceRunner(application, _suite.Environment) { IsOutOfTime = _isOutOfTime };
             var firstPasses = new FirstPasses(runner, OptionsOf(job, shapes), application.Screen)
             {
                 Screened = [.. job.Screened],
+                Pauses = job.Pauses,
+                RunsTrials = job.RunsFirstPasses,
                 HostStart = _observed.Requests.Report(_observed.Calls).Requests,
 
                 // Only a whole search shows whether a supplied connection string is needed.
-                MayPauseAfter = attempts =>
-                    attempts >= job.AttemptsBeforePause && program.Run(() => control.SuspectSettings(_report.HasStarted)) is [],
+                MayPause = () => program.Run(() => control.SuspectSettings(_report.HasStarted)) is [],
             };
             _search = new RouteSearch(shapes, job.Omitted, runner, firstPasses);
             _search.Run(_suite.Kept.Except(job.Omitted));

@@ -48,18 +48,22 @@ internal sealed class CommittedRows
         Watch();
     }
 
-    /// <summary>Keeps the current mark aside while some work uses and closes a mark of its own.</summary>
-    public void WithInnerMark(Action work)
+    /// <summary>Sets the current mark aside, so that further marks can be used. Those must be restored before it returns.</summary>
+    /// <returns>Closes the further marks, and returns to this one.</returns>
+    public Action SetMarkAside()
     {
         (IMarkedDatabase[] outer, Action[] sessions, Action resume) = ([.. _databases], _restoreSessions, _used.Suspend());
+        bool hadOuterMark = _hasOuterMark;
         _databases.Clear();
         _hasOuterMark = true;
-        work();
-        Close();
-        (_hasOuterMark, _dropsCreatedTables, _restoreSessions) = (false, false, sessions);
-        _databases.AddRange(outer);
-        resume();
-        Watch();
+        return () =>
+        {
+            Close();
+            (_hasOuterMark, _dropsCreatedTables, _restoreSessions) = (hadOuterMark, false, sessions);
+            _databases.AddRange(outer);
+            resume();
+            Watch();
+        };
     }
 
     /// <summary>Sets up a database that is not yet marked. The calls are not observed, and their rows become part of the mark.</summary>

@@ -35,6 +35,20 @@ public sealed class EarlyFindingsTests
         Assert.Matches($"^Explained by another finding: {A}", Assert.Single(early.Withdrawn(report with { Findings = [] })));
     }
 
+    [Fact]
+    public void Further_seeds_can_wait_until_other_assemblies_have_had_their_first_pass()
+    {
+        ScriptedSuite suite = new ScriptedRoutes(A).ToSuite();
+        SuiteOptions options = Search with { Seeds = 3, Time = TimeSpan.FromHours(1) };
+        var campaign = new SuiteCampaign(suite, options, suite);
+
+        Assert.All(campaign.Begin(onlyFirstPass: true, CancellationToken.None), static route => Assert.True(route.Trials > 0));
+        Assert.DoesNotContain(suite.Runs, static run => run.Seed > 0);
+
+        Assert.Single(campaign.Finish(options, CancellationToken.None).Findings);
+        Assert.Contains(suite.Runs, static run => run.Seed > 0);
+    }
+
     [Theory]
     [InlineData(false, 1)]
     [InlineData(true, 0)]

@@ -22,8 +22,8 @@ public sealed class GeneratedTestTests
     [Fact]
     public void A_later_run_that_is_cut_short_loses_no_file_and_changes_none()
     {
-        _progress.Add(ResultOf(Found("first", Sale, Refund) with { IsPaused = true, Attempts = 20, Screened = ["generated.sales"] }));
-        Assert.Equal((false, 40), (_progress.IsFinished, NextJob.AttemptsBeforePause));
+        _progress.Add(ResultOf(Found("first", Sale, Refund) with { IsPaused = true, Screened = ["generated.sales"] }));
+        Assert.False(_progress.IsFinished);
         Assert.Equal(["generated.sales"], NextJob.Screened);
 
         _progress.Add(ResultOf(Found("second", Sale) with { IsCutShort = true }));
@@ -31,6 +31,16 @@ public sealed class GeneratedTestTests
         Assert.True(_progress is { IsFinished: true, Found.IsCutShort: true });
         Assert.Equal(["sales first", "refunds first"], _progress.Tests.Select(static file => $"{file.Name} {file.Text}"));
         Assert.Equal([Sale, Refund], _progress.Found.Reached);
+    }
+
+    [Fact]
+    public void Suspects_wait_for_a_search_that_has_lost_its_host_but_not_for_one_that_pauses()
+    {
+        _progress.Add(ResultOf(Found("text", Sale) with { IsPaused = true, Pauses = SearchPauses.FirstError }));
+        Assert.Equal((false, SearchPauses.FirstError), (_progress.IsInterrupted, NextJob.Pauses));
+
+        _progress.Add(ResultOf(Found("text", Sale) with { IsPaused = true, IsHostDamaged = true, Pauses = SearchPauses.FirstError }));
+        Assert.True(_progress.IsInterrupted);
     }
 
     [Fact]

@@ -24,6 +24,9 @@ internal sealed class GeneratedTests : RunSeries
 
     public bool IsFinished => _progress.IsFinished;
 
+    /// <summary>See <see cref="GenerationProgress.IsInterrupted"/>.</summary>
+    public bool IsUrgent => HasMore && _progress.IsInterrupted;
+
     public IEnumerable<SoloSeries> Tests => _files.Select(static one => one.Test);
 
     /// <summary>The routes of the files that have not run alone yet. The work that they leave behind is still unchecked.</summary>

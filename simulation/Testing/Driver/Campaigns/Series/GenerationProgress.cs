@@ -21,6 +21,9 @@ internal sealed class GenerationProgress(GenerationJob job)
 
     public bool IsFinished { get; private set; }
 
+    /// <summary>Whether a problem has ended the latest run, and no pause for its suspects. The next run then comes before them.</summary>
+    public bool IsInterrupted { get; private set; }
+
     /// <summary>What the runs so far have found. Until the search has finished, it counts as cut short.</summary>
     public HttpReport Report { get; private set; } = new() { Generated = new() };
 
@@ -32,10 +35,10 @@ internal sealed class GenerationProgress(GenerationJob job)
     /// <summary>The generated files that run as tests.</summary>
     public GeneratedFile[] Tests => [.. Found.Files.Where(file => file.IsTest && !job.Covered.Contains(file.Route))];
 
-    /// <summary>Returns the next run, which may take two thirds of the time that is left. The rest is for its suspects.</summary>
+    /// <summary>Returns the next run, which may take three quarters of the time that is left. The rest is for its suspects.</summary>
     public TestRun NextRun(SearchLimit? left) => new([HttpSuite.Search], TestRun.QuietSeed)
     {
-        Generation = job with { Limit = left is null ? null : new SearchLimit(left.Time * 2 / 3, left.CpuTime * 2 / 3) },
+        Generation = job with { Limit = left is null ? null : new SearchLimit(left.Time * 3 / 4, left.CpuTime * 3 / 4) },
     };
 
     public void Add(TestRunResult result)
@@ -56,12 +59,13 @@ internal sealed class GenerationProgress(GenerationJob job)
         bool omitsRoute = hasFailed && latest.Current is not null && problems.Length < ProblemsMax;
         _damagedHosts += mayBeDamaged ? 1 : 0;
         IsFinished = !latest.IsPaused && !mayBeDamaged && !omitsRoute;
+        IsInterrupted = !IsFinished && latest.Pauses == job.Pauses;
         job = job with
         {
             Omitted = omitsRoute ? [.. job.Omitted, latest.Current!] : job.Omitted,
             Screened = latest.Screened,
             RunsFirstPasses = job.RunsFirstPasses && _damagedHosts < DamagedHostsMax,
-            AttemptsBeforePause = latest.IsPaused && !mayBeDamaged ? 2 * latest.Attempts : job.AttemptsBeforePause,
+            Pauses = latest.Pauses,
         };
         FirstResult ??= result;
         Report = report with
@@ -94,13 +98,16 @@ internal sealed class GenerationProgress(GenerationJob job)
         Dictionary<string, GeneratedFile> kept =
             earlier.Files.Where(static file => file.Refusal is null).ToDictionary(static file => file.TestName);
         IEnumerable<ObservedTest> observedAnew = latest.Observed.Where(test => !kept.ContainsKey(test.Name));
-        IEnumerable<ObservedTest> observedBefore = earlier.Observed.Where(test => kept.ContainsKey(test.Name)).Select(WithLatestPasses);
+        IEnumerable<ObservedTest> observedBefore = earlier.Observed.Where(test => kept.ContainsKey(test.Name)).Select(WithLatestPasses)
+            .Concat(earlier.Observed.ExceptBy(latest.Files.Select(NameOf).Concat(kept.Keys), static test => test.Name));
         return latest with
         {
             Reached = [.. latest.Reached.Union(earlier.Reached)],
-            Files = [.. latest.Files.Select(file => kept.GetValueOrDefault(file.TestName, file)).Union(kept.Values)],
+            Files = [.. latest.Files.Select(file => kept.GetValueOrDefault(file.TestName, file)).UnionBy(earlier.Files, NameOf)],
             Observed = [.. observedBefore, .. observedAnew],
         };
+
+        static string NameOf(GeneratedFile file) => file.TestName;
 
         ObservedTest WithLatestPasses(ObservedTest test)
         {

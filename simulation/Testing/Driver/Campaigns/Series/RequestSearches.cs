@@ -69,6 +69,9 @@ internal sealed class RequestSearches
     /// <summary>Whether further generated files may follow.</summary>
     public bool IsGenerating => _generated is { IsFinished: false };
 
+    /// <summary>Whether the later passes wait, because other assemblies have not had their first.</summary>
+    public bool OnlyFirstPass { get; set; }
+
     private IEnumerable<TrialLog> Logs => _search.Logs;
 
     private RequestTargets Targets => _search.Targets;
@@ -82,12 +85,13 @@ internal sealed class RequestSearches
     public RunSeries? Next(Func<RunSeries?> nextTest, TimeSpan leadOfTrials, SearchLimit? timeLeft)
     {
         _generated?.TimeLeft = timeLeft;
-        return _search.Turns(leadOfTrials, _history.HasRaced).Select(turn => turn switch
+        return _search.Turns(leadOfTrials, _history.HasRaced)
+            .Where(turn => !OnlyFirstPass || turn <= Turn.FirstPass).Select(turn => turn switch
         {
             Turn.FirstRun => nextTest(),
             Turn.Generation => _generated is { HasMore: true } && !_hasAllTests ? _generated : null,
             Turn.ServerError => _generated?.NextAlone(static file => file.ShowsServerError),
-            Turn.FirstPass => NextUpTo(Pass.First),
+            Turn.FirstPass => _generated is { IsUrgent: true } && !_hasAllTests ? _generated : NextUpTo(Pass.First),
             Turn.SecondPass => NextUpTo(Pass.Second),
             Turn.LaterPasses => NextUpTo(Pass.Last),
             Turn.SimultaneousCopies => _copies.HasMore ? _copies : null,

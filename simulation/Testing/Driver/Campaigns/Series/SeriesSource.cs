@@ -23,7 +23,6 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private const double PreemptionShare = 3;
     private const double RetryPart = 0.3;
 
-    private readonly StageClock _time = new(options, clock);
     private readonly RunTimeouts _timeouts = new(options, startUp);
     private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunTimeouts.LeastOf(options), options.InjectsFaults);
     private readonly ILookup<TestMethod, SoloSeries> _solos = tests.ToLookup(static test => test.Test);
@@ -33,6 +32,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private readonly List<SeriesRun> _running = [];
     private readonly HashSet<string?> _failing = [];
     private readonly HashSet<(string? Test, string Signature)> _reported = [];
+    private StageClock _time = new(options, clock);
     private Stage _stage;
     private SeriesShare[] _shares = [];
     private long _started;
@@ -105,6 +105,8 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         ],
     };
 
+    private bool AreTrialsTimed => options is { InjectsFaults: true, OnlyTrials: false };
+
     /// <summary>Stops the runs that take too long. The campaign calls it at short intervals.</summary>
     public void Watch()
     {
@@ -118,6 +120,16 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     /// <summary>After the campaign: adds the runs that have varied those of a series, such as for its margin, to that series.</summary>
     public void IncludeVariants() => _variants.ForEach(static one => one.Origin.Include(one.Variant));
 
+    /// <summary>Continues after <see cref="RequestSearches.OnlyFirstPass"/>, with new limits.</summary>
+    public void Resume(SuiteOptions limits)
+    {
+        (_time, Searches.OnlyFirstPass) = (new(limits, clock), false);
+        if (AreTrialsTimed)
+        {
+            _time.Begin(1);
+        }
+    }
+
     public RunCase? Next()
     {
         // The campaign does not pass a run without a result to Observe.
@@ -129,7 +141,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         }
 
         RunCase? next = NextOfStage();
-        while (next is null && _running is [] && _stage != Stage.Suspects)
+        while (next is null && _running is [] && _stage < (Searches.OnlyFirstPass ? Stage.TryingRoutes : Stage.Suspects))
         {
             BeginStage(_stage + 1);
             next = NextOfStage();
@@ -317,11 +329,10 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     private void BeginStage(Stage stage)
     {
         _stage = stage;
-        bool areTrialsTimed = options is { InjectsFaults: true, OnlyTrials: false };
         if (stage == Stage.TryingRoutes)
         {
             Searches.AdmitAll(_first.OrderBefore(_running));
-            if (areTrialsTimed)
+            if (AreTrialsTimed)
             {
                 _time.Begin(1);
             }
@@ -329,7 +340,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             return;
         }
 
-        if (stage == Stage.Exploring && areTrialsTimed)
+        if (stage == Stage.Exploring && AreTrialsTimed)
         {
             _time.KeepRest();
         }
