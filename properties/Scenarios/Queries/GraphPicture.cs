@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Properties.Queries.Searches;
 using SimGraph.Query;
 using SimGraph.Storage.Graph;
 
@@ -23,16 +24,15 @@ internal sealed class GraphPicture(IReadOnlyList<GraphNode> nodes, IReadOnlyList
     public List<string> DescribeNodes(string? label) =>
         [.. nodes.Where(node => label is null || node.Labels.Contains(label)).Select(Describe)];
 
-    /// <summary>The Euclidean distance from the given vector to each node that has a vector.</summary>
-    public Dictionary<ElementId, double> MeasureVectors(float[] from)
+    /// <summary>The distance from the given vector to each node that has a vector.</summary>
+    public Dictionary<ElementId, double> MeasureVectors(float[] from, VectorDistance metric)
     {
         var distances = new Dictionary<ElementId, double>();
         foreach (GraphNode node in nodes)
         {
             if (node.Properties.TryGet(GraphWriter.VectorKey, out PropertyValue value) && value.Kind == PropertyKind.Vector)
             {
-                distances.Add(
-                    node.Id, Math.Sqrt(value.AsVector().Zip(from, static (one, other) => Math.Pow((double)one - other, 2)).Sum()));
+                distances.Add(node.Id, ModelVectors.Distance(value.AsVector(), from, metric));
             }
         }
 

@@ -1,11 +1,10 @@
 namespace SimGraph.Properties.Queries;
 
 /// <summary>How many of the nearest nodes the searches of a run found.</summary>
-internal sealed class NearestRecall
+/// <param name="wantedMin">A few misses prove nothing, and a single search can miss everything.</param>
+/// <param name="floor">The share that every correct index finds.</param>
+internal sealed class NearestRecall(int wantedMin, double floor)
 {
-    // A few misses prove nothing, and a single search can miss everything.
-    private const int WantedMin = 50;
-    private const double Floor = 0.8;
     private int _wanted;
     private int _found;
 
@@ -20,7 +19,7 @@ internal sealed class NearestRecall
         machine.World.Count("query.nearest-wanted", _wanted);
         machine.World.Count("query.nearest-found", _found);
         machine.Check(
-            _wanted < WantedMin || _found >= Floor * _wanted, "recall",
-            $"searches found {_found} of the {_wanted} nearest nodes, but a correct index finds more than {Floor:P0}");
+            _wanted < wantedMin || _found >= floor * _wanted, "recall",
+            $"searches found {_found} of the {_wanted} nearest nodes, but a correct index finds more than {floor:P0}");
     }
 }

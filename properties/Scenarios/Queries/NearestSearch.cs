@@ -9,13 +9,13 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
 {
     private const int CountMax = 4;
     private const int EfSearch = 3 * CountMax;
-    private const int SearchesPerState = 2;
+    private const int SearchesPerState = 24;
     private const int SlowWrites = 4;
     private const double Rounding = 1e-12;
     private readonly VectorIndexOptions _options = new()
     {
         Dimensions = GraphWriter.Dimensions,
-        Distance = VectorDistance.Euclidean,
+        Distance = (VectorDistance)random.Next(3),
         Links = random.Next(4, 7),
         EfConstruction = random.Next(16, 24),
         Seed = random.Next(4),
@@ -71,15 +71,20 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
         for (int i = 0; i < SearchesPerState; i++)
         {
             float[] target = GraphWriter.DrawVector(random);
-            int count = 1 + random.Next(CountMax);
+            int count = 1 + (i % 2 * random.Next(1, CountMax));
             NearestAnswer answer = index.Search(target, count, EfSearch, cancellation);
-            Dictionary<ElementId, double> distances = machine.PictureAt(answer.Index).MeasureVectors(target);
+            Dictionary<ElementId, double> distances = machine.PictureAt(answer.Index).MeasureVectors(target, _options.Distance);
             Judge(answer, count, distances);
             double[] nearest = [.. distances.Values.Order().Take(count)];
-            machine.Recall.Add(nearest.Length, answer.Nodes.Count(near => near.Distance <= nearest[^1] + Rounding));
+            int found = answer.Nodes.Count(near => near.Distance <= nearest[^1] + Rounding);
             if (distances.Count > EfSearch)
             {
                 machine.Reached("query.nearest-among-many");
+                (count == 1 ? machine.RecallOfOne : machine.Recall).Add(count, found);
+            }
+            else
+            {
+                machine.Check(found == nearest.Length, "recall", $"a full scan found {found} of the {nearest.Length} nearest nodes");
             }
         }
     }
@@ -89,7 +94,7 @@ internal sealed class NearestSearch(QueryMachine machine, Random random)
         machine.Check(
             answer.Nodes.Count == Math.Min(count, distances.Count), "nearest-count",
             $"{answer.Nodes.Count} nodes were found, {count} wanted, and {distances.Count} exist");
-        NearNode before = new(default, 0);
+        NearNode before = new(default, double.NegativeInfinity);
         foreach (NearNode near in answer.Nodes)
         {
             machine.Check(

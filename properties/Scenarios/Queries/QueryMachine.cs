@@ -32,7 +32,10 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
 
     public FeedHost Feeds { get; set; } = null!;
 
-    public NearestRecall Recall { get; } = new();
+    public NearestRecall Recall { get; } = new(wantedMin: 50, floor: 0.8);
+
+    /// <summary>An index that finds too few nodes falls back to a full scan. That hides a broken search for more than one.</summary>
+    public NearestRecall RecallOfOne { get; } = new(wantedMin: 12, floor: 0.5);
 
     /// <summary>
     /// When set, users finish their current operation and start no more. Nothing is cancelled or stopped meanwhile, so an operation that

@@ -114,6 +114,7 @@ internal sealed class QueryRun(World world, IPlatform harness, QueryPlan plan)
         }
 
         machine.Recall.Judge(machine);
+        machine.RecallOfOne.Judge(machine);
         host.Disk.Faults = DiskFaultOptions.None;
         await machine.Graph.StopAsync();
     }

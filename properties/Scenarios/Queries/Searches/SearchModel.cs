@@ -62,20 +62,9 @@ internal sealed class SearchModel(IReadOnlyList<GraphNode> nodes, IReadOnlyList<
         elements
             .Where(element => ModelOrder.ValueOf(element.Properties, target.Key) is { Kind: PropertyKind.Vector } value
                 && value.AsVector().Length == target.Vector.Length && value.AsVector().All(float.IsFinite))
-            .OrderBy(element => Remoteness(ModelOrder.ValueOf(element.Properties, target.Key)!.Value.AsVector(), target))
+            .OrderBy(element => ModelVectors.Distance(
+                ModelOrder.ValueOf(element.Properties, target.Key)!.Value.AsVector(), target.Vector, target.Distance))
             .Select(static element => Describe(element.Id, element.Properties));
-
-    // Orders like the distance, but omits its constant terms.
-    private static double Remoteness(float[] vector, VectorTarget target)
-    {
-        double product = vector.Zip(target.Vector, static (one, other) => (double)one * other).Sum();
-        return target.Distance switch
-        {
-            VectorDistance.DotProduct => -product,
-            VectorDistance.Cosine => -product / Math.Sqrt(vector.Sum(static one => (double)one * one)),
-            _ => vector.Zip(target.Vector, static (one, other) => Math.Pow((double)one - other, 2)).Sum(),
-        };
-    }
 
     private IEnumerable<string> Compute(GraphSearch search, GraphAlgorithm algorithm)
     {
