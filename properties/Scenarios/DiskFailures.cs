@@ -1,6 +1,7 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Audit;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
@@ -31,7 +32,10 @@ internal static class DiskFailures
     public static bool AreCausedBy(MachineFaultKind kind) => kind is MachineFaultKind.DiskFull or MachineFaultKind.FailedFlush
         or MachineFaultKind.FailedDiskCall or MachineFaultKind.FailingDevice or MachineFaultKind.ReadError or MachineFaultKind.WriteError;
 
-    /// <summary>True if the exception, or one of its causes, indicates a disk failure. A failed call never damages durable data.</summary>
+    /// <summary>
+    /// True if the exception, or one of its causes, indicates a disk failure. A failed call never damages durable data. For the
+    /// <see cref="DiskRules"/> of the running process, the failure then counts as reported.
+    /// </summary>
     public static bool Explain(Exception exception)
     {
         if (exception.GetBaseException() is LsmCorruptException or LogCorruptException or AuditCorruptException)
@@ -43,6 +47,7 @@ internal static class DiskFailures
         {
             if (cause is DiskException or WriteAheadLogException or LsmException or AuditException)
             {
+                (SynchronizationContext.Current as SimulatedTask)?.Incarnation.DiskRules?.ErrorReachesCaller();
                 return true;
             }
         }

@@ -15,4 +15,7 @@ internal static partial class HttpLog
         EventId = 8003, Level = LogLevel.Critical,
         Message = "The audit log has failed: changes are refused until its disk works again")]
     public static partial void AuditFailed(ILogger logger, Exception exception);
+
+    [LoggerMessage(EventId = 8010, Level = LogLevel.Warning, Message = "An upload could not be stored, so its import is refused")]
+    public static partial void UploadNotStored(ILogger logger, Exception exception);
 }

@@ -188,7 +188,7 @@ public sealed class HttpService
                 .. new ReadEndpoints(ForwardAsync).Routes,
                 .. QueryRoutes(local, parts.Changes),
                 .. new AuditEndpoints(parts.Audit).Routes,
-                .. new ImportEndpoints(_platform, clients, _options).Routes,
+                .. new ImportEndpoints(_platform, clients, _options, _logger).Routes,
             ],
             isOfReadReplica: false);
 

@@ -78,4 +78,8 @@ internal static partial class ReplicationLog
 
     [LoggerMessage(EventId = 5203, Level = LogLevel.Debug, Message = "Connection from {Address} ended: {Reason}")]
     public static partial void InboundEnded(ILogger logger, NetworkAddress address, string reason);
+
+    [LoggerMessage(EventId = 5204, Level = LogLevel.Warning,
+        Message = "The snapshot of node {Peer} could not be stored; this node lags until a later transfer succeeds")]
+    public static partial void SnapshotNotReceived(ILogger logger, NodeId peer, Exception exception);
 }

@@ -4,8 +4,9 @@
 // Each run starts on an empty disk or on one left by an interrupted workload, so that recovery operations fail too. What a recovery has
 // to repair differs from crash to crash, so the first operations also fail after each of several power losses that tore a write.
 //
-// A sample of all operations consists of the commonest ones, and hardly ever has a deletion. So each task also has its first call of each
-// kind fail. These cases leave out the crashes, which are most of the cost, and rely on the checks of the running workload.
+// A sample of all operations consists of the commonest ones, and hardly ever has a deletion. So the first call from each place in the code
+// also fails. A place is recognized by the task, the kind of call and of file, and the call that the task has made before. These cases
+// leave out the crashes, which are most of the cost, and rely on the checks of the running workload.
 
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
@@ -79,12 +80,13 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
         }
     }
 
-    // Runs the workload without a failure, to count the operations that each kind can affect, and to list the first calls of each task.
+    // Runs the workload without a failure, to count the operations that each kind can affect, and to list the first calls from each place.
     private List<(DiskFaultKind Kind, int Nth)> ListFailures(
         IStorageWorkload workload, DiskSnapshot disk, List<(DiskFaultKind Kind, long Nth)> firstCalls)
     {
         List<(DiskFaultKind Kind, int Nth)> failures = [];
-        HashSet<(ulong? Task, DiskFaultKind Kind, bool OnlyReads)> seen = [];
+        Dictionary<ulong, string> previous = [];
+        HashSet<(ulong Task, string Call, string? Previous)> seen = [];
         worlds.Run(
             new WorldSetting(disk, workload.RunAsync)
             {
@@ -94,10 +96,13 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                     Array.ForEach(Kinds, kind => machine.Disk.FailAt(kind, long.MaxValue));
                     machine.Disk.CallMayFail = call =>
                     {
-                        if (seen.Add((call.Owner?.KindKey, call.Error, call.OnlyReads)))
+                        (ulong task, string kind) = (call.Owner?.KindKey ?? 0, KindOf(call));
+                        if (seen.Add((task, kind, previous.GetValueOrDefault(task))))
                         {
                             firstCalls.Add((call.Error, machine.Disk.OpportunitiesOf(call.Error) + 1));
                         }
+
+                        previous[task] = kind;
                     };
                     await machine.Process!.Exited;
                     failures.AddRange(Kinds.SelectMany(kind => FailuresOf(kind, machine.Disk.OpportunitiesOf(kind))));
@@ -106,6 +111,9 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
             () => new("without a failure", workload));
         return failures;
     }
+
+    private static string KindOf(DiskOperation call) =>
+        $"{call.GetType().Name} {call.OnlyReads} {call.IsDeletion} {string.Concat(call.Path.Where(char.IsLetter))}";
 
     private IEnumerable<(DiskFaultKind Kind, int Nth)> FailuresOf(DiskFaultKind kind, long operations)
     {

@@ -14,6 +14,8 @@ internal abstract class DiskOperation(SimulatedDisk disk, string path) : Schedul
     /// <summary>True if the call changes neither the visible nor the durable state.</summary>
     internal virtual bool OnlyReads => false;
 
+    internal bool IsDeletion { get; init; }
+
     internal Incarnation? Process { get; set; }
 
     /// <summary>The calling task; null for the harness.</summary>

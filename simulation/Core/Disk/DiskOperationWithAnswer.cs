@@ -39,6 +39,7 @@ internal abstract class DiskOperationWithAnswer<T>(SimulatedDisk disk, string pa
         catch (DiskException failure)
         {
             Disk.NoteFailure(Process!, failure);
+            Process!.DiskRules?.CallFails(this, failure);
             Process!.Rules?.CallEnds(Owner, (GetType(), Path), BegunAt, failure);
             _answer.SetException(failure);
         }

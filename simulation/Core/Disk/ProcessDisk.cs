@@ -23,6 +23,11 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
 
         OpenHandle? handle = await NamesAsync(
             path, changes: mode != FileOpenMode.Existing, image => Hold(image, image.Open(path, mode), isLock: false), cancellationToken);
+        if (mode == FileOpenMode.CreateNew)
+        {
+            process.DiskRules?.Created(path);
+        }
+
         return new SimulatedFile(disk, process, handle!, path);
     }
 
@@ -36,6 +41,7 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
     {
         DiskPath.Check(source);
         DiskPath.Check(target);
+        process.DiskRules?.Renames(source, target);
         await NamesAsync(
             source,
             changes: true,
@@ -50,6 +56,7 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
     public async ValueTask DeleteAsync(string path, CancellationToken cancellationToken)
     {
         DiskPath.Check(path);
+        process.DiskRules?.Deletes(path);
         await NamesAsync(
             path,
             changes: true,
@@ -58,7 +65,8 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
                 image.Delete(path);
                 return true;
             },
-            cancellationToken);
+            cancellationToken,
+            isDeletion: true);
     }
 
     public async ValueTask<IReadOnlyList<string>> ListAsync(string directory, CancellationToken cancellationToken)
@@ -84,8 +92,14 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
     public ValueTask FlushDirectoryAsync(string directory, CancellationToken cancellationToken)
     {
         DiskPath.Check(directory, allowRoot: true);
-        return cancellationToken.IsCancellationRequested ? ValueTask.FromCanceled(cancellationToken)
-            : disk.Begin(process, new FlushDirectoryOperation(disk, directory), disk.Faults.Flush).End;
+        if (cancellationToken.IsCancellationRequested)
+        {
+            return ValueTask.FromCanceled(cancellationToken);
+        }
+
+        process.DiskRules?.ChangeBegins(directory, cancellationToken);
+        process.DiskRules?.FlushesFolder(directory);
+        return disk.Begin(process, new FlushDirectoryOperation(disk, directory), disk.Faults.Flush).End;
     }
 
     public async ValueTask<IAsyncDisposable> LockAsync(string path, CancellationToken cancellationToken)
@@ -126,15 +140,21 @@ internal sealed class ProcessDisk(SimulatedDisk disk, Incarnation process) : IDi
         process.IsAlive && image == disk.Image ? new OpenHandle(disk, process, inode, isLock) : null;
 
     [AsyncMethodBuilder(typeof(PooledBuilder<>))]
-    private async ValueTask<T> NamesAsync<T>(string path, bool changes, Func<DiskImage, T> apply, CancellationToken cancellationToken)
+    private async ValueTask<T> NamesAsync<T>(
+        string path, bool changes, Func<DiskImage, T> apply, CancellationToken cancellationToken, bool isDeletion = false)
     {
         cancellationToken.ThrowIfCancellationRequested();
-        if (!changes)
+        if (changes)
+        {
+            process.DiskRules?.ChangeBegins(path, cancellationToken);
+        }
+        else
         {
             disk.CheckStopToken(path, cancellationToken);
         }
 
-        T answer = await disk.Begin(process, new NameOperation<T>(disk, path, changes, apply), disk.Faults.Metadata).Answer;
+        var call = new NameOperation<T>(disk, path, changes, apply) { IsDeletion = isDeletion };
+        T answer = await disk.Begin(process, call, disk.Faults.Metadata).Answer;
         disk.Emit(TraceKind.File, changes ? 1 : 0, 0, path);
         return answer;
     }

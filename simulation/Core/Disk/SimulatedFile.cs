@@ -56,6 +56,7 @@ internal sealed class SimulatedFile : IFile
         }
 
         Enter();
+        _process.DiskRules?.ChangeBegins(Path, cancellationToken);
         return _disk.Begin(_process, new WriteOperation(_disk, _inode, Path, offset, buffer), _disk.Faults.Write).End;
     }
 
@@ -67,6 +68,7 @@ internal sealed class SimulatedFile : IFile
         }
 
         Enter();
+        _process.DiskRules?.ChangeBegins(Path, cancellationToken);
         return _disk.Begin(_process, new FlushOperation(_disk, _inode, Path), _disk.Faults.Flush).End;
     }
 
@@ -79,6 +81,7 @@ internal sealed class SimulatedFile : IFile
         }
 
         Enter();
+        _process.DiskRules?.ChangeBegins(Path, cancellationToken);
         return _disk.Begin(_process, new SetLengthOperation(_disk, _inode, Path, length), _disk.Faults.Write).End;
     }
 

@@ -71,6 +71,7 @@ internal static class GracefulExit
 
         process.Rules?.RequireAllReleased();
         process.Rules?.RequireAllAnswered();
+        process.DiskRules?.RequireErrorsReported();
         exit();
     }
 

@@ -2,6 +2,7 @@
 // request by its hash. The response is sent at the end, so its status and its audit entry reflect the outcome.
 
 using System.Text.Json;
+using Microsoft.Extensions.Logging;
 using SimGraph.Http.Imports;
 using SimGraph.Http.Routing;
 using SimGraph.Runtime;
@@ -13,7 +14,7 @@ using SimGraph.Transfer.Importing;
 namespace SimGraph.Http.Endpoints;
 
 /// <summary>Imports uploaded files and reports their progress. Thread-safe.</summary>
-internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, HttpOptions options)
+internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, HttpOptions options, ILogger logger)
 {
     private readonly RunningImport?[] _running = new RunningImport?[options.ImportsMax];
 
@@ -62,6 +63,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
         }
         catch (DiskException exception)
         {
+            HttpLog.UploadNotStored(logger, exception);
             throw new HttpProblemException(503, "disk-failed", $"this node cannot store the upload: {exception.Message}; ask another one");
         }
         finally

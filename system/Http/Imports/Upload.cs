@@ -1,5 +1,6 @@
 using System.Globalization;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Time;
 using SimGraph.Storage.Budgets;
@@ -46,7 +47,7 @@ internal sealed class Upload(IPlatform platform, HttpOptions options, IFile file
     public async ValueTask DisposeAsync()
     {
         await file.DisposeAsync();
-        await platform.Disk.DeleteAsync(file.Path, CancellationToken.None);
+        await platform.Disk.DeleteAsync(file.Path, Uninterrupted.Token);
     }
 
     private ImportFile FileOf(UploadPart part, FileFormat format, string? tag)

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
@@ -12,8 +13,7 @@ namespace SimGraph.Replication.Peers;
 /// </summary>
 internal sealed class InboundPeer(
     ReplicaOptions options, ReplicaInbox inbox, ReplicatedStateMachine machine, PartialSnapshot partials, InboundConnection inbound,
-    FrameReader reader, NodeId peer,
-    ulong incarnation, IProbes probes)
+    FrameReader reader, NodeId peer, ulong incarnation, IProbes probes, ILogger logger)
 {
     private readonly FrameWriter _answers = new();
     private StagedState? _staged;
@@ -31,6 +31,7 @@ internal sealed class InboundPeer(
         }
         catch (Exception exception) when (DeviceFailure.Is(exception) || exception is FormatException and not ProtocolException)
         {
+            ReplicationLog.SnapshotNotReceived(logger, peer, exception);
             throw new ProtocolException($"a snapshot of node {peer.Value} could not be received: {exception.Message}");
         }
         finally

@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Audit;
@@ -31,8 +32,8 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
             throw new DiskException(DiskError.NotFound, file.Path, "another program has truncated the file");
         }
 
-        await file.WriteAsync(Length, lines, CancellationToken.None);
-        await file.FlushAsync(CancellationToken.None);
+        await file.WriteAsync(Length, lines, Uninterrupted.Token);
+        await file.FlushAsync(Uninterrupted.Token);
         await RequireNameAsync(disk, Length + lines.Length, stopping);
         Length += lines.Length;
     }
@@ -40,8 +41,8 @@ internal sealed class ActiveAuditFile(IFile file, ulong first, long length, Date
     /// <summary>Durably removes whatever a failed append has left. May be repeated after a failure.</summary>
     public async Task RemoveUnfinishedAsync()
     {
-        await file.SetLengthAsync(Math.Min(Length, file.Length), CancellationToken.None);
-        await file.FlushAsync(CancellationToken.None);
+        await file.SetLengthAsync(Math.Min(Length, file.Length), Uninterrupted.Token);
+        await file.FlushAsync(Uninterrupted.Token);
     }
 
     public async ValueTask DisposeAsync() => await file.DisposeAsync();

@@ -50,10 +50,10 @@ internal sealed class AuditCompressor(AuditFolder folder)
         using AsyncLock.Holder holder = await folder.Names.EnterAsync(Uninterrupted.Token);
         foreach (string path in _replaced)
         {
-            await folder.Disk.DeleteAsync(path, CancellationToken.None);
+            await folder.Disk.DeleteAsync(path, Uninterrupted.Token);
         }
 
-        await folder.Disk.FlushDirectoryAsync(folder.Directory, CancellationToken.None);
+        await folder.Disk.FlushDirectoryAsync(folder.Directory, Uninterrupted.Token);
         _replaced.Clear();
     }
 
@@ -110,8 +110,8 @@ internal sealed class AuditCompressor(AuditFolder folder)
     private async Task PublishAsync(AuditFile compressed, string temporary, string path)
     {
         using AsyncLock.Holder holder = await folder.Names.EnterAsync(Uninterrupted.Token);
-        await folder.Disk.RenameAsync(temporary, path, CancellationToken.None);
-        await folder.Disk.FlushDirectoryAsync(folder.Directory, CancellationToken.None);
+        await folder.Disk.RenameAsync(temporary, path, Uninterrupted.Token);
+        await folder.Disk.FlushDirectoryAsync(folder.Directory, Uninterrupted.Token);
         folder.Replace(compressed);
         _replaced.Add(folder.PathOf(compressed.First, compressed: false));
     }
@@ -120,7 +120,7 @@ internal sealed class AuditCompressor(AuditFolder folder)
     {
         try
         {
-            await folder.Disk.DeleteAsync(path, CancellationToken.None);
+            await folder.Disk.DeleteAsync(path, Uninterrupted.Token);
         }
         catch (DiskException)
         {

@@ -103,27 +103,27 @@ internal sealed class AuditRetention(IPlatform platform, AuditOptions options, A
         await folder.Disk.DeleteAsync(temporary, cancellationToken);
         await using (IFile file = await folder.Disk.OpenAsync(temporary, FileOpenMode.CreateNew, cancellationToken))
         {
-            await file.WriteAsync(0, anchor.Encode(platform.Clock.GetUtcNow()), CancellationToken.None);
-            await file.FlushAsync(CancellationToken.None);
+            await file.WriteAsync(0, anchor.Encode(platform.Clock.GetUtcNow()), Uninterrupted.Token);
+            await file.FlushAsync(Uninterrupted.Token);
         }
 
         using AsyncLock.Holder holder = await folder.Names.EnterAsync(Uninterrupted.Token);
         if (!folder.TryBeginAt(anchor))
         {
-            await folder.Disk.DeleteAsync(temporary, CancellationToken.None);
+            await folder.Disk.DeleteAsync(temporary, Uninterrupted.Token);
             platform.Probes.Reachable("audit.retention-waited");
             return;
         }
 
         // Replace the anchor even if it is unchanged: the existing one may never have become durable.
-        await folder.Disk.RenameAsync(temporary, folder.AnchorPath, CancellationToken.None);
-        await folder.Disk.FlushDirectoryAsync(folder.Directory, CancellationToken.None);
+        await folder.Disk.RenameAsync(temporary, folder.AnchorPath, Uninterrupted.Token);
+        await folder.Disk.FlushDirectoryAsync(folder.Directory, Uninterrupted.Token);
         foreach (string name in folder.LeftBeforeAnchor)
         {
-            await folder.Disk.DeleteAsync(DiskPath.Join(folder.Directory, name), CancellationToken.None);
+            await folder.Disk.DeleteAsync(DiskPath.Join(folder.Directory, name), Uninterrupted.Token);
         }
 
-        await folder.Disk.FlushDirectoryAsync(folder.Directory, CancellationToken.None);
+        await folder.Disk.FlushDirectoryAsync(folder.Directory, Uninterrupted.Token);
         platform.Probes.Reachable("audit.retired");
         AuditLogEvents.LogRetired(logger, folder.LeftBeforeAnchor.Count, anchor.Sequence);
         folder.LeftBeforeAnchor = [];

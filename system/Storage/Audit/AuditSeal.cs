@@ -16,7 +16,7 @@ internal static class AuditSeal
     public static async Task WriteAsync(AuditFolder folder, AuditAnchor end, DateTimeOffset time)
     {
         using AsyncLock.Holder holder = await folder.Names.EnterAsync(Uninterrupted.Token);
-        await SmallFile.ReplaceAsync(folder.Disk, DiskPath.Join(folder.Directory, Name), end.Encode(time), CancellationToken.None);
+        await SmallFile.ReplaceAsync(folder.Disk, DiskPath.Join(folder.Directory, Name), end.Encode(time), Uninterrupted.Token);
     }
 
     /// <summary>Returns null if a chain reaches its seal.</summary>

@@ -13,7 +13,7 @@ internal static class AuditWitness
     {
         IFile file = await disk.OpenAsync(PathOf(directory), FileOpenMode.OpenOrCreate, Uninterrupted.Token);
         await file.DisposeAsync();
-        await disk.FlushDirectoryAsync(DiskPath.DirectoryOf(directory), CancellationToken.None);
+        await disk.FlushDirectoryAsync(DiskPath.DirectoryOf(directory), Uninterrupted.Token);
     }
 
     /// <summary>Returns null unless a chain is empty although it has had lines.</summary>

@@ -87,9 +87,9 @@ internal sealed partial class AuditWriter
         using AsyncLock.Holder holder = await _folder.Names.EnterAsync(Uninterrupted.Token);
 
         // If the folder was deleted, the chain continues in a new one, where its numbers show what is missing.
-        await _platform.Disk.CreateDirectoryAsync(_folder.Directory, CancellationToken.None);
-        await _platform.Disk.DeleteAsync(_folder.PathOf(_next, compressed: false), CancellationToken.None);
-        await _platform.Disk.FlushDirectoryAsync(_folder.Directory, CancellationToken.None);
+        await _platform.Disk.CreateDirectoryAsync(_folder.Directory, Uninterrupted.Token);
+        await _platform.Disk.DeleteAsync(_folder.PathOf(_next, compressed: false), Uninterrupted.Token);
+        await _platform.Disk.FlushDirectoryAsync(_folder.Directory, Uninterrupted.Token);
     }
 
     private async Task WriteBacklogAsync()

@@ -5,6 +5,7 @@
 // The mark fits into one sector, and is overwritten in place. It may lag behind the log, but is never ahead of it. The next sector holds a
 // copy that moves with every batch and is not flushed, which costs next to nothing. It outlasts the process, but maybe not a power loss.
 
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Log;
@@ -45,7 +46,7 @@ internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
     {
         try
         {
-            await _file!.WriteAsync(CopyOffset, (Mark with { Sequence = sequence, Offset = offset }).Encode(), CancellationToken.None);
+            await _file!.WriteAsync(CopyOffset, (Mark with { Sequence = sequence, Offset = offset }).Encode(), Uninterrupted.Token);
         }
         catch (DiskException exception) when (exception.Error == DiskError.Full)
         {
@@ -79,14 +80,14 @@ internal sealed class MarkFile(IDisk disk, string directory) : IAsyncDisposable
         catch (DiskException exception) when (exception.Error == DiskError.Full && isCreated && !WasDamaged)
         {
             // If the file stayed without content, the next start would take it for a damaged mark, which counts as a cut.
-            await disk.DeleteAsync(Path, CancellationToken.None);
-            await disk.FlushDirectoryAsync(directory, CancellationToken.None);
+            await disk.DeleteAsync(Path, Uninterrupted.Token);
+            await disk.FlushDirectoryAsync(directory, Uninterrupted.Token);
             throw;
         }
         catch (DiskException exception) when (exception.Error == DiskError.Full && Mark != default)
         {
             // A part of the new mark would look like damage too. The old one is still true, because a mark may lag.
-            await _file.WriteDurablyAsync(0, Mark.Encode(), CancellationToken.None);
+            await _file.WriteDurablyAsync(0, Mark.Encode(), Uninterrupted.Token);
             throw;
         }
 

@@ -5,6 +5,7 @@
 
 using System.Runtime.CompilerServices;
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Pooling;
 
@@ -110,13 +111,13 @@ internal sealed class SegmentWriter : IAsyncDisposable
             long ahead = Math.Max(_preallocatedBytes, (long)batch.Length * BatchesAhead);
             if (_preallocatedBytes > 0 && ahead <= AheadBytesMax)
             {
-                await PreallocateAsync(end, ahead, CancellationToken.None);
+                await PreallocateAsync(end, ahead, Uninterrupted.Token);
             }
         }
 
         try
         {
-            await _file.WriteDurablyAsync(Length, batch, CancellationToken.None);
+            await _file.WriteDurablyAsync(Length, batch, Uninterrupted.Token);
         }
         catch (DiskException exception) when (exception.Error == DiskError.Full)
         {
@@ -133,8 +134,8 @@ internal sealed class SegmentWriter : IAsyncDisposable
     {
         if (_fileBytes > Length)
         {
-            await _file.SetLengthAsync(Length, CancellationToken.None);
-            await _file.FlushAsync(CancellationToken.None);
+            await _file.SetLengthAsync(Length, Uninterrupted.Token);
+            await _file.FlushAsync(Uninterrupted.Token);
             _fileBytes = Length;
         }
     }
@@ -172,8 +173,8 @@ internal sealed class SegmentWriter : IAsyncDisposable
     {
         try
         {
-            await _file.SetLengthAsync(Length, CancellationToken.None);
-            await _file.FlushAsync(CancellationToken.None);
+            await _file.SetLengthAsync(Length, Uninterrupted.Token);
+            await _file.FlushAsync(Uninterrupted.Token);
         }
         catch (DiskException)
         {

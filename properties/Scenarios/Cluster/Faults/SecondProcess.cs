@@ -48,7 +48,7 @@ internal sealed class SecondProcess(World world, ClusterNode node)
         {
             platform.Probes.Reachable(ClusterProbes.StartedTwice);
         }
-        catch (DiskException)
+        catch (DiskException exception) when (DiskFailures.Explain(exception))
         {
             // The shared disk may return errors to this process too.
         }

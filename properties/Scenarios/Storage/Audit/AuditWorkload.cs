@@ -14,6 +14,7 @@ namespace SimGraph.Properties.Storage.Audit;
 internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
 {
     // Far longer than any drawn fault lasts.
+    private const int ReadingInterval = 2;
     private const int RecoverySecondsMax = 600;
     private readonly List<Task> _appends = [];
     private AuditExpectation _expectation = AuditExpectation.Nothing;
@@ -45,7 +46,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
             await prompt.CallAsync("verifying the folder", () => AuditLog.VerifyFolderAsync(platform.Disk, plan.Options.Directory, stop));
             log = await prompt.CallAsync("opening", () => OpenAsync(jumping, scope, stop));
         }
-        catch (Exception exception) when (exception is AuditException
+        catch (Exception exception) when ((exception is AuditException && DiskFailures.Explain(exception))
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
             // The disk failed or a stop was requested during opening, so the expectation is unchanged.
@@ -98,6 +99,12 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
                 expected = (expected with { Pending = expected.Pending.Add(resource) }).Acknowledged(position);
             _trace?.Acknowledged($"event {position.Sequence}");
                 await log.RotateAsync(stop);
+            }
+
+            // A plan has few reads, because each one adds operations that can fail. The many recoveries try the other queries.
+            if (platform.Random.Get("audit.reading") is var random && random.Next(ReadingInterval) == 0)
+            {
+                await new AuditReading(platform, log, expected.MayRetire, random.Next(int.MaxValue)).CheckAsync(stop);
             }
 
             await log.StopAsync();

@@ -87,8 +87,7 @@ internal sealed class LoggedGraph
 
     /// <summary>Whether a disk fault or a stop explains the exception.</summary>
     public static bool IsExplained(Exception exception, CancellationToken stop) =>
-        (exception is WriteAheadLogException or LsmException or DiskException && exception is not LsmCorruptException)
-        || (exception is OperationCanceledException && stop.IsCancellationRequested);
+        DiskFailures.Explain(exception) || (exception is OperationCanceledException && stop.IsCancellationRequested);
 
     /// <summary>Appends a command to the log. The command is durable when the task completes.</summary>
     public Task LogAsync(GraphCommand command)

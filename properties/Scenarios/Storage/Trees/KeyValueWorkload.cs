@@ -147,7 +147,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
     }
 
     private static bool IsDiskFailure(Exception exception) =>
-        exception is WriteAheadLogException or (LsmException and not LsmCorruptException);
+        exception is WriteAheadLogException or LsmException && DiskFailures.Explain(exception);
 
     private static async Task WriteAsync(KeyValueStore store, PendingBatch write, CancellationToken stop)
     {

@@ -108,7 +108,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
 
     // True for a cancellation or a disk failure. Corruption is never expected, because durable data stays intact.
     private static bool IsQuiet(Exception exception, CancellationToken stop) =>
-        (exception is LsmException and not LsmCorruptException)
+        (exception is LsmException && DiskFailures.Explain(exception))
             || (exception is OperationCanceledException && stop.IsCancellationRequested);
 
     /// <summary>Applies a batch of the history.</summary>
@@ -275,7 +275,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
                 tree, next, abandons: operation.Amount % 4 == 0,
                 () => _expectation = _expectation with { History = _expectation.History.Add(next) }, prompt, stop);
         }
-        catch (LsmException exception) when (exception is not LsmCorruptException)
+        catch (LsmException exception) when (DiskFailures.Explain(exception))
         {
             // An unfinished replacement is discarded; if the last step fails, the tree has failed.
             _failed |= exception is LsmFailedException;

@@ -42,7 +42,7 @@ internal sealed class WalWorkload(WalPlan plan) : IStorageWorkload, IRotAfterCra
         {
             log = await OpenAsync(platform, scope, stop);
         }
-        catch (Exception exception) when (exception is WriteAheadLogException
+        catch (Exception exception) when ((exception is WriteAheadLogException && DiskFailures.Explain(exception))
             || (exception is OperationCanceledException && stop.IsCancellationRequested))
         {
             // The disk failed or a stop was requested during opening, so the expectation is unchanged.

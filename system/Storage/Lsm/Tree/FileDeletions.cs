@@ -1,3 +1,4 @@
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Storage.Lsm.Tree;
@@ -48,7 +49,7 @@ internal sealed class FileDeletions(TreeCore core)
     {
         try
         {
-            await core.Platform.Disk.DeleteAsync(path, CancellationToken.None);
+            await core.Platform.Disk.DeleteAsync(path, Uninterrupted.Token);
             return null;
         }
         catch (DiskException exception)

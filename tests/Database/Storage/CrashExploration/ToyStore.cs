@@ -1,5 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Hashing;
+using SimGraph.Properties;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Tests.Storage.CrashExploration;
@@ -17,7 +19,7 @@ internal sealed class ToyStore(IDisk disk, ToyDefect defect)
     /// <exception cref="ToyDamagedException">The file is damaged.</exception>
     public async Task<long> OpenAsync(CancellationToken cancellation)
     {
-        CancellationToken effectiveToken = defect == ToyDefect.IgnoresCancellation ? CancellationToken.None : cancellation;
+        CancellationToken effectiveToken = defect == ToyDefect.IgnoresCancellation ? Uninterrupted.Token : cancellation;
         await disk.CreateDirectoryAsync(Folder, effectiveToken);
         if (!await disk.ExistsAsync(Current, cancellation))
         {
@@ -51,9 +53,9 @@ internal sealed class ToyStore(IDisk disk, ToyDefect defect)
         BinaryPrimitives.WriteInt64LittleEndian(bytes.AsSpan(8), number);
         BinaryPrimitives.WriteUInt64LittleEndian(bytes, XxHash3.HashToUInt64(bytes.AsSpan(8)));
         string path = defect == ToyDefect.OverwritesInPlace ? Current : Next;
-        await using (IFile file = await disk.OpenAsync(path, FileOpenMode.OpenOrCreate, CancellationToken.None))
+        await using (IFile file = await disk.OpenAsync(path, FileOpenMode.OpenOrCreate, Uninterrupted.Token))
         {
-            await file.WriteAsync(0, bytes, CancellationToken.None);
+            await file.WriteAsync(0, bytes, Uninterrupted.Token);
             if (defect == ToyDefect.AcknowledgesBeforeFlush)
             {
                 acknowledge();
@@ -67,12 +69,12 @@ internal sealed class ToyStore(IDisk disk, ToyDefect defect)
 
         if (defect != ToyDefect.OverwritesInPlace)
         {
-            await disk.RenameAsync(Next, Current, CancellationToken.None);
+            await disk.RenameAsync(Next, Current, Uninterrupted.Token);
         }
 
         if (defect != ToyDefect.NoFolderFlush)
         {
-            await disk.FlushDirectoryAsync(Folder, CancellationToken.None);
+            await disk.FlushDirectoryAsync(Folder, Uninterrupted.Token);
         }
 
         acknowledge();
@@ -82,11 +84,11 @@ internal sealed class ToyStore(IDisk disk, ToyDefect defect)
     {
         try
         {
-            await file.FlushAsync(CancellationToken.None);
+            await file.FlushAsync(Uninterrupted.Token);
         }
-        catch (DiskException) when (defect == ToyDefect.RetriesFlush)
+        catch (DiskException exception) when (defect == ToyDefect.RetriesFlush && DiskFailures.Explain(exception))
         {
-            await file.FlushAsync(CancellationToken.None);
+            await file.FlushAsync(Uninterrupted.Token);
         }
     }
 }

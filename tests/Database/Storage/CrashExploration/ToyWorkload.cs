@@ -1,3 +1,4 @@
+using SimGraph.Properties;
 using SimGraph.Properties.Storage;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
@@ -31,7 +32,7 @@ internal sealed class ToyWorkload(ToyDefect defect, int puts) : IStorageWorkload
                 await store.PutAsync(number, () => _expectation = new ToyExpectation(number, number));
             }
         }
-        catch (DiskException)
+        catch (DiskException exception) when (DiskFailures.Explain(exception))
         {
             // The last number may or may not be stored.
         }

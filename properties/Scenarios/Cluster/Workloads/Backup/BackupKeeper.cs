@@ -159,7 +159,7 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
             {
                 world.Count("backup.not-served");
             }
-            catch (DiskException)
+            catch (DiskException exception) when (DiskFailures.Explain(exception))
             {
                 world.Count("backup.disk-failures");
             }

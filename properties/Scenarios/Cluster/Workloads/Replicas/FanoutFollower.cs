@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
@@ -58,13 +59,14 @@ internal sealed class FanoutFollower(
     {
         var replica = new ReadReplica(platform, options, new Observer(this));
         var reader = new TaskScope(platform.Tasks, "reader");
+        var copy = new DurableCopy(machine);
         await HostedPrograms.RunAsync(
             platform,
             async () =>
             {
                 await replica.StartAsync(stop);
                 Replica = replica;
-                reader.Run("read", token => ReadAsync(platform, replica, token));
+                reader.Run("read", token => ReadAsync(platform, replica, copy, token));
                 await HostedPrograms.UntilEitherAsync(replica.Completion, stop);
             },
             async random =>
@@ -78,17 +80,20 @@ internal sealed class FanoutFollower(
                 if (random.Next(2) == 0)
                 {
                     // Stop the replica while the reader is still querying it.
-                    await HostedPrograms.StopAsync(replica.StopAsync, random);
+                    await StopAsync(() => HostedPrograms.StopAsync(replica.StopAsync, random));
                 }
 
                 await reader.StopAsync();
-                await replica.StopAsync();
+                await StopAsync(replica.StopAsync);
                 StateChecks.RequireReleased(machine, _state);
             },
             stop);
+
+        Task StopAsync(Func<Task> end) =>
+            copy.StopAsync(end, () => Replica is { Completion.IsFaulted: false } ? _state : null, platform.Clock, options.StopLimit);
     }
 
-    private async Task ReadAsync(IPlatform platform, ReadReplica replica, CancellationToken cancellationToken)
+    private async Task ReadAsync(IPlatform platform, ReadReplica replica, DurableCopy copy, CancellationToken cancellationToken)
     {
         ulong last = 0;
         while (true)
@@ -115,6 +120,7 @@ internal sealed class FanoutFollower(
             }
 
             Answers = answers;
+            copy.Observe(_state, AskInterval);
         }
     }
 
