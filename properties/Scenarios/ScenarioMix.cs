@@ -18,7 +18,7 @@ internal static class ScenarioMix
         ("storage-wal", 6),
         ("storage-lsm", 11),
         ("storage-kv", 2),
-        ("storage-audit", 2),
+        ("storage-audit", 5),
         ("storage-graph", 6),
         ("query", 4),
         ("discovery", 3),

@@ -21,6 +21,7 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         }
         catch (AuditCorruptException exception) when (exception.Defect.File == path)
         {
+            await CheckPlaceAsync(platform.Disk, exception.Defect, stop);
             return true;
         }
 
@@ -28,6 +29,8 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         await log.StopAsync();
         if (found.Check.FirstBad is { } defect)
         {
+            await CheckPlaceAsync(platform.Disk, defect, stop);
+
             // The defect may name a compressed file by its plain name, or the reverse, if the log compressed the file meanwhile.
             return defect.File == path || path.StartsWith(defect.File, StringComparison.Ordinal)
                 || defect.File.StartsWith(path, StringComparison.Ordinal)
@@ -73,6 +76,24 @@ internal sealed partial class AuditWorkload : IRotCheck, IFileLossCheck
         if (found.Check.FirstBad is null)
         {
             _ = expected.Find(found);
+        }
+    }
+
+    /// <summary>An operator looks for the damage by its line or its offset, so both must name the same place.</summary>
+    private static async Task CheckPlaceAsync(IDisk disk, AuditDefect defect, CancellationToken stop)
+    {
+        if (!defect.File.EndsWith(".jsonl", StringComparison.Ordinal) || !await disk.ExistsAsync(defect.File, stop))
+        {
+            return;
+        }
+
+        await using IFile file = await disk.OpenAsync(defect.File, FileOpenMode.Existing, stop);
+        byte[] before = new byte[defect.Offset];
+        int count = await file.ReadAsync(0, before, stop);
+        int lines = before.AsSpan().Count((byte)'\n');
+        if (count < before.Length || before is [.., not (byte)'\n'] || defect.Line != lines + 1)
+        {
+            throw new StorageViolationException("audit.rot-misplaced", $"{lines} lines end before the offset of {defect}");
         }
     }
 }
