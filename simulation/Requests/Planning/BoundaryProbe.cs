@@ -57,14 +57,15 @@ internal sealed class BoundaryProbe(RequestTrial trial, RequestPlan plan)
             return result;
         }
 
-        bool isInRows = _successes > 1 && again is not null && IsAccepted(again);
-        if (_successes > 1 && !isInRows)
+        // The test's own state needs no second screening.
+        bool isNew = _successes > (trial.State!.IsEdited ? 0 : 1), isInRows = isNew && again is not null && IsAccepted(again);
+        if (isNew && !isInRows)
         {
             report(RequestGaps.LimitInMemory);
         }
 
         TrialState? found =
-            isInRows ? trial.State! with { Count = _successes - 1, Refusal = Status, Scale = _largest > 1 ? _largest : 0 } : null;
+            isInRows ? trial.State with { Count = _successes - 1, Refusal = Status, Scale = _largest > 1 ? _largest : 0 } : null;
         return result with { Second = again, IsVoid = !isInRows, FoundState = found };
     }
 

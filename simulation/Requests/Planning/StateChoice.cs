@@ -13,9 +13,9 @@ namespace SimGraph.Hosting.Requests.Planning;
 // differ: an amount that the request checks and lowers, a query with a LIMIT, a token with a lifetime. Each such sign gives one state.
 /// <summary>Selects the states that are probed for a request.</summary>
 /// <param name="expected">The executions of the request and its copy.</param>
-/// <param name="freshCopy">Those with a <see cref="PartnerRole.FreshCopy"/>; null if there is none.</param>
+/// <param name="second">Those with a fresh copy, or with another request of its route if copies are refused; else null.</param>
 /// <param name="report">Receives the gaps.</param>
-internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, Action<CoverageGap> report)
+internal sealed class StateChoice(Expectation expected, Expectation? second, Action<CoverageGap> report)
 {
     // Real requests reach the usual quotas of 10, 50 and 100. A number that only grows is given fewer, because most have no limit.
     private const int Repetitions = 128, RepetitionsOfCounter = 12, RepetitionsAfterEdit = 3, RepetitionsOfSum = 1024;
@@ -31,9 +31,11 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
 
     private RequestOutcome Usual => expected.Alone;
 
-    private Expectation Copies => freshCopy ?? expected;
+    private Expectation Copies => second ?? expected;
 
-    private int? Partner => freshCopy?.Orders[0].Trial.Partner;
+    private int? Partner => second?.Orders[0].Trial.Partner;
+
+    private bool HasRival => expected.Plan.RoleOf(Partner) is not (null or PartnerRole.FreshCopy);
 
     private IEnumerable<ObservedCall> ConditionalWrites => Usual.CallsOf(CallOwners.Request).Where(static call => call.HasImplicitCommit);
 
@@ -54,6 +56,12 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
         (EffectPart Amount, decimal Steps)[] guesses =
             [.. from amount in amounts.Parts from steps in StepsLeft(amount) orderby steps select (amount, steps)];
 
+        // Neither of two checkouts can be repeated, so only an edit leads to the last item.
+        if (HasRival)
+        {
+            return [.. from guess in guesses.Take(1) select Edited(state, guess.Amount, guess.Steps - 1) with { Count = 2 }];
+        }
+
         // A count or a sum of the rows that the request inserts may be compared with a quota.
         TrialResult sequence = Copies.Orders[0];
         bool countsRows = (Interference.ReadsOtherData(sequence.First, sequence.Second!) || ConditionalWrites.Any())
@@ -65,7 +73,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
 
         int farthest = (int)guesses.LastOrDefault(static guess => guess.Steps < Repetitions).Steps;
         IEnumerable<TrialState> edited =
-            from guess in guesses where guess.Steps >= Repetitions select Edited(state, guess.Amount, guess.Steps);
+            from guess in guesses where guess.Steps >= Repetitions select Edited(state, guess.Amount, guess.Steps - RepetitionsAfterEdit);
         TrialState[] scaled = request is null || (farthest > 0 && !edited.Any()) ? [] : [.. Scaled(state, guarded, request)];
 
         // Neither an edit nor a larger amount may reach the end of a sum that falls, such as that of a ledger.
@@ -90,7 +98,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
             }
 
             RowChange? row = Usual.Rows.FirstOrDefault(one => IsExisting(one) && TableNames.IsRead(one.Table, query));
-            bool takesJobs = query.Owner == CallOwners.Background && AcceptsCopy && Copies.KeepsJobsApart
+            bool takesJobs = query.Owner == CallOwners.Background && AcceptsCopy && !HasRival && Copies.KeepsJobsApart
                 && Usual.CallsOf(CallOwners.Request).SelectMany(TableNames.WrittenBy).Any(table => TableNames.IsRead(table, query));
             if (row is not null && CheckLimits.CopiedRows.Allows(limit, report))
             {
@@ -209,7 +217,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? freshCopy, 
 
     private static TrialState Edited(TrialState state, EffectPart amount, decimal steps)
     {
-        decimal value = Values.NumberOf(amount.Cells[0].Old)!.Value + ((steps - RepetitionsAfterEdit) * amount.Growth!.Value);
+        decimal value = Values.NumberOf(amount.Cells[0].Old)!.Value + (steps * amount.Growth!.Value);
         return state with
         {
             Count = RepetitionsOfCounter,

@@ -13,7 +13,7 @@ internal sealed record TrialState(StateKind Kind)
     /// <summary>The number of repetitions or of copied rows. The probe for a boundary makes at most so many repetitions.</summary>
     public int Count { get; init; }
 
-    /// <summary>The <see cref="PartnerRole.FreshCopy"/> that is repeated; null to repeat the request as it is.</summary>
+    /// <summary>The fresh copy that is repeated, or the other request that follows the first; null for plain copies.</summary>
     public int? Partner { get; init; }
 
     /// <summary>The place of a number that is multiplied, so that one request stands for several repetitions.</summary>
@@ -65,8 +65,11 @@ internal sealed record TrialState(StateKind Kind)
     /// <param name="factor">How many repetitions it stands for.</param>
     internal RequestMessage? Repetition(RequestMessage? original, IReadOnlyList<RequestMessage> partners, int number, int factor)
     {
-        RequestMessage? fresh =
-            Partner is { } index ? RequestValues.WithFresh(original!, partners[index].Keys, PairMessages.FirstSpareKey + number) : null;
+        RequestMessage? fresh = partners.ElementAtOrDefault(Partner ?? -1) switch
+        {
+            { Role: PartnerRole.FreshCopy } copy => RequestValues.WithFresh(original!, copy.Keys, PairMessages.FirstSpareKey + number),
+            var other => number == 0 ? null : other,
+        };
         return factor == 1 ? fresh : RequestValues.WithMultiple(fresh ?? original!, Amount, factor);
     }
 }

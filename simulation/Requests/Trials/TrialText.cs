@@ -92,9 +92,10 @@ internal static class TrialText
 
     private static string DescribeBoundary(TrialState state)
     {
-        string? edit = state.IsEdited ? $"with {state.Table}.{state.Column} set to {state.Value} by SimGraph, and " : null;
+        string? edit = state.IsEdited ? $"with {state.Table}.{state.Column} set to {state.Value} by SimGraph" : null;
         string? keys = state.Partner is null ? null : " with fresh keys";
-        string repetitions = $"{edit}after {MessageText.Count(state.Count, "repetition")} of the test's request{keys}";
+        string? requests = state.Count == 0 ? null : $"after {MessageText.Count(state.Count, "repetition")} of the test's request{keys}";
+        string repetitions = string.Join(", and ", new[] { edit, requests }.OfType<string>());
         repetitions += state.Amount is null ? null : $", with multiples of its {state.Amount}";
         if (state.Refusal == 0)
         {

@@ -38,6 +38,26 @@ public sealed class BoundaryTests
         Assert.Equal([RequestGaps.StateNotReached], _gaps);
     }
 
+    [Fact]
+    public void Two_users_meet_at_the_last_item_although_neither_can_repeat_its_request()
+    {
+        const string Once = "200 parts#1:stock=50>48";
+        ObservedCall[] calls = [JudgedRequest.Call("SELECT stock FROM parts"), JudgedRequest.Call("UPDATE parts SET stock = stock - ?")];
+        TrialResult both = JudgedRequest.Trial(Once, "200 parts#1:stock=50>46", Reference.Sequence, partner: 0);
+        var usual =
+            new JudgedRequest(Once) { Twice = "409 parts#1:stock=50>48", Calls = calls, Orders = [both], Role = PartnerRole.OtherUser };
+        var choice = new StateChoice(usual.Judge.Expected, usual.Judge.ExpectationOf(0), _gaps.Add);
+        TrialState state = Assert.Single(choice.Boundaries(request: null));
+        RequestPlan plan = usual.Judge.Expected.Plan;
+        var probe = new BoundaryProbe(choice.TrialOf(state), plan);
+
+        probe.Execute((number, factor) => new(state.Repetition(null, plan.Partners, number, factor) is null ? 200 : 409));
+
+        Assert.Equal(
+            "with parts.stock set to 2 by SimGraph; one more succeeds, and the next gets 409",
+            TrialText.Describe(probe.Conclude(new(200), _gaps.Add).FoundState));
+    }
+
     [Theory]
     [InlineData("stock", "exceeded-limit")]
     [InlineData(null, "exceeded-limit? edited-rows")]
@@ -61,7 +81,7 @@ public sealed class BoundaryTests
         var request = new RequestMessage("POST", $"http://localhost/take{query}", [], string.Empty) { Route = Route.Parse("POST /take") };
         var usual =
             new JudgedRequest($"200 {Taken}") { Twice = $"200 {Taken} {Taken}", Calls = CallsAt(sum), CallsOfSecond = CallsAt(sum - 2) };
-        var choice = new StateChoice(usual.Judge.Expected, freshCopy: null, _gaps.Add);
+        var choice = new StateChoice(usual.Judge.Expected, second: null, _gaps.Add);
         return [.. choice.Boundaries(request).Select(Find).OfType<TrialState>()];
 
         TrialState? Find(TrialState state)

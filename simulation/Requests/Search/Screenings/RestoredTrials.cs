@@ -13,9 +13,6 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
 
     private readonly Queue<TimeSpan> _untriedCooldowns = new(RateLimits.Cooldowns.Where(time => time > plan.Cooldown));
 
-    // The statuses and calls of the refusals that rows have caused.
-    private readonly HashSet<string> _explained = [];
-
     /// <summary>The plan of the job, with the references so far and with the <see cref="FreshCopy"/>.</summary>
     public RequestPlan Plan { get; private set; } = plan;
 
@@ -102,21 +99,22 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
         bool hasFault = result is { IsInjected: true, Trial.Kind: not OverlapTrial };
         IEnumerable<(int Status, ObservedCall[] Calls)> requests = result.First.OtherStatus is { } other
             ? [(other, [.. result.First.CallsOf(CallOwners.Other)]), (result.First.Status, [.. result.First.CallsOf(CallOwners.Request)])]
-            : from one in result.Outcomes() select (one.Status, one.Calls.Except(one.CallsOf(CallOwners.Background)).ToArray());
+            : result.Outcomes().Select(OfRequest);
         bool canRepeat = !Plan.IsDirect && !Plan.IsStart && !result.Outcomes().Any(static one => one.IsFatal);
-        foreach ((int status, ObservedCall[] calls) in canRepeat ? requests : [])
-        {
-            string refusal = $"{status} {string.Join(' ', calls.Select(static call => call.Name))}";
-            bool isSuspect = status == Statuses.TooManyRequests || (!hasFault && (calls is [] || !_explained.Contains(refusal)));
-            if (isSuspect && IsRefusal(status, calls, isCopy: result.Trial.Partner is null))
-            {
-                bool lasts = IsRefusedWithRestoredRows(status, cooldown);
-                _explained.UnionWith(lasts ? [] : [refusal]);
-                return lasts ? status : null;
-            }
-        }
+        IEnumerable<int?> suspects =
+            from one in requests
+            where canRepeat && IsRefusal(one.Status, one.Calls, isCopy: result.Trial.Partner is null)
+            where one.Status == Statuses.TooManyRequests || (!hasFault && (one.Calls is [] || !EndsAllSequences(one.Status, one.Calls)))
+            select (int?)one.Status;
+        return suspects.FirstOrDefault() is { } refusal && IsRefusedWithRestoredRows(refusal, cooldown) ? refusal : null;
 
-        return null;
+        static (int Status, ObservedCall[] Calls) OfRequest(RequestOutcome outcome) =>
+            (outcome.Status, [.. outcome.Calls.Where(static call => call.Owner != CallOwners.Background)]);
+
+        bool EndsAllSequences(int status, ObservedCall[] calls) => References
+            .Where(one => one.Trial.Partner == result.Trial.Partner && one.Second is not null)
+            .GroupBy(static one => one.Trial.Kind, static one => OfRequest(one.Second!))
+            .Any(order => order.All(second => second.Status == status && second.Calls.Length == calls.Length));
     }
 
     // Time cannot be taken back, so none passes before a refusal has proved to last.

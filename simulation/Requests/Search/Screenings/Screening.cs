@@ -1,4 +1,5 @@
 using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Outcomes;
@@ -193,9 +194,16 @@ internal sealed class Screening(ScreenJob job, IApplication application)
         }
 
         RequestPlan plan = _trials.Plan;
-        int? fresh = _pairs.Find(pair => pair.Overlaps && plan.RoleOf(pair.Partner) == PartnerRole.FreshCopy)?.Partner;
+        IEnumerable<int?> others =
+            from pair in _pairs
+            where pair is { Overlaps: true, Partner: { } index } && plan.Partners[index].Route == plan.Route
+            let isFresh = plan.RoleOf(pair.Partner) == PartnerRole.FreshCopy
+            where isFresh || !Judge.Expected.Orders.Any(Judge.Expected.AcceptsSecond)
+            orderby !isFresh
+            select pair.Partner;
+        Expectation? second = others.Select(partner => Judge.ExpectationOf(partner)).FirstOrDefault();
         StateHints hints = application.ReadHints();
-        _states = new StateChoice(Judge.Expected, fresh is null ? null : Judge.ExpectationOf(fresh), application.Gaps.Add);
+        _states = new StateChoice(Judge.Expected, second, application.Gaps.Add);
         TrialState[] states =
         [
             .. _states.Boundaries(application.Request),
