@@ -141,6 +141,9 @@ internal enum ThreadCall
     /// <summary><c>TimerQueueTimer.Fire</c>: the timer.</summary>
     FireTimer = 93,
 
+    /// <summary>A call of a program that may have set a timer has returned.</summary>
+    ReturnFromTimer = 119,
+
     /// <summary>
     /// Before a program reads a clock, or uses a timer or a timeout. There is a subject only if its own code uses the local time. This
     /// call and all later ones only observe.

@@ -56,15 +56,37 @@ internal static class EffectText
         bool isCounted = place.IsInsertion || place.IsCall;
         if (isCounted && count != usual)
         {
-            string subject = place.IsInsertion ? $"{MessageText.Count(count, "new row")} in {place.Subject}"
-                : $"{count} × {Describe([place], Effect.None)}";
-            return (subject, $"{usual}");
+            return (Counted(place, count), $"{usual}");
+        }
+
+        if (isCounted && ContrastCopies(place, actual, expected) is { } copies)
+        {
+            return copies;
         }
 
         RowTable.Row row = RowOf(place, actual.Without(expected), expected.Without(actual));
         bool sharesOldValue = row.Actual.Split(Arrow)[0] == row.Expected.Split(Arrow)[0];
         return isCounted ? (row.Actual, row.Expected)
             : ($"{$"{row.Name} {row.Column}".TrimEnd()} {row.Actual}", sharesOldValue ? row.Expected.Split(Arrow, 2)[^1] : row.Expected);
+    }
+
+    private static string Counted(EffectPart place, int count) => place.IsInsertion
+        ? $"{MessageText.Count(count, "new row")} in {place.Subject}" : $"{count} × {Describe([place], Effect.None)}";
+
+    // The totals are equal, but copies of the right rows stand in place of other rows.
+    private static (string Actual, string Expected)? ContrastCopies(EffectPart place, Effect actual, Effect expected)
+    {
+        var copies = new Effect(actual.Without(expected).At(place).Where(expected.Contains));
+        if (copies.Parts is not [var first, ..])
+        {
+            return null;
+        }
+
+        Cell[] missing = CellsAt(place, expected.Without(actual));
+        IEnumerable<Cell> telling = first.Cells.Where(cell => !IsAmong(cell, missing) && copies.HasOnly(one => IsAmong(cell, one.Cells)));
+        int usual = expected.At(place).Count(copies.Contains);
+        return (Counted(place, actual.At(place).Count(copies.Contains)) + Of(telling, missing, SecrecyOf(first)),
+            $"{usual}, and {expected.At(place).Count() - usual} with other values");
     }
 
     private static bool IsAmong(Cell cell, IReadOnlyList<Cell> others) =>

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Judging;
 using SimGraph.Hosting.Requests.Routes;
@@ -30,6 +31,9 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     /// <summary>The further rules that other trials have broken with the same cause and rank.</summary>
     public IReadOnlyList<string> OtherRules { get; init; } = [];
 
+    /// <summary>Whether another finding has its cause, which baselines use, but is a different bug.</summary>
+    public bool SharesCause { get; init; }
+
     public RequestTrial Trial => Result.Trial;
 
     /// <summary>The route of the other request of an overlap; null if that is a copy, or if there is none.</summary>
@@ -48,6 +52,22 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     /// <remarks>A witnessed error is never left to one with an assumption, which a team may let pass.</remarks>
     public bool Explains(RequestFinding other) => (Verdict.IsWitnessed || !other.Verdict.IsWitnessed) && SharesRepairWith(other);
 
+    /// <summary>Whether another finding with its cause is a second bug, and not the same one near a limit.</summary>
+    public bool LeavesOpen(RequestFinding other) =>
+        Verdict.LeavesOpen(other.Verdict) && !IsConsequence(other) && !other.IsConsequence(this);
+
+    /// <summary>Whether only a package can repair it: its endpoints come from one, and they run none of the user's code for it.</summary>
+    /// <param name="isOfPackage">Whether the handler of a route has no code of the user.</param>
+    /// <param name="shared">The frames that the user's own routes have too, such as those of middleware.</param>
+    public bool IsInPackage(Func<Route, bool> isOfPackage, IEnumerable<SourceFrame> shared)
+    {
+        // The endpoint of a package may call the user's code, as that of GraphQL calls resolvers.
+        IEnumerable<SourceFrame> frames = Plan.References.Where(usual => usual.Trial.Partner is null).Append(Result)
+            .SelectMany(static one => one.Outcomes()).SelectMany(static outcome => outcome.Calls)
+            .Where(static call => call.Owner != CallOwners.Background).SelectMany(static call => call.Stack);
+        return !Trial.IsBackground && Routes.Append(PartnerRoute ?? Plan.Route).All(isOfPackage) && !frames.Except(shared).Any();
+    }
+
     /// <summary>Returns this finding as the one that stands for a group.</summary>
     /// <param name="members">The findings with the same cause or the same source lines, including this one.</param>
     /// <param name="neighbors">All findings of the requests that have shown those.</param>
@@ -64,7 +84,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
         IEnumerable<string> rules =
             from other in neighbors
             where (other.Verdict.Cause, other.Verdict.IsError) == (Verdict.Cause, Verdict.IsError)
-            where !IsConsequence(other)
+            where !IsConsequence(other) && !LeavesOpen(other) && !other.LeavesOpen(this)
             select other.Verdict.Rule.Name;
 
         // A baseline may list the error with an assumption in whose place a witnessed one is shown.

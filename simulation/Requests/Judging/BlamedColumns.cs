@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Effects;
 using SimGraph.Hosting.Requests.Trials;
@@ -17,9 +18,15 @@ internal sealed record BlamedColumns(IReadOnlyList<string> Names, string? Repair
     {
         if (breach.Harm == Harm.Conflict && evidence.Overlap is { } overlap)
         {
-            return OfCounter(overlap, evidence.Expected)
-                ?? OfUniqueKey(overlap, evidence)
+            BlamedColumns? counter = OfCounter(overlap, evidence.Expected), key = OfUniqueKey(overlap, evidence, RowLookup.Before);
+            if (counter is not null)
+            {
+                return key is null ? counter : new([.. counter.Names, .. key.Names], $"{counter.Repair} {key.Repair}");
+            }
+
+            return key
                 ?? OfCheckedValue(overlap, evidence)
+                ?? OfUniqueKey(overlap, evidence, RowLookup.InMemory)
                 ?? OfOverwrittenValue(overlap, evidence.Expected);
         }
 
@@ -46,12 +53,13 @@ internal sealed record BlamedColumns(IReadOnlyList<string> Names, string? Repair
     }
 
     // Both requests look for a row, find none, and insert it. At a boundary, such as ten bookings of a room, equal keys are allowed.
-    private static BlamedColumns? OfUniqueKey(OverlapEvidence overlap, Evidence evidence)
+    private static BlamedColumns? OfUniqueKey(
+        OverlapEvidence overlap, Evidence evidence, Func<EffectPart[], IEnumerable<ObservedCall>, RowLookup?> findLookup)
     {
         IEnumerable<BlamedColumns> keys =
-            from row in overlap.Surplus.Beyond(overlap.Missing).Parts
-            where row.IsInsertion && overlap.Nearest.At(row).Count() == 1 && evidence.State?.Kind != StateKind.Boundary
-            let lookup = RowLookup.Before(row, evidence.Expected.Alone.Calls)
+            from row in overlap.Surplus.Beyond(overlap.Missing).Parts.DistinctBy(static part => part.Place)
+            where row.IsInsertion && overlap.Nearest.At(row).Any() && evidence.State?.Kind != StateKind.Boundary
+            let lookup = findLookup([.. overlap.Nearest.At(row)], evidence.Expected.Alone.Calls)
             where lookup is not null
             select new BlamedColumns([lookup.Key], lookup.Repair);
         return keys.FirstOrDefault();

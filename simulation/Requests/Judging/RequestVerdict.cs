@@ -103,10 +103,28 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>The gravest trial of a cause shows it. At the same rank, lasting damage is graver than a clean failure.</summary>
     public (bool IsError, bool IsMajor, bool IsLasting) Gravity => (IsError, !IsMinor, StaysHalfDone);
 
+    /// <summary>Whether another error with its cause is about other data, so that it remains after the repair of this one.</summary>
+    public bool LeavesOpen(RequestVerdict other)
+    {
+        // One transaction repairs all the writes that a fault can separate, but each column of an overlap needs its own guard.
+        bool isOverlap = Harm == Harm.Conflict && other.Harm == Harm.Conflict;
+        if (!IsError || !other.IsError || Cause != other.Cause || (Rule == other.Rule && !isOverlap))
+        {
+            return false;
+        }
+
+        if (Columns is not [] && other.Columns is [var column, ..])
+        {
+            return !Columns.Contains(column);
+        }
+
+        return Rule != other.Rule && Tables is not [] && other.Tables is not [] && !Tables.Intersect(other.Tables).Any();
+    }
+
     /// <summary>Whether a finding with this verdict also stands for another, which then needs no run of its own.</summary>
     public bool Covers(RequestVerdict other)
     {
-        if (Cause != other.Cause || Gravity.CompareTo(other.Gravity) < 0)
+        if (Cause != other.Cause || Gravity.CompareTo(other.Gravity) < 0 || LeavesOpen(other))
         {
             return false;
         }

@@ -52,7 +52,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             ExceptionFrames = Breach.Exception?.Frames ?? [],
             Values = Values(outcome, columns).Split('\n')[0],
             Explanation = string.Join('\n', Lines(outcome).OfType<string>()),
-            Repair = Breach.Repair ?? columns?.Repair ?? ruling.Rule.Repair,
+            Repair = Breach.Repair ?? columns?.Repair ?? ruling.Rule.RepairOf(evidence),
             Rows = Breach.Difference.IsEmpty ? null : outcome.CompareRows(ruling.Rule.ShowsRetry),
             IncompleteTables = evidence.Expected.CanCompare(evidence.Trial) ? evidence.Once.Without(evidence.Committed).Tables : [],
             Tables = Breach.Difference.Tables,

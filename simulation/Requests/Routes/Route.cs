@@ -44,6 +44,11 @@ internal sealed partial record Route
     [GeneratedRegex(@"\?[a-z]+=[^\s{}]+(?!\S)")]
     private static partial Regex SelectorText();
 
+    // The root keeps its slash.
+    [GeneratedRegex(
+        @"(?<=\s/|^/)Index(?:/|(?=[?\s]|$))|(?<=\S)/Index(?=[/?\s]|$)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex IndexSegment();
+
     /// <param name="method">The HTTP method.</param>
     /// <param name="pattern">The pattern, which may end with a selector.</param>
     public static Route OfHttp(string method, string pattern) => pattern.IndexOf('?', pattern.LastIndexOf('}') + 1) is >= 0 and var end
@@ -52,6 +57,9 @@ internal sealed partial record Route
 
     /// <summary>Removes the selectors from a text with routes. A baseline or a recording may name all handlers of a pattern so.</summary>
     public static string WithoutSelectors(string text) => SelectorText().Replace(text, string.Empty);
+
+    /// <summary>Shortens <c>/Manage/Index</c> in a text with routes. Baselines, recordings and options may name a page so.</summary>
+    public static string WithoutIndex(string text) => IndexSegment().Replace(text, string.Empty);
 
     public static Route OfMethod(string type, string method) => new() { Class = type, Method = method };
 
@@ -77,8 +85,9 @@ internal sealed partial record Route
         };
     }
 
-    /// <summary>Whether it is the other route, or names that without its selector.</summary>
-    public bool Includes(Route other) => this == other || this == other with { Selector = null };
+    /// <summary>Whether it is the other route, or names that without its selector, or by the longer address of its page.</summary>
+    public bool Includes(Route other) =>
+        new[] { this, Parse(WithoutIndex(ToString())) }.Any(named => named == other || named == other with { Selector = null });
 
     public override string ToString() => this switch
     {

@@ -6,13 +6,8 @@ namespace SimGraph.Hosting.Requests.Routes;
 internal static class RoutePattern
 {
     /// <summary>A pattern without a selector matches all handlers of its path.</summary>
-    public static bool Matches(string pattern, Route route)
-    {
-        string path = Route.WithoutSelectors(pattern);
-        bool isSelected = path == pattern || FileSystemName.MatchesSimpleExpression(pattern.AsSpan(path.Length), route.Selector);
-        return FileSystemName.MatchesSimpleExpression(pattern, route.ToString())
-            || (isSelected && FormsOf(route).Any(form => FillsIn(path, form) || FileSystemName.MatchesSimpleExpression(path, form)));
-    }
+    public static bool Matches(string pattern, Route route) =>
+        Names(pattern, route) || (!pattern.Contains('*', StringComparison.Ordinal) && Names(Route.WithoutIndex(pattern), route));
 
     /// <summary>Sorts routes by the pairs of letters that they share with a pattern, the most similar first.</summary>
     public static IEnumerable<Route> Nearest(string pattern, IEnumerable<Route> routes) =>
@@ -20,6 +15,14 @@ internal static class RoutePattern
         let text = route.ToString()
         orderby PairsOf(text).Intersect(PairsOf(pattern)).Count() descending, text.Length
         select route;
+
+    private static bool Names(string pattern, Route route)
+    {
+        string path = Route.WithoutSelectors(pattern);
+        bool isSelected = path == pattern || FileSystemName.MatchesSimpleExpression(pattern.AsSpan(path.Length), route.Selector);
+        return FileSystemName.MatchesSimpleExpression(pattern, route.ToString())
+            || (isSelected && FormsOf(route).Any(form => FillsIn(path, form) || FileSystemName.MatchesSimpleExpression(path, form)));
+    }
 
     private static bool FillsIn(string pattern, string route)
     {

@@ -20,6 +20,9 @@ internal sealed class DuplicateRow : RequestRule
 
     public override IReadOnlyList<Doubt> Doubts { get; } = SharedDoubts.OfConflicts;
 
+    public override string RepairOf(Evidence evidence) =>
+        evidence.Overlap is null ? Repair : "Add a unique index on the columns that identify the row, and handle its violation.";
+
     public override string FamilyOf(Evidence evidence) => evidence.Overlap is null ? "repeated" : "overlap";
 
     public override Breach? Check(Evidence evidence)

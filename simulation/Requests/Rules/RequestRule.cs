@@ -42,6 +42,9 @@ internal abstract class RequestRule
     /// </summary>
     public virtual string FamilyOf(Evidence evidence) => Name;
 
+    /// <summary>Returns the repair for a kind of trial, unless the breach or its columns show a more specific one.</summary>
+    public virtual string RepairOf(Evidence evidence) => Repair;
+
     /// <summary>Returns null if the trial does not break the claim.</summary>
     public abstract Breach? Check(Evidence evidence);
 }

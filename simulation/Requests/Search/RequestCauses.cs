@@ -6,8 +6,8 @@ namespace SimGraph.Hosting.Requests.Search;
 
 // One defect usually breaks many trials: at several calls, under several faults, and through several routes. A report should have one
 // finding for it. So a run is dropped if another run explains it, the rest are grouped by their cause, and causes at the same source lines
-// are joined. A witnessed run of each group shows the finding, or else the gravest. A run that has ended in the race of a collection has no
-// verdict about its request, and is grouped only by its signature.
+// are joined. A witnessed run of each group shows the finding, or else the gravest. The runs that its repair would leave open form a
+// further finding. A run that has ended in the race of a collection has no verdict about its request, and is grouped by its signature.
 /// <summary>Explains the confirmed runs of all searches by the fewest findings.</summary>
 internal static class RequestCauses
 {
@@ -24,16 +24,21 @@ internal static class RequestCauses
             select (log, run);
         return unexplained.GroupBy(static one => one.Run.Result.Cause)
             .GroupBy(static cause => (cause.First().Run.Finding?.Verdict.Site ?? cause.Key, cause.First().Run.IsError))
-            .Select(site => Join([.. site.SelectMany(static cause => cause)], all));
+            .SelectMany(site => Join([.. site.SelectMany(static cause => cause)], all));
     }
 
-    private static RequestCause Join((TrialLog Log, SearchRun Run)[] group, RequestFinding[] all)
+    private static IEnumerable<RequestCause> Join((TrialLog Log, SearchRun Run)[] rest, RequestFinding[] all)
     {
-        SearchRun[] runs = [.. group.Select(static one => one.Run)];
-        TrialLog[] logs = [.. group.Select(static one => one.Log).Distinct()];
-        SearchRun shown = runs.MaxBy(static run => (run.Finding?.Verdict.IsWitnessed, run.Finding?.Verdict.Gravity))!;
-        RequestFinding? joined = shown.Finding?.JoinedWith(FindingsOf(runs), FindingsOf(logs.SelectMany(static log => log.Confirmed)), all);
-        return new RequestCause(shown, joined, logs);
+        for (bool isFurther = false; rest is not []; isFurther = true)
+        {
+            SearchRun shown = rest.MaxBy(static one => (one.Run.Finding?.Verdict.IsWitnessed, one.Run.Finding?.Verdict.Gravity)).Run;
+            var isOpen = rest.ToLookup(one => one.Run.Finding is { } other && shown.Finding?.LeavesOpen(other) == true);
+            TrialLog[] logs = [.. isOpen[false].Select(static one => one.Log).Distinct()];
+            RequestFinding? joined = shown.Finding?.JoinedWith(
+                FindingsOf(isOpen[false].Select(static one => one.Run)), FindingsOf(logs.SelectMany(static log => log.Confirmed)), all);
+            yield return new RequestCause(shown, joined is null ? null : joined with { SharesCause = isFurther }, logs);
+            rest = [.. isOpen[true]];
+        }
     }
 
     private static RequestFinding[] FindingsOf(IEnumerable<SearchRun> runs) =>

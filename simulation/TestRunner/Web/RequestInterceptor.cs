@@ -19,7 +19,7 @@ internal sealed class RequestInterceptor(
     private readonly List<RequestDelegate> _copies = [];
     private readonly PageWatch? _pages = services.GetService<PageWatch>();
 
-    public Action<WebRoute>? AddRoute { get; set; }
+    public Action<WebHandler>? AddRoute { get; set; }
 
     public WebHostParts Parts => (
         services, _stopping, (message, enter, cancellation) => SendAsync(original: null, message, enter, cancellation),
@@ -37,7 +37,7 @@ internal sealed class RequestInterceptor(
         if (AddRoute is { } add)
         {
             AddRoute = null;
-            RouteNames.Of(services).ForEach(add);
+            RouteNames.HandlersOf(services).ForEach(one => add((one.Method, RouteNames.NameOf(one, services), one.Classes())));
         }
 
         await handle((

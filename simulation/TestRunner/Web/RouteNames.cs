@@ -1,3 +1,4 @@
+using System.Reflection;
 using Microsoft.AspNetCore.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
@@ -17,13 +18,11 @@ namespace SimGraph.TestRunner.Web;
 /// <summary>Finds the method and the pattern of a route, such as <c>POST</c> and <c>/orders/{id}</c>.</summary>
 internal static class RouteNames
 {
-    public static List<(string Method, string Pattern)> Of(IServiceProvider services) =>
-        HandlersOf(services).ConvertAll(one => (one.Method, NameOf(one, services)));
-
     public static List<Handler> HandlersOf(IServiceProvider services) =>
     [
         .. from handler in EndpointsOf(services).SelectMany(endpoint => HandlersOf(endpoint, services))
            where handler.Method is not ("GET" or "HEAD" or "*") || !handler.Endpoint.Metadata.Any(MarksContent)
+           orderby IndexSegmentOf(handler.Endpoint) is not null
            select handler,
     ];
 
@@ -112,8 +111,29 @@ internal static class RouteNames
     private static bool MarksContent(object metadata) =>
         metadata is IExcludeFromDescriptionMetadata { ExcludeFromDescription: true } || metadata.GetType().Name == "StaticAssetDescriptor";
 
+    private static string[] SegmentsOf(Endpoint page) =>
+        $"{page.Metadata.GetMetadata<PageActionDescriptor>()!.AttributeRouteInfo?.Template}".Trim('/').Split('/');
+
+    // Razor Pages gives Manage/Index.cshtml the two addresses /Manage and /Manage/Index. The first names the route.
+    private static int? IndexSegmentOf(Endpoint endpoint)
+    {
+        if (endpoint.Metadata.GetMetadata<PageActionDescriptor>() is not { AttributeRouteInfo.SuppressLinkGeneration: true } page
+            || $"{page.AreaName}{page.ViewEnginePath}".Trim('/').Split('/') is not [.. var folders, "Index"])
+        {
+            return null;
+        }
+
+        return "Index".Equals(SegmentsOf(endpoint).ElementAtOrDefault(folders.Length), StringComparison.OrdinalIgnoreCase)
+            ? folders.Length : null;
+    }
+
     private static string? PathOf(Endpoint endpoint)
     {
+        if (IndexSegmentOf(endpoint) is { } index)
+        {
+            return $"/{string.Join("/", SegmentsOf(endpoint).Where((_, position) => position != index))}";
+        }
+
         if (endpoint is not RouteEndpoint { RoutePattern: var pattern })
         {
             return endpoint.Metadata.GetMetadata<PageActionDescriptor>()?.AttributeRouteInfo is { } page ? $"/{page.Template}" : null;
@@ -157,6 +177,26 @@ internal static class RouteNames
             && page.HandlerMethods.Any(one => one.Name is not null && Method.Equals(one.HttpMethod, StringComparison.OrdinalIgnoreCase));
 
         private bool HasConstraint => Endpoint.Metadata.Any(static one => one is IActionConstraintMetadata and not IAcceptsMetadata);
+
+        /// <summary>Lists the classes with its code, lazily. gRPC and FastEndpoints name theirs only in the metadata.</summary>
+        public IEnumerable<Type?> Classes()
+        {
+            IEnumerable<Type?> classes = Action switch
+            {
+                ControllerActionDescriptor action => [action.ControllerTypeInfo],
+                CompiledPageActionDescriptor page => [page.PageTypeInfo, page.HandlerTypeInfo],
+                _ => Endpoint.Metadata.SelectMany(TypesIn).Append(Endpoint.RequestDelegate?.Method.DeclaringType),
+            };
+            foreach (Type? type in classes)
+            {
+                yield return type;
+            }
+
+            static IEnumerable<Type?> TypesIn(object metadata) => metadata is MethodInfo method
+                ? [method.DeclaringType]
+                : metadata.GetType().GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                    .Where(static member => member.FieldType == typeof(Type)).Select(member => (Type?)member.GetValue(metadata));
+        }
 
         // Asp.Versioning keeps them in the metadata, and its predecessor Microsoft.AspNetCore.Mvc.Versioning in the action.
         private IEnumerable<object> VersionModels()

@@ -11,7 +11,7 @@ namespace SimGraph.TestRunner.Web;
 
 /// <summary>Adds a <see cref="RequestInterceptor"/> to each host of the process that serves the application under test.</summary>
 internal sealed class WebHosts(
-    Func<WebArrival, Task> handle, Action<WebRoute>? addRoute, Action<WebHostParts> addHost, StubbedClients clients)
+    Func<WebArrival, Task> handle, Action<WebHandler>? addRoute, Action<WebHostParts> addHost, StubbedClients clients)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IStartupFilter
 {
     /// <summary>The subscriptions end with the process.</summary>
@@ -20,7 +20,7 @@ internal sealed class WebHosts(
     /// <param name="addHost">Receives each host, in the execution context of its start.</param>
     /// <param name="beginCall">See <see cref="StubbedClients"/>.</param>
     public static void Watch(
-        Func<WebArrival, Task> handle, Action<WebRoute>? addRoute, Action<WebHostParts> addHost,
+        Func<WebArrival, Task> handle, Action<WebHandler>? addRoute, Action<WebHostParts> addHost,
         Func<string, byte[]?, StubCall> beginCall) =>
         DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute, addHost, new StubbedClients(beginCall)));
 

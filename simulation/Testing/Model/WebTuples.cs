@@ -9,6 +9,9 @@ global using WebAnswer = (
 // The HTTP method and the pattern of an endpoint.
 global using WebRoute = (string Method, string Pattern);
 
+// The same with the classes that serve it. Enumerating those uses reflection.
+global using WebHandler = (string Method, string Pattern, System.Collections.Generic.IEnumerable<System.Type?> Classes);
+
 // Each header has the form "name:value".
 global using WebMessage = (string Method, string Url, string[] Headers, byte[] Body);
 

@@ -3,7 +3,6 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Infrastructure;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Mvc;
-using Microsoft.AspNetCore.Mvc.Controllers;
 using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing.Patterns;
@@ -157,23 +156,9 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         }
     }
 
-    // A framework such as gRPC or FastEndpoints has a delegate of its own, and names the application's class in the metadata.
-    private bool IsInPackage(RouteNames.Handler handler)
-    {
-        IEnumerable<Type?> types = handler.Action switch
-        {
-            ControllerActionDescriptor action => [action.ControllerTypeInfo],
-            CompiledPageActionDescriptor { AreaName: "Identity" } page when UsesOnlyIdentity(page.HandlerTypeInfo) => [],
-            CompiledPageActionDescriptor page => [page.PageTypeInfo, page.HandlerTypeInfo],
-            _ => handler.Endpoint.Metadata.SelectMany(TypesIn).Append(handler.Endpoint.RequestDelegate?.Method.DeclaringType),
-        };
-        return !types.Any(type => Array.IndexOf(own, type?.Assembly) >= 0);
-
-        static IEnumerable<Type?> TypesIn(object metadata) => metadata is MethodInfo method
-            ? [method.DeclaringType]
-            : metadata.GetType().GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
-                .Where(static member => member.FieldType == typeof(Type)).Select(member => (Type?)member.GetValue(metadata));
-    }
+    private bool IsInPackage(RouteNames.Handler handler) =>
+        (handler.Action is CompiledPageActionDescriptor { AreaName: "Identity" } page && UsesOnlyIdentity(page.HandlerTypeInfo))
+        || !handler.Classes().Any(type => Array.IndexOf(own, type?.Assembly) >= 0);
 
     private AuthorizationPolicy? PolicyOf(EndpointMetadataCollection metadata)
     {

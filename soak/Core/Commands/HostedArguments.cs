@@ -113,6 +113,7 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
     };
 
     private readonly RegionArguments _region = new();
+    private readonly EnvFileArgument _envFile = new();
 
     private readonly Option<TimeSpan?> _duration =
         Parsing.DurationOption("--duration", "Virtual time after which a run that has not ended is a violation.");
@@ -121,7 +122,7 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
     public IEnumerable<Option> SystemOptions =>
     [
         _machines, _unreliable, _leaks, _allowedLeaks, _ignored, _races, _failOn, _allowed, _start, _duration, _history,
-        _region.TimeZone, _region.Culture, _strategy.Strategy, _strategy.Depth, _strategy.Delays,
+        _region.TimeZone, _region.Culture, _strategy.Strategy, _strategy.Depth, _strategy.Delays, _envFile.Option,
     ];
 
     public string[] MachinesOf(ParseResult parsed) => parsed.GetRequiredValue(_machines);
@@ -189,7 +190,12 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
         {
             return machines.Length > 0 || parsed.GetValue(_shipped)
                 ? throw new UsageException($"the Compose file '{files[0]}' cannot be combined with --machine or --shipped")
-                : ScenarioOf(HostedPrograms.Load(files, plan, notes, listsAllNotes, cancellation));
+                : ScenarioOf(HostedPrograms.Load(files, plan, notes, listsAllNotes, cancellation, _envFile.FilesOf(parsed)));
+        }
+
+        if (_envFile.FilesOf(parsed) is not [])
+        {
+            throw new UsageException("--env-file needs a Compose file");
         }
 
         if (parsed.GetValue(_shipped))

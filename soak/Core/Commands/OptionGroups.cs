@@ -21,7 +21,7 @@ internal static class OptionGroups
     private static readonly (string Title, string Names)[] Topics =
     [
         ("What to run", "--scenario --assembly --machine --shipped --list-tests --no-cache"),
-        ("Faults and environment", "--profile --unreliable --start --time-zone --culture --http-env --allow"),
+        ("Faults and environment", "--profile --unreliable --start --time-zone --culture --env-file --http-env --allow"),
         ("Checks", "--fail-on --baseline --update-baseline --races --leaks --allow-leak --ignore --duration --twice"),
         ("Histories", "--history"),
         ("Reports", "--markdown --sarif --junit --trx --html --summary --logger --results-directory --artifacts --verbose"),

@@ -123,9 +123,10 @@ internal sealed class TestArguments
 
     private readonly Option<string?> _trace = TraceFile.CreateOption();
     private readonly RegionArguments _region = new();
+    private readonly EnvFileArgument _envFile = new();
 
     private IEnumerable<Option> SetupOptions =>
-        [_region.TimeZone, _region.Culture, .. _build.Options, _settings, _httpEnvironment, _projects, _precompile];
+        [_region.TimeZone, _region.Culture, .. _build.Options, _settings, _envFile.Option, _httpEnvironment, _projects, _precompile];
 
     public void AddTo(Command command)
     {
@@ -150,12 +151,13 @@ internal sealed class TestArguments
         var paths => paths,
     };
 
-    /// <exception cref="UsageException">The time zone, the culture or a property is invalid.</exception>
+    /// <exception cref="UsageException">The time zone, the culture, a property or a file is invalid.</exception>
     public SuiteSetup SetupOf(ParseResult parsed) => new()
     {
         Build = _build.OptionsOf(parsed),
         Filters = parsed.GetValue(_filters) ?? [],
         Compose = parsed.GetValue(_compose) ?? [],
+        VariableFiles = _envFile.FilesOf(parsed),
         Region = _region.ApplyTo(new RunCalendar(), parsed),
         SettingsFile = parsed.GetValue(_settings),
         Settings = SettingsIn(parsed),

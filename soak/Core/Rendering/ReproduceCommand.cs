@@ -22,7 +22,7 @@ internal static class ReproduceCommand
     public static string For(IScenario scenario, string profile, ulong seed) => scenario switch
     {
         HostedScenario { Plans: [TestPlan plan] } =>
-            ForTests(plan.WorkloadPath()!, TestPlan.RunOf(plan), [.. plan.System.Files])
+            ForTests(plan.WorkloadPath()!, OptionsOf(TestPlan.RunOf(plan)), plan.System.Files, plan.System.VariableFiles ?? [])
             + SettingsSuffix([.. RunSettings.OverridesOf(plan)]),
         HostedScenario hosted => FormattableString.Invariant($"{Invocation()} host --seed {seed} --profile {profile} {hosted.ToOptions()}"),
         _ => FormattableString.Invariant(
@@ -55,10 +55,10 @@ internal static class ReproduceCommand
     public static string Shrink(string path, IScenario scenario) => $"{Invocation()} shrink {QuotePath(path)}{AssemblyOf(scenario)}";
 
     /// <summary>For a run of existing tests. The order of the filters is the order of the tests.</summary>
-    public static string ForTests(string project, TestRun run, params string[] compose) => ForTests(project, OptionsOf(run), compose);
+    public static string ForTests(string project, TestRun run) => ForTests(project, OptionsOf(run), [], []);
 
     /// <summary>For the run that the result of <see cref="OptionsOf"/> selects.</summary>
-    public static string ForTests(string project, string selection, string[] compose)
+    public static string ForTests(string project, string selection, IEnumerable<string> compose, IEnumerable<string> variableFiles)
     {
         static string Argument(string path) => Quote(Path.GetRelativePath(Environment.CurrentDirectory, path) switch
         {
@@ -67,7 +67,7 @@ internal static class ReproduceCommand
         });
 
         return $"{Invocation()} test {Argument(project)} " + string.Concat(compose.Select(static file => $"--compose {Argument(file)} "))
-            + selection;
+            + string.Concat(variableFiles.Select(static file => $"--env-file {Argument(file)} ")) + selection;
     }
 
     /// <summary>The options of <c>simgraph test</c> that select a run. They contain no path.</summary>

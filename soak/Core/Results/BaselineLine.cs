@@ -109,14 +109,18 @@ internal sealed partial record BaselineLine(string Text)
     private bool Includes(string route) =>
         Route is null || HasRoute(route) || HasRoute(Hosting.Requests.Routes.Route.WithoutSelectors(route));
 
-    private bool HasRoute(string route) => WithUpperMethod(Route!) == WithUpperMethod(string.Join(' ', WordsOf(Field(route))));
+    private bool HasRoute(string route) =>
+        FormsOf(Route!).Any(form => WithUpperMethod(form) == WithUpperMethod(string.Join(' ', WordsOf(Field(route)))));
 
-    private bool ListsAs(Finding finding, FindingRank rank) => finding.Signatures.Any(signature => Is(FieldsOf(finding, rank, signature)));
+    private bool ListsAs(Finding finding, FindingRank rank) =>
+        FormsOf(Text).Any(form => finding.Signatures.Any(signature => Is(form, FieldsOf(finding, rank, signature))));
+
+    private static string[] FormsOf(string text) => [text, Hosting.Requests.Routes.Route.WithoutIndex(text)];
 
     // Fields may contain spaces and '#', so only the expected ones show where the next field or a comment begins.
-    private bool Is(string[] fields)
+    private static bool Is(string text, string[] fields)
     {
-        ReadOnlySpan<char> rest = Spaced(Text);
+        ReadOnlySpan<char> rest = Spaced(text);
         foreach (string field in fields)
         {
             if (field.Length == 0 || !rest.StartsWith(Spaced(field), StringComparison.Ordinal))

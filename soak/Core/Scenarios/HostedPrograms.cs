@@ -78,12 +78,13 @@ internal static class HostedPrograms
     /// <summary>Reads Compose files, and applies the options of a command to their system.</summary>
     /// <exception cref="UsageException">A file is invalid, or an option names an unknown service.</exception>
     public static HostedPlan Load(
-        string[] files, HostedPlan options, TextWriter notes, bool listsAllNotes, CancellationToken cancellation)
+        string[] files, HostedPlan options, TextWriter notes, bool listsAllNotes, CancellationToken cancellation,
+        string[]? variableFiles = null)
     {
         HostingPlatform.Current.Require();
         HostedSystem system = SystemReader.Read(
             files, Environment.GetEnvironmentVariable, appHosts: project => AppHost.Read(project, notes.WriteLine, cancellation),
-            images: new ImageFinder(Environment.GetEnvironmentVariable, notes.WriteLine, cancellation));
+            images: new ImageFinder(Environment.GetEnvironmentVariable, notes.WriteLine, cancellation), variableFiles: variableFiles);
         string rest = $"and {system.Notes.Count - NoteLinesMax + 1} more notes, which --verbose lists";
         IEnumerable<string> listed = listsAllNotes || system.Notes.Count <= NoteLinesMax ? system.Notes
             : [.. system.Notes.Take(NoteLinesMax - 1), rest];

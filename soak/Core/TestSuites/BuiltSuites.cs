@@ -5,6 +5,7 @@ using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Testing.Driver.Applications;
 using SimGraph.Hosting.Testing.Driver.Builds;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
 using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Exploration;
@@ -34,6 +35,12 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             _ = setup.SettingsOf(tests: null);
             var projects = new TestProjects(setup.Build, terminal.Error.WriteLine) { AddsApplications = setup.Generates };
             IReadOnlyList<BuiltTests> built = projects.Build(paths, terminal.Interrupted);
+            if (setup is { VariableFiles: not [], Compose: [] } && built.All(static one => one.KeptFolder is null))
+            {
+                // Only a web project looks for its Compose file.
+                throw new UsageException("--env-file needs --compose");
+            }
+
             long builtAt = TimeProvider.System.GetTimestamp();
             string[] own = [.. built.SelectMany(static one => OwnAssemblies.Of(one.Assembly)).Distinct().Order(StringComparer.Ordinal)];
             terminal.Error.WriteLine(
@@ -139,7 +146,8 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 
     private TestAssembly Open(BuiltTests tests, string[] compose, ApplicationServices? application, CancellationToken cancellation)
     {
-        var assembly = new TestAssembly(tests.Assembly, runtime, setup.SettingsOf(tests), compose, application, cancellation)
+        RunSettings settings = setup.SettingsOf(tests);
+        var assembly = new TestAssembly(tests.Assembly, runtime, settings, compose, setup.VariableFiles, application, cancellation)
         {
             Filters = setup.Filters,
         };

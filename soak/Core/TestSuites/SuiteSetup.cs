@@ -17,6 +17,9 @@ internal sealed record SuiteSetup
 
     public string[] Compose { get; init; } = [];
 
+    /// <summary>The files that have the variables of Compose files, in place of <c>.env</c>.</summary>
+    public string[] VariableFiles { get; init; } = [];
+
     /// <summary>Whether the web projects get generated requests even if they have tests.</summary>
     public bool Generates { get; init; }
 
@@ -53,7 +56,7 @@ internal sealed record SuiteSetup
     /// <summary>The same for the result of <see cref="ReproduceCommand.OptionsOf"/>.</summary>
     public string CommandOf(BuiltTests tests, string selection) => string.Join(' ', (string[])
     [
-        ReproduceCommand.ForTests(tests.Source, selection, Compose),
+        ReproduceCommand.ForTests(tests.Source, selection, Compose, VariableFiles),
         .. Region.Options(),
         .. HttpEnvironment is null ? [] : (string[])["--http-env", ReproduceCommand.Quote(HttpEnvironment)],
         .. tests.Options.Arguments().Select(ReproduceCommand.Quote),

@@ -15,6 +15,7 @@ internal static class SuiteView
     private const int MessageLinesMax = 10;
     private const int FramesMax = 3;
     private const int RefusalsMax = 1;
+    private const int PackageRoutesMax = 2;
 
     /// <param name="report">The report.</param>
     /// <param name="terminal">Its destination.</param>
@@ -88,7 +89,10 @@ internal static class SuiteView
             .ToLookup(static one => one.Rank);
 
     private static IEnumerable<TestFinding> MinorOf(SuiteReport report) =>
-        report.Findings.Where(static one => one is { IsAccepted: false, IsMinor: true, Routes: not [] });
+        report.Findings.Where(static one => one is { IsAccepted: false, IsMinor: true, IsInPackage: false, Routes: not [] });
+
+    private static TestFinding[] InPackages(SuiteReport report) =>
+        [.. report.Findings.Where(static one => one is { IsAccepted: false, IsMinor: true, IsInPackage: true })];
 
     private static void WriteVerdict(SuiteReport report, TextWriter output)
     {
@@ -115,6 +119,7 @@ internal static class SuiteView
         (long Count, string Text)[] extras =
         [
             (MinorOf(report).Count(), "minor"),
+            (InPackages(report).Length, "in packages"),
             (ranks[FindingRank.AlwaysFails].Count(), "always failing"),
             (ranks[FindingRank.NotSimulated].Count(), "not simulated"),
             (report.Tests.Count(static test => test.Quiet == TestVerdict.Skipped), "skipped"),
@@ -147,6 +152,12 @@ internal static class SuiteView
         {
             string list = TestText.Line(FindingText.List(routes));
             output.WriteLine($"Minor findings that leave the data correct, which --fail-on warning shows: {list}");
+        }
+
+        if (InPackages(report) is [_, ..] foreign)
+        {
+            string list = FindingText.List([.. foreign.SelectMany(static one => one.Routes).Distinct()], PackageRoutesMax);
+            output.WriteLine($"In the routes of packages ({Quantity.Count(foreign.Length, "finding")}): {TestText.Line(list)}");
         }
 
         report.BaselineNotes.ToList().ForEach(output.WriteLine);

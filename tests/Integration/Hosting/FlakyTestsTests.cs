@@ -93,6 +93,29 @@ public sealed class FlakyTestsTests(PatchingFixture fixture, WarmAssemblies asse
     }
 
     [Fact]
+    public async Task A_test_that_asserts_too_early_is_told_the_pending_work()
+    {
+        TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        TestMethod test = SuiteCampaign.List(assembly, Cancellation).Single(static one => one.Method == "Handler_has_not_run");
+
+        TestRunResult result = assembly.Run(new TestRun([test], TestRun.QuietSeed) { IsDescribed = true }, Cancellation);
+
+        Assert.Matches(@"the work that Early\.cs:17 starts \(thread .\) had not begun", Assert.Single(result.Explanation));
+        Assert.DoesNotContain(result.Timeline, static one => one.Text.Contains("random", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_stall_directly_after_a_delay_has_begun_gives_a_margin()
+    {
+        TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);
+        var options = new SuiteOptions { Selects = static one => one.Method == "Delay_is_pending_at_first", Seeds = 0, Confirmations = 0 };
+
+        TestFinding found = Assert.Single(new SuiteCampaign(assembly, options, TimeProvider.System).Run(Cancellation).Findings);
+
+        Assert.Equal((FindingRank.Warning, TimeSpan.FromMilliseconds(1)), (found.Rank, found.Margin));
+    }
+
+    [Fact]
     public async Task Preempted_threads_can_continue_in_another_order()
     {
         TestAssembly assembly = await BuildAsync("xunit2", ShowsOrder);

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Trace;
 using SimGraph.Tests.Requests.Judging;
 using Xunit;
 using static SimGraph.Tests.Requests.Judging.JudgedRequest;
@@ -44,6 +45,36 @@ public sealed class RequestFindingTests
 
         Assert.Equal(["POST /b", "POST /a"], joined.Routes.Select(static route => route.ToString()));
         Assert.Equal(["abrupt-end", "client-repeats"], joined.Doubts);
+    }
+
+    [Fact]
+    public void An_error_about_another_column_of_a_route_is_a_second_bug()
+    {
+        var request = new JudgedRequest("200 +tags:name=a t#1:n=50>49 u#1:n=9>8")
+        {
+            Twice = "200 +tags:name=a t#1:n=50>48 u#1:n=9>7",
+            Calls = [Call("SELECT * FROM tags WHERE name = ?"), Call("INSERT INTO tags")],
+        };
+        RequestFinding row = Find(request, Overlap("200/200 +tags:name=a +tags:name=a t#1:n=50>48 u#1:n=9>7"));
+        RequestFinding first = Find(request, Overlap("200/200 +tags:name=a t#1:n=50>49 u#1:n=9>7"));
+        RequestFinding second = Find(request, Overlap("200/200 +tags:name=a t#1:n=50>48 u#1:n=9>8"));
+        RequestFinding both = Find(request, Overlap("200/200 +tags:name=a t#1:n=50>49 u#1:n=9>8"));
+
+        Assert.Equal((true, true, false), (row.LeavesOpen(first), first.LeavesOpen(second), both.LeavesOpen(second)));
+        Assert.Equal((false, true), (first.Verdict.Covers(second.Verdict), both.Verdict.Covers(second.Verdict)));
+        Assert.Empty(row.JoinedWith([row], [row, first], []).OtherRules);
+    }
+
+    [Fact]
+    public void A_finding_is_in_a_package_unless_its_route_or_a_frame_is_the_users_alone()
+    {
+        SourceFrame middleware = new("Log.InvokeAsync", "Log.cs", 7), resolver = new("Mutation.Pay", "Mutation.cs", 9);
+        RequestFinding With(params SourceFrame[] stack) =>
+            Find(Transfer with { Calls = [Call("UPDATE accounts") with { Stack = stack }] }, Trial($"200 {Debit}"));
+
+        Assert.True(With(middleware).IsInPackage(static _ => true, [middleware]));
+        Assert.False(With(resolver, middleware).IsInPackage(static _ => true, [middleware]));
+        Assert.False(With().IsInPackage(static _ => false, []));
     }
 
     private static RequestFinding Find(JudgedRequest request, TrialResult trial) =>

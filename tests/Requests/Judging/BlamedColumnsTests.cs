@@ -43,6 +43,39 @@ public sealed class BlamedColumnsTests
         Assert.Empty(request.Judge.Judge(StateExamples.AtBoundary($"201/201 {Row} {Row}"))!.Columns);
     }
 
+    [Theory]
+    [InlineData("SELECT * FROM t", "+t:room=7,day=3")]
+    [InlineData("SELECT * FROM t WHERE room = ?", "+t:room=7,day=3 +t:room=7,day=4")]
+    public void After_a_lookup_in_memory_the_values_of_the_rows_decide_the_index(string query, string rows)
+    {
+        var request = new JudgedRequest($"201 {rows}") { Twice = $"409 {rows}", Calls = [Call(query), Call("INSERT INTO t")] };
+
+        AssertBlames("t (room, day)", "unique index on t (room, day), or", request.Judge.Judge(Overlap($"201/201 {rows} {rows}"))!);
+    }
+
+    [Fact]
+    public void The_advice_for_an_overlap_names_no_attempt()
+    {
+        var request = new JudgedRequest("201 +t:room=7") { Twice = "409 +t:room=7" };
+
+        Assert.DoesNotContain("attempt", request.Judge.Judge(Overlap("201/201 +t:room=7 +t:room=7"))!.Repair, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void One_overlap_with_a_lost_update_and_a_duplicate_row_has_both_repairs()
+    {
+        var request = new JudgedRequest("200 +tags:name=a t#1:n=50>49")
+        {
+            Twice = "200 +tags:name=a t#1:n=50>48",
+            Calls = [Call("SELECT * FROM tags WHERE name = ?"), Call("INSERT INTO tags")],
+        };
+
+        RequestVerdict verdict = request.Judge.Judge(Overlap("200/200 +tags:name=a +tags:name=a t#1:n=50>49"))!;
+
+        Assert.Equal(["t.n", "tags (name)"], verdict.Columns);
+        Assert.Matches(@"t\.n is a counter.*unique index on tags \(name\)", verdict.Repair);
+    }
+
     [Fact]
     public void Two_routes_whose_changes_cancel_out_have_a_counter()
     {

@@ -11,6 +11,9 @@ public sealed class VerdictTextTests
         "stock 1 count 50 → 48; in sequence 46")]
     [InlineData("200 +cart:food=milk", "409 +cart:food=milk", "200/200 +cart:food=milk +cart:food=milk",
         "2 new rows in cart; in sequence 1")]
+    [InlineData("200 +r:day=1,room=a +r:day=2,room=a", "200 +r:day=1,room=a +r:day=2,room=a +r:day=1,room=b +r:day=2,room=b",
+        "200/200 +r:day=1,room=a +r:day=2,room=a +r:day=1,room=a +r:day=2,room=a",
+        "4 new rows in r (room a); in sequence 2, and 2 with other values")]
     public void An_overlap_opens_with_its_values(string once, string twice, string both, string values) =>
         Assert.Equal(values, new JudgedRequest(once) { Twice = twice }.Judge.Judge(Overlap(both))!.Values);
 

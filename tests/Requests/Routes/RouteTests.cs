@@ -69,6 +69,18 @@ public sealed class RouteTests
     }
 
     [Theory]
+    [InlineData("POST /Manage/Index", "POST /Manage")]
+    [InlineData("POST /Manage/Index/{id}?handler=Add", "POST /Manage/{id}?handler=Add")]
+    [InlineData("POST /Index", "POST /")]
+    [InlineData("POST /Index/{id}", "POST /{id}")]
+    public void The_long_address_of_an_index_page_still_names_its_route(string old, string route)
+    {
+        Assert.True(Route.Parse(old).Includes(Route.Parse(route)));
+        Assert.True(RoutePattern.Matches(old, Route.Parse(route)));
+        Assert.False(RoutePattern.Matches("*/Index", Route.Parse(route)));
+    }
+
+    [Theory]
     [InlineData("GET /files/a/b", true)]
     [InlineData("GET /folders/a/b", false)]
     public void A_catch_all_parameter_takes_several_segments(string pattern, bool matches) =>

@@ -62,6 +62,15 @@ public sealed class BaselineTests
         Assert.Equal(accepts, Parse(line).Accepts(Overlap with { Routes = ["POST /a?area=B"] }));
 
     [Fact]
+    public void A_line_with_the_long_address_of_an_index_page_accepts_its_route()
+    {
+        string line = BaselineLine.Of(Overlap with { Signatures = ["Request overlap POST /a/Index"] })!.Text;
+
+        Assert.True(Parse(line).Accepts(Overlap with { Signatures = ["Request overlap POST /a"] }));
+        Assert.True(Parse("route POST /a/Index").Accepts(Overlap));
+    }
+
+    [Fact]
     public void A_finding_of_two_rules_needs_both()
     {
         Finding shared = Overlap with { OtherRules = ["duplicate-row"] };

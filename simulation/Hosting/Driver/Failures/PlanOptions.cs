@@ -48,6 +48,7 @@ internal static class PlanOptions
             ' ',
             [
                 .. plan.System.Files.Select(ToArgument),
+                .. plan.System.VariableFiles?.Select(static file => $"--env-file {ToArgument(file)}") ?? [],
                 .. options.Machines.Select(static machine => $"--machine {Quote(machine)}"),
                 .. options.Unreliable.Select(static name => $"--unreliable {name}"),
                 .. options.AllowedCalls.Select(static name => $"--allow '{name}'"),

@@ -84,6 +84,11 @@ public sealed record HostedSystem(IReadOnlyList<HostedService> Services, string 
     /// <summary>The Compose files that this system was read from, for reports.</summary>
     public IReadOnlyList<string> Files { get; init; } = [];
 
+    /// <summary>The full paths of the files that were read in place of <c>.env</c>; null if there are none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? VariableFiles { get; init; }
+
     /// <summary>Messages for the user about what the <see cref="Files"/> contain, but the simulator does differently.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 

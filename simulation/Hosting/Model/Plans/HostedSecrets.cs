@@ -33,7 +33,8 @@ internal static class HostedSecrets
             .. system.Files.Take(1).Select(static compose => Path.GetDirectoryName(Path.GetFullPath(compose))!),
             .. volumes,
         ];
-        return folders.Distinct().SelectMany(SettingsPaths.ConventionalIn).Concat(volumes).Where(SettingsPaths.MayHaveSettings);
+        return folders.Distinct().SelectMany(SettingsPaths.ConventionalIn).Concat(volumes).Where(SettingsPaths.MayHaveSettings)
+            .Concat(system.VariableFiles ?? []);
     }
 
     private static IEnumerable<string> UpToRepository(string folder)

@@ -61,6 +61,7 @@ internal static class PlanPaths
                 Services = [.. plan.System.Services.Select(OfService)],
                 Scripts = [.. plan.System.Scripts.Select(OfScript)],
                 Files = [.. plan.System.Files.Select(other)],
+                VariableFiles = plan.System.VariableFiles?.Select(other).ToArray(),
             },
         };
     }

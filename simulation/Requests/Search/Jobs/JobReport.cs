@@ -19,6 +19,9 @@ internal sealed record ObserveReport : JobReport
     /// <summary>All routes of the hosts that have been started.</summary>
     public IReadOnlyList<Route> Routes { get; init; } = [];
 
+    /// <summary>Those of them whose handlers have no code of the user.</summary>
+    public IReadOnlyList<Route> PackageRoutes { get; init; } = [];
+
     public IReadOnlyList<ObservedRequest> Requests { get; init; } = [];
 }
 

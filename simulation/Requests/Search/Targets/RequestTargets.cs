@@ -3,6 +3,7 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Requests.Search.Targets;
 
@@ -20,6 +21,10 @@ internal sealed class RequestTargets
 
     public IReadOnlyList<RequestTarget> Successful => _successful;
 
+    /// <summary>The user's frames in the calls of all endpoints that are not those of a package.</summary>
+    public IEnumerable<SourceFrame> FramesOfOwnRoutes => All.Where(request => request.IsHttp && !IsOfPackage(request.Route))
+        .SelectMany(static request => request.Calls).SelectMany(static call => call.Stack);
+
     private IEnumerable<RequestTarget> WithCalls => _successful.Where(static one => one.Request is { Calls: not [], IsStart: false });
 
     public void Add(ObservedTest test)
@@ -31,6 +36,8 @@ internal sealed class RequestTargets
         _successful.AddRange(own.Where(static one => Statuses.IsSuccess(one.Request.Status)));
         _answered.AddRange(own.Where(static one => Statuses.IsSuccess(one.Request.Status) || one.Request.Calls is not []));
     }
+
+    public bool IsOfPackage(Route route) => _listings.Exists(listing => listing.PackageRoutes.Contains(route));
 
     public IEnumerable<ObservedRequest> RequestsOf(string test) =>
         WithCalls.Where(one => one.Test.Name == test).Select(static one => one.Request);

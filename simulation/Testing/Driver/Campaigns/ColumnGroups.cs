@@ -25,7 +25,8 @@ internal static class ColumnGroups
     }
 
     // An overlap and a repeated call need different repairs, even in one column.
-    private static IEnumerable<string> KeysOf(TestFinding finding) => finding.Request?.Verdict is { IsError: true } verdict
-        ? verdict.Columns.Select(column => $"{finding.Assembly} {finding.IsAccepted} {verdict.Name} {column}")
-        : [];
+    private static IEnumerable<string> KeysOf(TestFinding finding) =>
+        finding is { IsInPackage: false, Request.Verdict: { IsError: true } verdict }
+            ? verdict.Columns.Select(column => $"{finding.Assembly} {finding.IsAccepted} {verdict.Name} {column}")
+            : [];
 }

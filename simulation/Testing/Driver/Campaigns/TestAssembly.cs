@@ -31,7 +31,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
     public TestAssembly(
         string path, PrivateRuntime runtime, CancellationToken cancellation, RunSettings? settings = null,
         params IReadOnlyList<string> compose)
-        : this(path, runtime, settings, compose, application: null, cancellation)
+        : this(path, runtime, settings, compose, variableFiles: [], application: null, cancellation)
     {
     }
 
@@ -41,6 +41,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         PrivateRuntime runtime,
         RunSettings? settings,
         IReadOnlyList<string> compose,
+        IReadOnlyList<string> variableFiles,
         ApplicationServices? application,
         CancellationToken cancellation)
     {
@@ -51,7 +52,7 @@ internal sealed class TestAssembly : ITestAssembly, IDisposable
         var images = new ImageFinder(Environment.GetEnvironmentVariable, Console.Error.WriteLine, cancellation);
         HostedSystem system = compose.Count == 0
             ? new([tests], tests.Name)
-            : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests, ReadAppHost, images, application);
+            : SystemReader.Read(compose, Environment.GetEnvironmentVariable, tests, ReadAppHost, images, application, variableFiles);
 
         // Generated requests must not leave the simulation, so nothing is allowed to, whatever a Compose file says.
         TestPlan plan = TestPlan.Of(application is null ? system : system with { AllowedCalls = [], Scripts = [], RandomFaults = null });

@@ -76,6 +76,9 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>The command that repeats the run.</summary>
     public string Command { get; init; } = string.Empty;
 
+    /// <summary>See <see cref="RequestFinding.IsInPackage"/>. It is then at most a minor warning.</summary>
+    public bool IsInPackage { get; init; }
+
     /// <summary>Whether the baseline lists it.</summary>
     public bool IsAccepted { get; init; }
 
@@ -115,6 +118,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     /// <summary>Its signature, followed by those that count as the same finding.</summary>
     public IReadOnlyList<string> Signatures =>
     [
+        .. Request is { SharesCause: true, Verdict: var own } ? [$"{own.Cause} in {own.Columns.Concat(own.Tables).First()}"] : (string[])[],
         .. (Request?.Verdict.OtherCauses ?? Result.Stop?.OtherSignatures ?? []).Prepend(Result.Signature)
             .SelectMany(static signature => new[] { signature, Route.WithoutSelectors(signature) }.Distinct()),
     ];
@@ -125,7 +129,7 @@ internal sealed record TestFinding(FindingRank Rank, string Assembly, TestRun Ru
     public bool FailsCommand => !IsAccepted && !IsTolerated && (Rank == FindingRank.Error || IsForbidden);
 
     /// <summary>Whether the report only counts it.</summary>
-    public bool IsMinor => Result is { IsHarmless: true } or { Finding.Verdict.IsMinor: true } && !IsForbidden;
+    public bool IsMinor => (IsInPackage || Result is { IsHarmless: true } or { Finding.Verdict.IsMinor: true }) && !IsForbidden;
 
     /// <summary>Sorts the findings that are most likely to fail on a real machine first.</summary>
     public (FindingRank, bool, bool, bool, TimeSpan) Order =>

@@ -28,7 +28,8 @@ internal sealed record KnownFailure(string Name, IReadOnlyList<string> Tests, Fi
 
     /// <summary>Whether a finding is this failure, at any rank.</summary>
     public bool Is(TestFinding finding) =>
-        finding.Signatures.Any(signature => signature == Name || ViolationSignature.Join(finding.Test, signature) == Name);
+        finding.Signatures.Any(signature => signature == Name || ViolationSignature.Join(finding.Test, signature) == Name)
+        || (IsSwept && finding.Signatures.Contains(Route.WithoutIndex(Name)));
 
     /// <summary>Whether a finding is this failure, or an error that its report has joined with it.</summary>
     public bool StandsFor(TestFinding finding) => Is(finding) || finding.Signatures.Intersect(Context.SameColumn ?? []).Any();

@@ -79,8 +79,9 @@ internal static class RecordedPlans
         {
             HostedService? tests = plan is TestPlan && plan.WorkloadPath() is { } assembly ? TestPlan.ServiceOf(assembly) : null;
             ApplicationServices? application = plan is TestPlan { Http: { } suite } ? new(FolderOf(plan), suite.UsesAllServices) : null;
-            HostedSystem Read() =>
-                SystemReader.Read(plan.System.Files, Environment.GetEnvironmentVariable, tests, application: application);
+            HostedSystem Read() => SystemReader.Read(
+                plan.System.Files, Environment.GetEnvironmentVariable, tests, application: application,
+                variableFiles: plan.System.VariableFiles);
             return plan.System.Files is [] ? [] : [new HostedPlan { System = Read() }];
         }
         catch (UsageException)

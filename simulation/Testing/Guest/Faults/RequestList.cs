@@ -13,7 +13,7 @@ namespace SimGraph.Hosting.Testing.Guest.Faults;
 internal sealed class RequestList
 {
     private readonly List<(int Owner, ObservedRequest Request)> _listed = [];
-    private readonly List<Route> _routes = [];
+    private readonly List<(Route Route, bool IsOwn)> _routes = [];
     private int _nextOwner = CallOwners.FirstListed;
     private TestMethod? _test;
     private (int Web, int Direct, int Handler) _counts;
@@ -48,14 +48,16 @@ internal sealed class RequestList
         _counts.Web--;
     }
 
-    public void AddRoute(Route route) => _routes.Add(route);
+    public void AddRoute(Route route, bool isOwn) => _routes.Add((route, isOwn));
 
     public ObserveReport Report(CallWatch watch)
     {
         ILookup<int, ObservedCall> calls = watch.Calls.ToLookup(static call => call.Owner);
+        Route[] routes = [.. _routes.Select(static one => one.Route).Distinct().OrderBy(static one => $"{one}", StringComparer.Ordinal)];
         return new ObserveReport
         {
-            Routes = [.. _routes.Distinct().OrderBy(static route => route.ToString(), StringComparer.Ordinal)],
+            Routes = routes,
+            PackageRoutes = [.. routes.Except(_routes.Where(static one => one.IsOwn).Select(static one => one.Route))],
             Requests =
             [
                 .. from one in _listed orderby one.Owner select WithCalls(one.Request, [.. calls[one.Owner]], watch.GapsOf(one.Owner)),

@@ -23,7 +23,7 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
         }
 
         var watch = Caller.Unsimulated(() => runner.GetType("SimGraph.TestRunner.Web.WebHosts", throwOnError: true)!.GetMethod("Watch")!
-            .CreateDelegate<Action<Func<WebArrival, Task>, Action<WebRoute>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
+            .CreateDelegate<Action<Func<WebArrival, Task>, Action<WebHandler>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
         process.Rows.SaveSessions = process.Hosts.SaveSessions;
         watch(HandleAsync, targets is [] ? AddRoute : null, process.Hosts.OnPipeline, new StubCalls(process.Calls).Begin);
     }
@@ -47,7 +47,8 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
 
     private static Route RouteOf(WebRoute route) => Route.OfHttp(route.Method, route.Pattern);
 
-    private void AddRoute(WebRoute route) => process.Requests.AddRoute(RouteOf(route));
+    private void AddRoute(WebHandler handler) => process.Requests.AddRoute(
+        RouteOf((handler.Method, handler.Pattern)), Caller.Unsimulated(() => handler.Classes.Any(process.Hosted.OwnCode.Contains)));
 
     private Task HandleAsync(WebArrival arrival)
     {

@@ -51,6 +51,7 @@ internal static class FindingPage
 
     private static string RankOf(TestFinding finding) => finding switch
     {
+        { IsAccepted: false, IsMinor: true, IsInPackage: true } => "in a package",
         { IsAccepted: false, IsMinor: true } => "minor",
         { IsAccepted: false, Rank: FindingRank.AlwaysFails } => "always failing",
         { IsAccepted: false, Rank: FindingRank.NotSimulated } => "not simulated",

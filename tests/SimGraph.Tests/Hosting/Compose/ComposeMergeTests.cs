@@ -1,4 +1,8 @@
 using SimGraph.Hosting;
+using SimGraph.Hosting.Driver.Systems.Compose;
+using SimGraph.Hosting.Model.Plans;
+using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Simulation.Exploration.Shrinking;
 using Xunit;
 using static SimGraph.Tests.Hosting.Compose.ComposeFolder;
 
@@ -87,6 +91,22 @@ public sealed class ComposeMergeTests : IDisposable
         Assert.Equal(_folder.PathOf("App/App.csproj"), app.Program.Path);
         Assert.Equal(["middle"], app.Program.Arguments);
         Assert.Equal(("root", "app"), (app.Program.Environment["A"], app.Program.Environment["B"]));
+    }
+
+    [Fact]
+    public void Named_files_of_variables_replace_the_default_and_stay_with_the_plan()
+    {
+        _folder.Write(".env", "A=default\nC=default");
+        _folder.Write("one", "A=one\nB=one");
+        _folder.Write("two", "B=two");
+        _folder.Write("all.yaml", "services: { app: { build: App, command: '$A $B ${C:-none}' } }\nx-simgraph: { workload: app }");
+        string[] files = [_folder.PathOf("one"), _folder.PathOf("two")];
+
+        HostedSystem system = SystemReader.Read([_folder.PathOf("all.yaml")], static _ => null, variableFiles: files);
+
+        Assert.Equal(["one", "two", "none"], system.Services[0].Program.Arguments);
+        Assert.Equal(files, RecordedPlans.Read(PlanText.Write(new HostedPlan { System = system })).System.VariableFiles!);
+        Assert.Contains(files[0], HostedSecrets.FilesOf(system));
     }
 
     [Fact]

@@ -13,6 +13,7 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using Xunit;
 using static SimGraph.Tests.Hosting.Suites.RequestSearchTests;
@@ -111,6 +112,28 @@ public sealed class RequestFixTests
         });
 
         Assert.Equal(["lost-update"], FindingText.Describe(Assert.Single(suite.Explore(Search).Findings)).OtherRules);
+    }
+
+    [Fact]
+    public void Two_bugs_of_one_route_are_two_findings_that_one_line_of_a_baseline_accepts()
+    {
+        ScriptedSuite usual = TwoBranches("Bank.Refunds", Partial, Partial);
+        var suite = new ScriptedSuite([.. Found.Run.Tests, ScriptedSuite.Test("Bank.Refunds")], run =>
+        {
+            TestRunResult result = usual.Run(run, CancellationToken.None);
+            return result is { Test: "Bank.Refunds", Finding: { } found } ? result with
+            {
+                Finding = found with { Verdict = found.Verdict with { Rule = new LostUpdate(), Columns = [], Tables = ["stock"] } },
+            }
+            : result;
+        });
+
+        SuiteReport report = suite.Explore(Search);
+        var baseline = Baseline.Parse(string.Empty, "known.txt");
+        baseline.Add([FindingText.Describe(report.Findings[0])]);
+
+        Assert.Equal(2, TestOutcome.ResultsOf(report).Findings.Count);
+        Assert.All(report.Findings, found => Assert.True(baseline.Accepts(FindingText.Describe(found))));
     }
 
     [Theory]

@@ -1,5 +1,6 @@
 using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose.Documents;
+using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
 using SimGraph.Hosting.Model.Syntax;
 
 namespace SimGraph.Hosting.Driver.Systems.Compose;
@@ -7,7 +8,8 @@ namespace SimGraph.Hosting.Driver.Systems.Compose;
 /// <summary>Finds the Compose files that the user means.</summary>
 /// <param name="input">Reads <c>.env</c>.</param>
 /// <param name="process">The environment variables of the process.</param>
-internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> process)
+/// <param name="variableFiles">The files to read instead of <c>.env</c>.</param>
+internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> process, ComposeNode? variableFiles = null)
 {
     private const string ListVariable = "COMPOSE_FILE";
 
@@ -43,7 +45,7 @@ internal sealed class ComposeFiles(ComposeInput input, Func<string, string?> pro
         // The process's list describes its working folder, and not another one that the user names.
         string folder = Path.TrimEndingDirectorySeparator(Path.GetFullPath(path));
         var project = new ComposeProject(
-            input, folder, name => name == ListVariable && folder != Environment.CurrentDirectory ? null : process(name));
+            input, folder, name => name == ListVariable && folder != Environment.CurrentDirectory ? null : process(name), variableFiles);
         return name => project.Variables[name];
     }
 

@@ -21,6 +21,7 @@ internal sealed class SystemReader
 
     private readonly ComposeInput _input = new();
     private readonly string[] _files;
+    private readonly string[]? _variableFiles;
     private readonly ComposeNode _project;
     private readonly ComposeNode _settings;
     private readonly ServiceSelection _selection;
@@ -29,17 +30,20 @@ internal sealed class SystemReader
 
     private SystemReader(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests, Func<string, AppModel>? appHosts,
-        ImageFinder? images,
-        ApplicationServices? application)
+        ImageFinder? images, ApplicationServices? application, IReadOnlyList<string>? variableFiles)
     {
         _tests = tests;
-        var finder = new ComposeFiles(_input, variables);
+        _variableFiles = variableFiles is [_, ..] ? [.. variableFiles.Select(Path.GetFullPath)] : null;
+        var option = new ComposeNode(new SourceLine("--env-file", Environment.CurrentDirectory), "env_file");
+        ComposeNode? named = _variableFiles is null ? null : option.WithItems(_variableFiles.Select(file => option with { Text = file }));
+        var finder = new ComposeFiles(_input, variables, named);
         _files = finder.Find(paths);
 
         // COMPOSE_FILE may lead to another folder. The variables that have selected the files then take precedence over that folder's.
         string folder = Path.GetDirectoryName(_files[0])!;
         bool isRedirected = Directory.Exists(paths[0]) && Path.GetRelativePath(paths[0], folder) != ".";
-        var project = new ComposeProject(_input, folder, isRedirected ? finder.VariablesAt(paths[0]) : variables) { AppHosts = appHosts };
+        var project =
+            new ComposeProject(_input, folder, isRedirected ? finder.VariablesAt(paths[0]) : variables, named) { AppHosts = appHosts };
         _project = project.Read(_files);
         _files = isRedirected ? [.. paths.Select(Path.GetFullPath)] : _files;
         _settings = _project[ComposeKeys.Extension] ?? _project.Entry(ComposeKeys.Extension);
@@ -65,12 +69,13 @@ internal sealed class SystemReader
     /// <param name="appHosts">See <see cref="ComposeProject.AppHosts"/>.</param>
     /// <param name="images">Null for a finder that reports to the console, and cannot be cancelled.</param>
     /// <param name="application">Null unless <paramref name="tests"/> is a web project, which may have a service in these files.</param>
+    /// <param name="variableFiles">The files to read instead of <c>.env</c>, of which later ones override earlier ones.</param>
     /// <exception cref="UsageException">The message has the file and the line.</exception>
     public static HostedSystem Read(
         IReadOnlyList<string> paths, Func<string, string?> variables, HostedService? tests = null,
         Func<string, AppModel>? appHosts = null, ImageFinder? images = null,
-        ApplicationServices? application = null) =>
-        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts, images, application).Read();
+        ApplicationServices? application = null, IReadOnlyList<string>? variableFiles = null) =>
+        new SystemReader(paths.Count == 0 ? ["."] : paths, variables, tests, appHosts, images, application, variableFiles).Read();
 
     private static MachineFaultKind KindOf(ComposeNode kind)
     {
@@ -108,7 +113,7 @@ internal sealed class SystemReader
         var system = new HostedSystem(services, workload ?? throw _settings.Error(
             $"there is no workload, which is the service whose end ends a run.\n{Advice([], hasWorkload: false)}"));
         system = WithOptions(system) with { Check = check, Scripts = scripts, Files = _files, Notes = [.. SideCarNote(), .. _input.Notes] };
-        system = system with { Gaps = _input.Gaps };
+        system = system with { Gaps = _input.Gaps, VariableFiles = _variableFiles };
         system = _tests is null ? system : WithTests(system, _tests);
         SystemProblems.Check(system, _project, steps.Places);
         return system;

@@ -66,6 +66,9 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
         _ => false,
     };
 
+    private static bool MaySetTimer(MethodReference called, TypeReference owner) =>
+        owner.Namespace is "System.Threading" or "System.Threading.Tasks" or "System.Timers" || called.Name == "CreateTimer";
+
     private static bool UsesLocalTime(MethodReference called, TypeReference owner) => owner.Name == nameof(TimeZoneInfo)
         ? called.Name is "get_Local" or "ConvertTime" or "ConvertTimeFromUtc" or "ConvertTimeToUtc" or "ConvertTimeBySystemTimeZoneId"
         : called.Name is "get_Now" or "ToLocalTime" or "GetLocalNow";
@@ -97,6 +100,12 @@ internal sealed class UsagePoints(ModuleDefinition module, HookType hook, bool i
         ThreadCall? usage = UsesClock(called, owner) ? ThreadCall.UseClock
             : UsesRandomness(called, owner) ? ThreadCall.UseRandomness
             : UsesHashOrder(called, owner, il.Body.Method) ? ThreadCall.UseHashOrder : null;
+        if (usage == ThreadCall.UseClock && MaySetTimer(called, owner) && call.Previous?.OpCode.Code != Code.Tail)
+        {
+            Instruction[] returned = il.Notify(hook, ThreadCall.ReturnFromTimer, il.Create(OpCodes.Ldnull));
+            Array.ForEach([.. Enumerable.Reverse(returned)], next => il.InsertAfter(call, next));
+        }
+
         if (usage is { } kind)
         {
             bool isLocal = !isPackage && UsesLocalTime(called, owner);

@@ -6,6 +6,9 @@ namespace SimGraph.Hosting.Guest.Runtime.Threads;
 /// <summary>Decides where the threads of a process are interrupted, in place of the rates of the plan.</summary>
 internal interface IThreadSchedule
 {
+    /// <summary>The action that is noted before a thread waits.</summary>
+    const string Blocks = "blocks";
+
     /// <summary>Called when the current thread, or the simulator, creates a thread or a work item.</summary>
     Strand Fork();
 

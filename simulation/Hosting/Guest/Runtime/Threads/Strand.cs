@@ -34,5 +34,8 @@ internal sealed class Strand(ulong id)
     /// <summary>The number of the point at which it continues after its nth interruption in a row. Seeds never choose these.</summary>
     public long PointOfResumption(int count) => (long)(StableHash.Combine((ulong)Point, (ulong)count) >> 1);
 
+    /// <summary>The number of the point after its latest use of the clock has set a timer. Seeds never choose these.</summary>
+    public long PointAfterTimer => (long)(StableHash.Combine(ulong.MaxValue, CoarsePoint) >> 1);
+
     public ulong NextChildId() => StableHash.Combine(id, ++_children);
 }

@@ -80,7 +80,7 @@ internal static class ThreadCalls
                 return Unanswered;
             case >= ThreadCall.AskService when Caller.Process?.Observer?.Intercept is { } intercept:
                 return intercept((ThreadCall)call, subject) ? Done : Unanswered;
-            case ThreadCall.FireTimer or ThreadCall.CreateException:
+            case ThreadCall.FireTimer or ThreadCall.CreateException or ThreadCall.ReturnFromTimer:
             case >= ThreadCall.UseClock:
                 return Unanswered;
             case ThreadCall.Start when subject is Thread thread && thread.ThreadState.HasFlag(ThreadState.Unstarted):

@@ -117,7 +117,7 @@ internal sealed class ThreadControl(World world, int[] processor)
     public bool WaitInComputation(Func<bool> until, int milliseconds, string what)
     {
         IThreadSchedule? schedule = t_self!.Process!.Races.Schedule;
-        schedule?.Note(t_self, "blocks");
+        schedule?.Note(t_self, IThreadSchedule.Blocks);
         bool holds = Block(until, milliseconds, what);
         if (!holds)
         {

@@ -88,7 +88,7 @@ internal sealed class GenerationProgress(GenerationJob job)
         var declared = result.Report as ObserveReport ?? new();
         return found with
         {
-            Observed = [.. found.Observed.Select(test => test with { Report = test.Report with { Routes = declared.Routes } })],
+            Observed = [.. found.Observed.Select(test => test with { Report = declared with { Requests = test.Report.Requests } })],
         };
     }
 

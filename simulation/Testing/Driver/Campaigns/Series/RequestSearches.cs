@@ -269,9 +269,11 @@ internal sealed class RequestSearches
     private TestFinding FindingOf(RequestCause cause, string assembly)
     {
         RequestSeries shown = _failed[cause.Run];
-        FindingRank rank = cause.Run.IsError ? FindingRank.Error : FindingRank.Warning;
+        bool isInPackage = cause.Finding?.IsInPackage(Targets.IsOfPackage, Targets.FramesOfOwnRoutes) == true;
+        FindingRank rank = cause.Run.IsError && !isInPackage ? FindingRank.Error : FindingRank.Warning;
         return new TestFinding(rank, assembly, shown.Run, shown.Failure! with { Finding = cause.Finding })
         {
+            IsInPackage = isInPackage,
             Failures = cause.Logs.Sum(log => log.TrialsWith(shown.Failure.Signature)),
             Runs = cause.Logs.Sum(static log => log.Tried.Count),
             OtherTrials =

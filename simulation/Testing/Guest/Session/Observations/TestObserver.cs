@@ -103,6 +103,12 @@ internal sealed class TestObserver : IProcessObserver
 
     public void OnCall(HostedThread self, ThreadCall call, object? subject, int milliseconds)
     {
+        if (call == ThreadCall.ReturnFromTimer)
+        {
+            _schedule.ReturnFromTimer(self);
+            return;
+        }
+
         Gate?.Invoke(call);
         if (_applications.Contains(self) && _singleton.Value is null)
         {
@@ -204,8 +210,8 @@ internal sealed class TestObserver : IProcessObserver
     private static string? ActionOf(ThreadCall call, object? subject) => call switch
     {
         ThreadCall.UseClock => ThreadTimeline.ReadsClock,
-        ThreadCall.UseRandomness => "takes a random value",
-        ThreadCall.UseHashOrder => "uses hash codes",
+        ThreadCall.UseRandomness => ThreadTimeline.TakesRandomValue,
+        ThreadCall.UseHashOrder => ThreadTimeline.UsesHashCodes,
         ThreadCall.ChangeTimer => CoreLibrary.StateOfTimer(subject!) switch
         {
             CancellationTokenSource => "schedules the cancellation of a token (CancelAfter)",
@@ -222,6 +228,14 @@ internal sealed class TestObserver : IProcessObserver
         {
             _schedule.ReachClock(self);
         }
+        else if (call == ThreadCall.ChangeTimer)
+        {
+            _schedule.OnTimer(self);
+        }
+        else if (call == ThreadCall.CreateException)
+        {
+            _schedule.OnException(self, (Exception)subject!);
+        }
 
         if (self.Initializers == 0 && UsesTime(call, milliseconds))
         {
@@ -230,7 +244,7 @@ internal sealed class TestObserver : IProcessObserver
 
         if (_session.Run.IsDescribed && ActionOf(call, subject) is { } action)
         {
-            _schedule.Note(self, action);
+            _schedule.Note(self, action, call == ThreadCall.ChangeTimer ? subject : null);
         }
     }
 

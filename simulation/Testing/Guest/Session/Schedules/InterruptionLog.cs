@@ -13,6 +13,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
     private const int RecentMax = 4;
     private const int OverlapsMax = 10_000;
     private const int StacksMax = 500;
+    private const int StartsMax = 2_000;
 
     private readonly List<Episode> _episodes = [];
     private readonly Dictionary<Strand, Queue<SourceAccess>> _recent = [];
@@ -22,24 +23,40 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
     private int _unlisted;
     private int _stacks;
     private int _calls;
+    private int _starts;
 
     public ThreadTimeline Timeline { get; } = new(now ?? (static () => default));
 
+    public PendingWork Pending => field ??= new(Timeline);
+
     public void OnFork(Strand parent, Strand child)
     {
-        if (LineOfCaller() is { } line)
+        if (_starts++ < StartsMax && SourceAccess.LineOfCaller() is { } line)
         {
             _origins[child] = line;
             _ = NameOf(parent);
-            Timeline.Add(parent, ThreadEventKind.Start, $"starts {NameOf(child)} at {line}", NameOf(child), place: line);
+            string name = NameOf(child);
+            Pending.OnFork(child, Timeline.Add(parent, ThreadEventKind.Start, $"starts {name} at {line}", name, place: line));
         }
     }
 
-    public void OnCall(Strand strand, string action)
+    public void OnCall(Strand strand, string action, object? timer = null)
     {
-        if (_calls++ < StacksMax && SourceAccess.LineOfCaller() is { } line)
+        // Timers and waits have a limit of their own, which a loop over random values cannot use up.
+        bool pauses = timer is not null || action == IThreadSchedule.Blocks;
+        if ((pauses ? _starts++ >= StartsMax : _calls++ >= StacksMax) || SourceAccess.LineOfCaller() is not { } line)
         {
-            Timeline.Add(strand, ThreadEventKind.Call, $"{action} at {line}", line, place: line);
+            return;
+        }
+
+        ThreadEvent call = Timeline.Add(strand, ThreadEventKind.Call, $"{action} at {line}", line, place: line);
+        if (timer is not null)
+        {
+            Pending.OnTimer(timer, call);
+        }
+        else if (pauses)
+        {
+            Pending.OnBlock(strand, call);
         }
     }
 

@@ -31,6 +31,7 @@ internal sealed class TestSchedule : IThreadSchedule
     private InterruptionDraw? _draw;
     private Strand? _delayed;
     private Strand? _lastAccessor;
+    private Strand? _timerSetter;
     private bool _usesThreads;
     private ulong _behavior;
 
@@ -73,6 +74,7 @@ internal sealed class TestSchedule : IThreadSchedule
         if (_session.IsInTest && self is { Initializers: 0, Strand: { } strand })
         {
             _usesThreads |= strand.IsCreatedInTest;
+            _log?.Pending.OnContinue(strand);
             TimeSpan? stall = Decide(strand, call: null);
             ListBeginningOfStep(strand.Point);
             if (stall is not null)
@@ -93,10 +95,38 @@ internal sealed class TestSchedule : IThreadSchedule
         }
 
         strand.AdvanceToClock();
+        _timerSetter = null;
         _timed?.OnAccess(strand, label: null);
         if (GivenAt(strand.Point) is { } given)
         {
             Interrupt(self, given.Stall, call: null, subject: null);
+        }
+    }
+
+    /// <summary>Called when any code sets or changes a timer.</summary>
+    public void OnTimer(HostedThread self) => _timerSetter = self.Strand;
+
+    /// <summary>Called after a call of the program that may have set a timer. A stall here lets that fire at once.</summary>
+    public void ReturnFromTimer(HostedThread self)
+    {
+        if (!_session.IsInTest || self is not { Initializers: 0, Strand: { } strand } || strand != _timerSetter)
+        {
+            return;
+        }
+
+        _timed?.OnTimerSet(strand);
+        if (GivenAt(strand.PointAfterTimer) is { } given)
+        {
+            Interrupt(self, given, call: null, subject: null);
+        }
+    }
+
+    /// <summary>Called when any code creates an exception, which may be that of an assertion.</summary>
+    public void OnException(HostedThread self, Exception exception)
+    {
+        if (_session.IsInTest && self.Strand is { } strand)
+        {
+            _log?.Pending.OnException(strand, exception);
         }
     }
 
@@ -167,17 +197,23 @@ internal sealed class TestSchedule : IThreadSchedule
 
     public void OnRace(DetectedRace race) => _log?.OnRace(race.First.Label, race.Second.Label);
 
-    public void Note(HostedThread self, string action)
+    public void Note(HostedThread self, string action) => Note(self, action, timer: null);
+
+    /// <summary>The same for an action that may set a timer.</summary>
+    public void Note(HostedThread self, string action, object? timer)
     {
         if (_log is not null && _session.IsInTest && self is { Initializers: 0, Strand: { } strand } && Caller.Process is not null)
         {
-            _log.OnCall(strand, action);
+            _log.OnCall(strand, action, timer);
         }
     }
 
-    public void Interrupt(HostedThread self, TimeSpan stall, ThreadCall? call, object? subject)
+    public void Interrupt(HostedThread self, TimeSpan stall, ThreadCall? call, object? subject) =>
+        Interrupt(self, GivenAt(self.Strand!.Point) ?? new Interruption(self.Strand.Point, stall), call, subject);
+
+    private void Interrupt(HostedThread self, Interruption first, ThreadCall? call, object? subject)
     {
-        Strand strand = self.Strand!;
+        (Strand strand, TimeSpan stall) = (self.Strand!, first.Stall);
         _behavior = stall > TimeSpan.Zero ? StableHash.Combine(_behavior, ~(ulong)strand.Point) : _behavior;
         _log?.OnInterrupt(strand, stall, call, subject);
 
@@ -185,7 +221,7 @@ internal sealed class TestSchedule : IThreadSchedule
         self.Task = _choices.SwitchedOut;
 
         // Preempted threads continue in the order of their preemptions. One that is preempted again at once lets a later one go first.
-        Interruption? next = GivenAt(strand.Point) ?? new Interruption(strand.Point, stall);
+        Interruption? next = first;
         for (int count = 1; next is not null; count++)
         {
             _occurred.Add(next);
@@ -220,9 +256,17 @@ internal sealed class TestSchedule : IThreadSchedule
         Step = _beginnings.Find(one => _run.IsParallel || one.Test == (result.Test ?? one.Test)).Step is > 0 and var step
             ? step - 1 : result.Step,
         Usage = result.Usage | (_usesThreads ? TestUsage.Threads : TestUsage.None),
-        Explanation = [.. _log?.Explain() ?? [], .. result.Explanation],
+        Explanation = [.. Explain(result), .. result.Explanation],
         Timeline = _log?.Timeline.ToList() ?? [],
     };
+
+    // Without an interruption, a test can only have been too early, unless a fault or a value of its seed has failed it.
+    private List<string> Explain(TestRunResult result)
+    {
+        const TestChoice Values = TestChoice.Randomness | TestChoice.HashOrder | TestChoice.TimeZone | TestChoice.Culture;
+        bool mayBeEarly = result.Verdict == TestVerdict.Failed && _occurred is [] && _run.Faults is [] && _run.IsQuiet(Values);
+        return (mayBeEarly ? _log?.Pending.Explain(result.ExceptionType) : _log?.Explain()) ?? [];
+    }
 
     private void Mark(TestMethod test, ThreadEventKind kind)
     {

@@ -7,7 +7,7 @@ namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
 /// <param name="now">Returns the number of trace events so far, the virtual time, and the scheduler's step.</param>
 internal sealed class ThreadTimeline(Func<(long Events, TimeSpan At, long Step)> now)
 {
-    public const string ReadsClock = "reads the clock";
+    public const string ReadsClock = "reads the clock", TakesRandomValue = "takes a random value", UsesHashCodes = "uses hash codes";
 
     private const int EventsKept = 2_000;
     private const int Letters = 26;
@@ -43,6 +43,10 @@ internal sealed class ThreadTimeline(Func<(long Events, TimeSpan At, long Step)>
     /// <summary>Marks events that the explanation names, and keeps them.</summary>
     public void Emphasize(params ThreadEvent?[] events) =>
         _named.AddRange(events.OfType<ThreadEvent>().Select(static one => one with { IsNamed = true }));
+
+    /// <summary>Removes the uses of random values and hash codes, for a failure that has another explanation.</summary>
+    public void OmitValues() => _events.RemoveAll(static one =>
+        one.Text.StartsWith(TakesRandomValue, StringComparison.Ordinal) || one.Text.StartsWith(UsesHashCodes, StringComparison.Ordinal));
 
     public List<ThreadEvent> ToList() => [.. _named.Concat(_events).DistinctBy(static one => one.Order).OrderBy(static one => one.Order)];
 

@@ -6,12 +6,14 @@ namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
 /// <summary>
 /// Collects the points at which a delay can matter to a test that uses time. Between two waits or uses of time, an early stall delays all
 /// that a later one would. So these are the points where a thread starts or continues, and its first access after that or a use of time.
+/// A thread may also look at a timer that it has just set, without any access.
 /// </summary>
 internal sealed class TimedPoints
 {
     private const int PlacesMax = 24;
     private const int UnnamedMax = 16;
     private const int LatestMax = 8;
+    private const int AfterTimersMax = 4;
     private const int RecordedMax = 4096;
 
     /// <summary>Each point costs a run, so a test that spins gets only as many as fit into this number of accesses.</summary>
@@ -19,6 +21,7 @@ internal sealed class TimedPoints
 
     private readonly Dictionary<string, (int Order, long First, long Last)> _places = new(StringComparer.Ordinal);
     private readonly List<long> _unnamed = [];
+    private readonly List<long> _afterTimers = [];
     private bool _usesTime;
     private bool _awaitsAccess = true;
     private bool _followsUseOfTime;
@@ -53,11 +56,20 @@ internal sealed class TimedPoints
         _followsUseOfTime = false;
     }
 
+    public void OnTimerSet(Strand strand)
+    {
+        if (_afterTimers.Count < RecordedMax)
+        {
+            _afterTimers.Add(strand.PointAfterTimer);
+        }
+    }
+
     public long[] Choose()
     {
         (int Order, long First, long Last)[] places = [.. Spread([.. _places.Values.OrderBy(static place => place.Order)], PlacesMax)];
         IEnumerable<long> points = places.Select(static place => place.Last).Concat(_unnamed.TakeLast(LatestMax))
-            .Concat(Spread(_unnamed, UnnamedMax)).Concat(places.Select(static place => place.First));
+            .Concat(Spread(_unnamed, UnnamedMax)).Concat(places.Select(static place => place.First))
+            .Concat(Spread(_afterTimers, AfterTimersMax));
         int affordable = 1 + (int)(AccessBudget / (1 + Accesses));
         return _usesTime ? [.. points.Distinct().Take(affordable)] : [];
     }
