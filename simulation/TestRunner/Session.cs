@@ -13,8 +13,8 @@ internal sealed class Session(Action<string, string?[]> report)
 
     public void Ended(TestMethod test) => report(nameof(Ended), [test.Name]);
 
-    /// <summary>Reports one row.</summary>
-    public void Passed(TestMethod test) => report(nameof(Passed), [test.Name]);
+    /// <summary>Reports one row. Pass its name only if it is reported before the next row begins.</summary>
+    public void Passed(TestMethod test, string? row = null) => report(nameof(Passed), [test.Name, row]);
 
     public void Skipped(TestMethod test, string? reason) => report(nameof(Skipped), [test.Name, reason]);
 

@@ -74,6 +74,20 @@ internal sealed class FrameProtocol : IProtocol
             Detail = RaftText.ContentOf(message.Entries),
             IsAnswer = message.IsPromise && message.Kind != MessageKind.VoteRequest,
             IsRoutine = message.Kind is MessageKind.Heartbeat or MessageKind.HeartbeatResponse,
+            Correlations = CorrelationsOf(message),
+        };
+
+        // Each member sends on a connection of its own. An append is accepted by its last entry, and refused by the one before its first.
+        private static string[] CorrelationsOf(ConsensusMessage message) => message.Kind switch
+        {
+            MessageKind.PreVoteRequest or MessageKind.PreVoteResponse => ["pre-vote"],
+            MessageKind.VoteRequest or MessageKind.VoteResponse => ["vote"],
+            MessageKind.Heartbeat or MessageKind.HeartbeatResponse => [Invariant($"heartbeat {message.Stamp} {message.ReadContext}")],
+            MessageKind.AppendRequest =>
+                [Invariant($"up to {message.Previous.Index + (ulong)message.Entries.Count}"), Invariant($"after {message.Previous.Index}")],
+            MessageKind.AppendResponse => [Invariant($"{(message.Rejected ? "after" : "up to")} {message.Previous.Index}")],
+            MessageKind.InstallSnapshot => [Invariant($"up to {message.Snapshot.Index}")],
+            _ => [],
         };
 
         private static string Describe(MemberRecord member) =>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Two conflicting accesses of a hosted program that no synchronization orders. It does not fail its run.</summary>
@@ -12,6 +14,10 @@ internal sealed record RaceWarning(string Subject, RaceSide First, RaceSide Seco
 
     /// <summary>The virtual time of the later access.</summary>
     public TimeSpan At { get; init; }
+
+    /// <summary>The name and the arguments of the data row in which a test had it; null if the test has no rows.</summary>
+    [JsonIgnore]
+    public string? Row { get; init; }
 
     /// <summary>The two places, whichever came first.</summary>
     public (string, string) Pair =>

@@ -90,7 +90,7 @@ internal sealed class PageData(Utf8JsonWriter json)
             "story", story.Lines, ("event", static line => line.Event), ("at", static line => line.At.Ticks),
             ("text", line => _strings.Add(line.Text)));
         WriteEvents(run.Events);
-        WriteMessages(run.Messages);
+        WriteMessages(ExchangeReader.Pair(run.Messages));
         Table(
             "bands", BandReader.Read(run.Events), ("machine", band => _strings.Add(band.Machine)),
             ("kind", band => _strings.Add(band.Kind.ToString().ToLowerInvariant())), ("text", band => _strings.Add(band.Text)),
@@ -107,9 +107,9 @@ internal sealed class PageData(Utf8JsonWriter json)
         ("stack", record => _strings.Add(record.Stack)),
         ("lasted", static record => record.Kind == TraceKind.Span ? Math.Clamp(record.At.Ticks - record.First, 0, record.At.Ticks) : 0));
 
-    private void WriteMessages(IReadOnlyList<TraceMessage> messages)
+    private void WriteMessages(TraceMessage[] messages)
     {
-        int detailMax = Math.Clamp(DetailsBudget / Math.Max(1, messages.Count), DetailLengthMin, PageStrings.LengthMax);
+        int detailMax = Math.Clamp(DetailsBudget / Math.Max(1, messages.Length), DetailLengthMin, PageStrings.LengthMax);
         Table(
             "messages", messages, ("sent", Differences<TraceMessage>(static message => message.Sent)),
             ("delivered", static message => message.Delivered > 0 ? message.Delivered - message.Sent : -1),

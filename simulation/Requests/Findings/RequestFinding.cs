@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Comparison;
 using SimGraph.Hosting.Requests.Judging;
+using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Simulation.Trace;
@@ -33,6 +34,8 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
 
     /// <summary>Whether another finding has its cause, which baselines use, but is a different bug.</summary>
     public bool SharesCause { get; init; }
+
+    public SentUrls Urls { get; init; } = new();
 
     public RequestTrial Trial => Result.Trial;
 

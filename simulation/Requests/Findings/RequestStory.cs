@@ -35,6 +35,7 @@ internal sealed class RequestStory
             || _trial is { IsBackground: true, Call: not [] } or { Hold: LongHold.Period } or { Kind: DelayTrial, UsesReplica: true };
         bool showsRequests = !(_trial.IsBackground && result.First.HasHostStopped);
         Places = new CallPlaces(all);
+        Conflict = ConflictingCalls.Of(finding);
         _calls = [.. all.Where(call => call.Owner == CallOwners.Background ? showsWorkers : showsRequests)];
 
         // The rounds of an idle worker say nothing new.
@@ -80,6 +81,12 @@ internal sealed class RequestStory
 
     public CallPlaces Places { get; }
 
+    /// <summary>Null unless an overlap has made a request write after a stale read.</summary>
+    public ConflictingCalls? Conflict { get; }
+
+    /// <summary>The call at which the finding is reported. The call at which an overlap holds its request may be harmless.</summary>
+    public ObservedCall? Deciding => Conflict?.Write ?? Places.Deciding;
+
     /// <summary>The line that says where the trial begins; null for the state that the test has left.</summary>
     public string? State => _trial switch
     {
@@ -97,7 +104,8 @@ internal sealed class RequestStory
         {
             IEnumerable<SourceFrame> shown = _lines.Where(static line => line.Kind == StoryEntryKind.Call)
                 .SelectMany(line => Places.FramesOf(line.Call));
-            return Places.Deciding is { } call ? [Places.MainFrameOf(call)!, .. Places.FramesOf(call), .. shown] : shown;
+            shown = Conflict is null ? shown : Places.FramesOf(Conflict.Read).Concat(shown);
+            return Deciding is { } call ? [Places.MainFrameOf(call)!, .. Places.FramesOf(call), .. shown] : shown;
         }
     }
 

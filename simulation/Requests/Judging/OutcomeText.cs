@@ -78,7 +78,16 @@ internal sealed class OutcomeText(Evidence evidence)
         (Effect actual, Effect expected, bool hasRetry) = Compared(mayShowRetry);
         Effect shared = actual.CommonWith(expected);
         (actual, expected) = (actual.Without(shared), expected.Without(shared));
-        EffectPart[] places = [.. actual.Plus(expected).Parts.DistinctBy(static part => part.Place)];
+
+        // The cells of a row stand together, and say themselves that the other side has deleted it.
+        EffectPart[] places =
+        [
+            .. from part in actual.Plus(expected).Parts.DistinctBy(static part => part.Place)
+               group part by (part.Subject, part.IsInsertion ? null : part.Row?.Key) into row
+               from part in row
+               where !part.IsDeletion || !row.Any(static other => other.IsUpdate)
+               select part,
+        ];
         return places is [] ? null : new RowTable(
             hasRetry ? "Committed, with the retry" : "Committed",
             evidence.Overlap is null ? "Without the fault" : "Without the overlap",

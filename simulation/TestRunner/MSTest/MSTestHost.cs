@@ -62,7 +62,7 @@ internal sealed class MSTestHost(Session session, bool isParallel) : IRunContext
         switch (testResult.Outcome)
         {
             case TestOutcome.Passed:
-                session.Passed(test);
+                session.Passed(test, testResult.TestCase.DisplayName);
                 break;
             case TestOutcome.Skipped or TestOutcome.None:
                 session.Skipped(test, testResult.ErrorMessage);

@@ -44,7 +44,7 @@ internal sealed class NUnitListener(Session session) : ITestListener
                 session.Skipped(test, result.Message);
                 break;
             default:
-                session.Passed(test);
+                session.Passed(test, result.Test.Name);
                 break;
         }
     }

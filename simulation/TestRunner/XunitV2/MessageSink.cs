@@ -37,7 +37,7 @@ internal sealed class MessageSink(Session session) : IMessageSink
                 session.Ended(MethodOf(finished.TestMethod));
                 break;
             case ITestPassed passed:
-                session.Passed(MethodOf(passed.TestMethod));
+                session.Passed(MethodOf(passed.TestMethod), passed.Test.DisplayName);
                 break;
             case ITestSkipped skipped:
                 session.Skipped(MethodOf(skipped.TestMethod), skipped.Reason);

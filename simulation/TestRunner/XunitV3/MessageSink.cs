@@ -7,6 +7,7 @@ namespace SimGraph.TestRunner.XunitV3;
 internal sealed class MessageSink(Session session) : IMessageSink
 {
     private readonly Dictionary<string, TestMethod> _methods = [];
+    private readonly Dictionary<string, string> _rows = [];
 
     public static TestMethod MethodOf(ITestCaseMetadata test) => new($"{test.TestClassName}", $"{test.TestMethodName}");
 
@@ -36,8 +37,11 @@ internal sealed class MessageSink(Session session) : IMessageSink
             case ITestMethodFinished when test is not null:
                 session.Ended(test);
                 break;
-            case ITestPassed when test is not null:
-                session.Passed(test);
+            case ITestStarting row:
+                _rows[row.TestUniqueID] = row.TestDisplayName;
+                break;
+            case ITestPassed passed when test is not null:
+                session.Passed(test, _rows.GetValueOrDefault(passed.TestUniqueID));
                 break;
             case ITestSkipped skipped when test is not null:
                 session.Skipped(test, skipped.Reason);

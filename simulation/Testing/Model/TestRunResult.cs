@@ -35,6 +35,9 @@ internal sealed record TestRunResult : IWorkloadResult
     /// <summary>The number of data rows, or of tests without rows, that have been executed.</summary>
     public int Rows { get; init; }
 
+    /// <summary>The data rows of a single test, in order.</summary>
+    public IReadOnlyList<PassedRow> PassedRows { get; init; } = [];
+
     public ulong Hash { get; init; }
 
     /// <summary>The step before the failing test begins, at which a debugger should stop.</summary>
@@ -153,6 +156,10 @@ internal sealed record TestRunResult : IWorkloadResult
         Verdict is TestVerdict.Passed or TestVerdict.Leak or TestVerdict.UnobservedException or TestVerdict.ServerError;
 
     IWorkloadResult IWorkloadResult.Hide(SecretValues secrets) => new ResultSecrets(secrets).Hide(this);
+
+    /// <summary>Returns the data races of its run, each with the row in which it has occurred.</summary>
+    public RaceWarning[] RacesByRow() =>
+        [.. from race in World?.Races ?? [] select race with { Row = PassedRows.FirstOrDefault(row => row.End >= race.At)?.Name }];
 
     /// <summary>Returns this result with a data race as its verdict.</summary>
     public TestRunResult WithRace(RaceWarning race, string test) => this with

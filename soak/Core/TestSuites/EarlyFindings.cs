@@ -44,8 +44,8 @@ internal sealed class EarlyFindings(FindingFiles files)
             return place;
         }
 
-        CallPlaces places = request.Story().Places;
-        return places.Deciding is { } call ? places.TextOf(call) : finding.Test;
+        RequestStory story = request.Story();
+        return story.Deciding is { } call ? story.Places.TextOf(call) : finding.Test;
     }
 
     private string Save(TestFinding finding)

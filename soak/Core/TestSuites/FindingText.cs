@@ -178,18 +178,22 @@ internal static class FindingText
         }
     }
 
-    public static string[] Others(TestFinding finding)
-    {
-        string[] others = [.. finding.OtherTests, .. finding.Routes.Skip(1).Select(static route => route.ToString())];
-        string[] also = others is [] ? [] : [$"Also: {TestText.Line(List(others))}"];
-        return [.. also, .. finding.SameColumn.SelectMany(other => OfSameColumn(other, finding))];
-    }
+    public static string[] Others(TestFinding finding) =>
+        AlsoOf(finding) is [_, ..] others ? [$"Also: {TestText.Line(List(others))}", .. OfSameColumn(finding)] : [.. OfSameColumn(finding)];
+
+    /// <summary>The further tests and routes that have shown it.</summary>
+    public static string[] AlsoOf(TestFinding finding) => [.. finding.OtherTests, .. finding.Routes.Skip(1).Select(static one => $"{one}")];
+
+    /// <summary>The same as <see cref="Explain(TestFinding)"/> without the list of <see cref="AlsoOf"/>.</summary>
+    public static string[] ExplainOnPage(TestFinding finding) => [.. Explain(finding, int.MaxValue), .. OfSameColumn(finding)];
+
+    private static IEnumerable<string> OfSameColumn(TestFinding shown) => shown.SameColumn.SelectMany(other => OfSameColumn(other, shown));
 
     // It has only the lines that differ from those of the shown error. Its recording has the calls.
     private static IEnumerable<string> OfSameColumn(TestFinding other, TestFinding shown)
     {
-        CallPlaces places = other.Request!.Story().Places;
-        string? place = places.Deciding is { } call ? places.TextOf(call) : null;
+        RequestStory story = other.Request!.Story();
+        string? place = story.Deciding is { } call ? story.Places.TextOf(call) : null;
         string[] details = [.. AdviceOf(other).Except(AdviceOf(shown)), .. Others(other), other.Command];
         return details.Where(static line => line is not []).Select(static line => $"  {TestText.Line(line)}")
             .Prepend(TestText.Line($"Same column: {TitleOf(other)}    {place}".TrimEnd()));
@@ -213,8 +217,13 @@ internal static class FindingText
         .. MessageOf(finding.Result, linesMax),
         .. TestText.Lines(string.Join('\n', Conditions(finding).Concat(finding.Result.Explanation)), linesMax)
             .Select(static (line, index) => $"{(index == 0 ? "Why:" : "    ")} {line}"),
+        .. finding.Result.Race is { } race ? TestText.Lines(OutcomeOf(race), 1) : [],
         .. finding.Result.Stop is null ? [] : TestText.Lines($"Test: {finding.Test}", 1),
     ];
+
+    // A test that fails is reported for its failure, and not for its races.
+    private static string OutcomeOf(RaceWarning race) =>
+        race.Row is null ? "The assertions of the test have passed." : $"Row: {race.Row}, whose assertions have passed.";
 
     // The innermost frame remains even if a long message is cut.
     private static string[] MessageOf(TestRunResult result, int linesMax)

@@ -60,6 +60,10 @@ internal sealed class GeneratedSuite
     /// <summary>Whether one of its notes belongs to the list of routes that are not reached.</summary>
     public static bool IsRefusal(string note) => note.StartsWith("not reached: ", StringComparison.Ordinal);
 
+    /// <summary>Returns what that list says about a route; null if it omits the route.</summary>
+    public static string? RefusalOf(Route route, IEnumerable<string> notes) =>
+        notes.FirstOrDefault(note => note.StartsWith($"not reached: {route}. ", StringComparison.Ordinal))?.Split($"{route}. ", 2)[1];
+
     public SuiteReport AddTo(SuiteReport report, Predicate<Route> isSelected) => report with
     {
         HasGenerated = true,

@@ -12,9 +12,10 @@ internal static class RouteText
     private const int RoutesMax = 40, GapsMax = 20, ReasonsMax = 5, BriefGapsMax = 2, BriefRoutesMax = 3;
 
     /// <param name="report">The report.</param>
-    /// <param name="isBrief">Whether to count the routes in place of listing them.</param>
-    public static List<string> Lines(SuiteReport report, bool isBrief = false)
+    /// <param name="detail">Whether routes are counted, listed, or left to the table of the page.</param>
+    public static List<string> Lines(SuiteReport report, ReportDetail detail = ReportDetail.Whole)
     {
+        (bool isBrief, bool hasTable) = (detail == ReportDetail.Brief, detail == ReportDetail.Page);
         if (report.Search is not { Coverage: var routes } search || AllRoutes(search) is [])
         {
             return [];
@@ -25,15 +26,18 @@ internal static class RouteText
         Route[] unchanged = [.. routes.Where(static one => one.IsUnchanged).Select(static one => one.Route)];
         string? unselected = search.Unselected is [] ? null : $", {search.Unselected.Count} not selected";
         string? elsewhere = search.OfOtherShards is [] ? null : $", {search.OfOtherShards.Count} in other shards";
+        int idle = routes.Count(static route => route is { Trials: 0, State: RouteState.PartlyChecked });
+        string? ofThese = hasTable && idle > 0 ? $" ({idle} without a trial)" : null;
         List<string> lines =
         [
             $"Faults at {Quantity.Count(search.Calls, "call")} of {tried} of {Quantity.Count(routes.Count, "route")}: "
                 + $"{Quantity.Count(search.Trials, "trial")} in {Quantity.Count(search.Runs, "run")}.",
-            $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked, "
+            $"Routes: {states[RouteState.Checked].Count()} checked, {states[RouteState.PartlyChecked].Count()} partly checked{ofThese}, "
                 + $"{states[RouteState.NotReached].Count()} not tried{unselected}{elsewhere}.",
             .. Listed("Unchanged, so their results are reused unless you pass --no-cache", unchanged, isBrief),
-            .. isBrief ? [] : Reruns(routes).Concat(Passes(routes)),
-            .. Gaps(routes, isBrief),
+            .. isBrief ? [] : Reruns(routes),
+            .. detail == ReportDetail.Whole ? Passes(routes) : [],
+            .. hasTable ? [] : Gaps(routes, isBrief),
         ];
         if (!isBrief && search.SimultaneousRoutes is [_, ..] copied)
         {
@@ -42,8 +46,8 @@ internal static class RouteText
 
         if (states[RouteState.NotReached].Except(report.Refusing).ToArray() is [_, ..] unreached)
         {
-            lines.AddRange(Listed($"{NoTest(report)} reaches", unreached, isBrief));
-            lines.AddRange(report is { HasGenerated: false, IsFiltered: false }
+            lines.AddRange(hasTable ? [] : Listed($"{NoTest(report)} reaches", unreached, isBrief));
+            lines.AddRange(report is { HasGenerated: false, IsFiltered: false } && !hasTable
                 ? ["  Add --generate to try them with generated requests."]
                 : []);
         }
@@ -57,6 +61,10 @@ internal static class RouteText
 
         return lines;
     }
+
+    /// <summary>Says why a route is not reached.</summary>
+    public static string ReasonOf(Route route, SuiteReport report) => GeneratedSuite.RefusalOf(route, report.RequestNotes)
+        ?? $"{NoTest(report)} reaches it.{(report is { HasGenerated: false, IsFiltered: false } ? " Add --generate to try it." : null)}";
 
     /// <summary>The last line of a search that a limit has ended; otherwise null.</summary>
     public static string? Incomplete(SuiteReport report) => report is { Search: not null, IsInterrupted: false, Remainder: { } remainder }

@@ -3,6 +3,7 @@ using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
 using SimGraph.Hosting.Testing.Model;
 using SimGraph.Simulation.Reports;
+using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;
@@ -27,7 +28,7 @@ internal static class SuiteView
         using var rest = new StringWriter { NewLine = terminal.Out.NewLine };
         WriteApart("These tests fail with every seed, so they are not flaky:", ranks[FindingRank.AlwaysFails], rest);
         WriteApart("These tests cannot be simulated:", ranks[FindingRank.NotSimulated], rest);
-        WriteCoverage(report, rest, isBrief);
+        WriteCoverage(report, rest, isBrief ? ReportDetail.Brief : ReportDetail.Whole);
         bool hasTests = ranks.SelectMany(static rank => rank).SelectMany(RegressionText.NotesOf).Any();
         if (hasTests && !isBrief)
         {
@@ -53,7 +54,7 @@ internal static class SuiteView
         using var text = new StringWriter();
         WriteVerdict(report, text);
         text.WriteLine(report.Mistake);
-        WriteCoverage(report, text, isBrief: false);
+        WriteCoverage(report, text, ReportDetail.Page);
         return text.ToString().Split(text.NewLine, StringSplitOptions.RemoveEmptyEntries);
     }
 
@@ -138,17 +139,21 @@ internal static class SuiteView
             + $"{Quantity.Count(ranks[FindingRank.Warning].Count(), "warning")}{rest}.";
     }
 
-    private static void WriteCoverage(SuiteReport report, TextWriter output, bool isBrief)
+    private static void WriteCoverage(SuiteReport report, TextWriter output, ReportDetail detail)
     {
         WriteSkipped(report, output);
         output.WriteLine();
         string[] exercised = report.HasOnlyTrials ? [] : ExerciseText.Sentences(report.Counters);
-        Array.ForEach([.. exercised, .. RouteText.Lines(report, isBrief), .. GapText.Lines(report.Counters)], output.WriteLine);
-        WriteRequestNotes(report.RequestNotes, output, isBrief ? RefusalsMax : int.MaxValue);
+        Array.ForEach([.. exercised, .. RouteText.Lines(report, detail), .. GapText.Lines(report.Counters)], output.WriteLine);
+        WriteRequestNotes(report.RequestNotes, output, detail);
         WriteFaults(report.Tests, output);
         PreemptionText.Lines(report).ToList().ForEach(output.WriteLine);
-        WriteNotes(report, output);
-        if (!isBrief && MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
+        foreach (NameList list in detail == ReportDetail.Page ? [] : ListsOf(report))
+        {
+            output.WriteLine($"{list.Label}: {TestText.Line(FindingText.List(list.Names))}");
+        }
+
+        if (detail == ReportDetail.Whole && MinorOf(report).SelectMany(static one => one.Routes).Distinct().ToArray() is [_, ..] routes)
         {
             string list = TestText.Line(FindingText.List(routes));
             output.WriteLine($"Minor findings that leave the data correct, which --fail-on warning shows: {list}");
@@ -164,9 +169,9 @@ internal static class SuiteView
         WriteAssumed([.. RanksOf(report)[FindingRank.Error]], output);
     }
 
-    private static void WriteRequestNotes(IEnumerable<string> notes, TextWriter output, int refusalsMax)
+    private static void WriteRequestNotes(IEnumerable<string> notes, TextWriter output, ReportDetail detail)
     {
-        int refusals = 0;
+        int refusals = 0, refusalsMax = detail switch { ReportDetail.Brief => RefusalsMax, ReportDetail.Page => 0, _ => int.MaxValue };
         foreach (string note in notes)
         {
             if (!GeneratedSuite.IsRefusal(note) || ++refusals <= refusalsMax)
@@ -186,7 +191,8 @@ internal static class SuiteView
         }
     }
 
-    private static void WriteNotes(SuiteReport report, TextWriter output)
+    /// <summary>The lists of tests that the report only mentions.</summary>
+    public static IEnumerable<NameList> ListsOf(SuiteReport report)
     {
         IEnumerable<string> Found(Func<TestFinding, bool> has) => report.Findings.Where(one => !one.IsAccepted && has(one)).Select(NameOf);
         IEnumerable<string> Harmless(TestVerdict verdict) => Found(one => one.IsMinor && one.Result.Verdict == verdict);
@@ -206,7 +212,7 @@ internal static class SuiteView
         {
             if (tests.Distinct().ToArray() is [_, ..] names)
             {
-                output.WriteLine($"{label} ({Quantity.Count(names.Length, "test")}): {TestText.Line(FindingText.List(names))}");
+                yield return new($"{label} ({Quantity.Count(names.Length, "test")})", names);
             }
         }
     }

@@ -153,12 +153,15 @@ internal sealed class SoakArguments(TextWriter notes, CancellationToken cancella
     /// <exception cref="UsageException">The assembly cannot be used, or lacks a scenario.</exception>
     public IReadOnlyList<IScenario> ScenariosOf(ParseResult parsed, IReadOnlyList<IScenario> own)
     {
-        IReadOnlyList<IScenario> all = parsed.GetValue(_assembly) is { } path ? Load(path, parsed) : own;
+        IReadOnlyList<IScenario> all = Available = parsed.GetValue(_assembly) is { } path ? Load(path, parsed) : own;
         return parsed.GetRequiredValue(_tests) is not [] ? []
             : parsed.GetValue(_scenario) is { Length: > 0 } names
             ? [.. all.Intersect(names.Where(name => SuiteOf(parsed, name) is null).Select(name => ScenarioNames.Find(all, name)))]
             : [.. all.Where(static one => one is not TestScenario { RunsOnlyByName: true })];
     }
+
+    /// <summary>Those from which <see cref="ScenariosOf"/> has chosen.</summary>
+    public IReadOnlyList<IScenario> Available { get; private set; } = [];
 
     /// <summary>Null until <see cref="Of"/> has opened it.</summary>
     public BaselineFile? Baseline { get; private set; }

@@ -72,9 +72,10 @@ internal static class SoakCommand
                     terminal.Out.WriteLine($"{other}: new sessions: {SoakState.Merge(database, other)}");
                 }
 
-                var run = new SoakRun(await SessionPrograms.BuildAsync(wanted, options, terminal), database, options, terminal);
+                SessionPrograms programs = await SessionPrograms.BuildAsync(wanted, options, terminal);
+                var run = new SoakRun(programs with { Available = arguments.Available }, database, options, terminal);
                 SoakReport report = await (fleet is null ? run.RunAloneAsync() : run.RunInFleetAsync(fleet, reconnection));
-                SoakReportFiles.Publish(report, results);
+                files.Publish(parsed, report, results);
                 terminal.Out.Write($"\n{TextReport.Plain(report)}");
                 arguments.Baseline!.Update(options.Accepted.FindingsOf(report.Failures), terminal.Out);
                 return CommandExit.CodeOf(

@@ -12,9 +12,9 @@ internal sealed class SoakReportFiles
     private readonly Option<string?> _html = ResultArguments.FileOption(Html, "Write a page with failures, their pictures, and trends.");
     private readonly FormatArguments _formats = new();
 
-    public static void Publish(SoakReport report, ResultFiles files)
+    public void Publish(ParseResult parsed, SoakReport report, ResultFiles files)
     {
-        files.Publish(Html, failure => HtmlReport.Write(report.After(failure)));
+        files.Publish(Html, failure => HtmlReport.Write(report.After(failure), parsed.GetValue(_html)!));
 
         // A session's summary also has the history of each failure.
         files.Publish(ResultFormat.Markdown.Option, failure => TextReport.Markdown(report.After(failure)));

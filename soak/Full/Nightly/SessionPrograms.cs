@@ -17,6 +17,9 @@ namespace SimGraph.Soak.Nightly;
 internal sealed record SessionPrograms(
     IReadOnlyList<IScenario> Scenarios, BuiltSuites? Tests, IReadOnlyList<SuiteProgram> Suites, TestedBuild Build)
 {
+    /// <summary>The scenarios that the session could have chosen. Its state may have failures of any of them.</summary>
+    public IReadOnlyList<IScenario> Available { get; init; } = [];
+
     /// <exception cref="UsageException">A project does not build.</exception>
     public static async Task<SessionPrograms> BuildAsync(IReadOnlyList<IScenario> scenarios, SoakOptions options, Terminal terminal)
     {

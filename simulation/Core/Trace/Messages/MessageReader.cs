@@ -148,6 +148,7 @@ internal sealed class MessageReader
                 Delivered = _deliveries.GetValueOrDefault(sent),
                 IsAnswer = message.IsAnswer,
                 Request = message.Request < 0 ? -1 : first + message.Request,
+                Correlations = message.Correlations,
                 IsError = message.IsError,
                 IsRoutine = message.IsRoutine || isHandshake,
                 Detail = message.Detail,

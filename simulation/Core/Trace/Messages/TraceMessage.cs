@@ -26,6 +26,9 @@ internal sealed record TraceMessage(long Sent, string From, string To, long Conn
     /// <summary>For an answer, the position of its request in <c>RecordedRun.Messages</c>; otherwise, or if that is unknown, -1.</summary>
     public int Request { get; init; } = -1;
 
+    /// <summary>If answers use another connection than their requests: texts of which an answer shares one with its request.</summary>
+    public IReadOnlyList<string> Correlations { get; init; } = [];
+
     /// <summary>Whether it reports a failure, as status 500 does.</summary>
     public bool IsError { get; init; }
 

@@ -40,11 +40,13 @@
  * @typedef {{actual: string, expected: string, rows: Row[], omitted: number}} RowTable
  * @typedef {{path: string, lines: {number: number, parts: string[], steps: ?number[]}[]}} Excerpt
  * @typedef {Record<'id' | 'rank' | 'title' | 'command' | 'test', string> & {testObstacles: string[]}
- *     & {basis: ?{isWitnessed: boolean, sentence: string}, sameColumn: string[]} & Record<'place' | 'values' | 'repair', ?string>
+ *     & {basis: ?{isWitnessed: boolean, sentence: string}, sameColumn: string[], also: string[]}
+ *     & Record<'place' | 'values' | 'repair', ?string>
  *     & {explanation: string[], steps: Step[], rows: ?RowTable, sources: Excerpt[], threads: ?string}} Finding
- * @typedef {{name: string, state: string, scope: string[], gaps: string[],
+ * @typedef {{name: string, state: string, scope: string[], gaps: string[], isUntried: boolean,
  *     cells: {fault: string, state: string, finding: ?string}[]}} Route
- * @typedef {{title: string, summary: string[], findings: Finding[], faults: string[], routes: Route[]}} SuiteData
+ * @typedef {{label: string, names: string[]}} NameList
+ * @typedef {{title: string, summary: string[], lists: NameList[], findings: Finding[], faults: string[], routes: Route[]}} SuiteData
  */
 
 /** @template Data @param {string} base64 @returns {Promise<Data>} */

@@ -9,7 +9,7 @@ export function showDetails(box, run, event, select) {
     const facts = [`${seconds(run.at(event), 6)} s`, `event #${event}`, `step ${run.steps[event]}`];
     if (run.lasted(event)) facts.push(`lasted ${seconds(run.lasted(event), 6)} s`);
     if (run.task(event)) facts.push(`task ${run.task(event)}`);
-    const messages = run.messagesOf(event);
+    const messages = run.messagesOf(event), recorded = run.recorded(event);
     const links = (/** @type {string} */ heading, /** @type {number[]} */ events) => events.length === 0 ? [] : [
         element('h2', '', heading),
         element('ol', '', ...events.map(other => element('li', '', eventButton(run, other, select)))),
@@ -27,9 +27,9 @@ export function showDetails(box, run, event, select) {
             delivered ? '' : '\nThis message never arrived.',
             detail && detail.replace(/\s+/g, ' ') !== text ? `\n${detail}` : '')),
         element('pre', '', run.text(event)),
-        ...(run.recorded(event).endsWith(run.text(event)) ? [] : [element('pre', 'quiet', `In the log: ${run.recorded(event)}`)]),
-        ...(run.stack(event) ? [element('h2', '', 'Stack'), element('pre', 'stack', run.stack(event))] : []),
+        ...(recorded && !recorded.endsWith(run.text(event)) ? [element('pre', 'quiet', `In the log: ${recorded}`)] : []),
         ...links('Same exchange', [...related].filter(other => other > 0 && other !== event).slice(0, CAUSES_MAX)),
+        ...(run.stack(event) ? [element('h2', '', 'Stack'), element('pre', 'stack', run.stack(event))] : []),
         ...commandBlock('Break here', run.break.replaceAll('{step}', String(run.steps[event]))),
         ...links('Causes, the nearest first', causesOf(run, event)));
     box.scrollTop = 0;

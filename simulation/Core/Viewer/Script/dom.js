@@ -1,5 +1,7 @@
 // All text reaches the document through these functions, as text nodes.
 
+const NAMES_SHOWN = 5;
+
 /** @param {string} id */
 export function byId(id) {
     const found = document.getElementById(id);
@@ -32,6 +34,14 @@ export function tableOf(className, headings, rows) {
     return element('table', className, element('thead', '', head), element('tbody', '', ...body));
 }
 
+/** A line with the first names of a list, which expands to the rest. @param {import('./data.js').NameList} list */
+export function namesLine({ label, names }) {
+    const rest = names.slice(NAMES_SHOWN);
+    const more = element('details', '', element('summary', '', `and ${rest.length} more`), rest.join(', '));
+    const first = ` ${names.slice(0, NAMES_SHOWN).join(', ')} `;
+    return element('div', 'lines names', element('strong', '', `${label}:`), first, rest.length > 0 ? more : '');
+}
+
 /** Lets long names and paths wrap between their parts. @param {string} text */
 export function breakable(text) {
     return text.split(/(?<=\S{6}[./_,])(?=[^\s:]{4})/).flatMap((part, i) => i > 0 ? [element('wbr', ''), part] : [part]);
@@ -47,7 +57,7 @@ export function jumpButton(go, ...children) {
 /** A command with a heading, and a button that copies it. @param {string} heading @param {string} command */
 export function commandBlock(heading, command) {
     if (!command) return [];
-    const words = command.split(/( +)/).map(word => word.startsWith('-') ? [element('span', 'flag', word)] : breakable(word));
+    const words = command.split(/(\s+)/).map(word => word.startsWith('-') ? [element('span', 'flag', word)] : breakable(word));
     const text = element('pre', '', ...words.flat());
     const button = element('button', '', 'Copy');
     button.addEventListener('click', async () => {
@@ -55,8 +65,9 @@ export function commandBlock(heading, command) {
             await navigator.clipboard.writeText(command);
             button.textContent = 'Copied';
         } catch {
-            // A sandboxed frame has no clipboard, but the user can copy a selection.
+            // A sandboxed frame has no access to the clipboard, but may copy a selection during a click.
             getSelection()?.selectAllChildren(text);
+            button.textContent = document.execCommand('copy') ? 'Copied' : 'Selected';
         }
     });
     return [element('h2', '', heading), element('div', 'command', text, button)];

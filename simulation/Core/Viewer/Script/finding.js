@@ -1,4 +1,4 @@
-import { breakable, commandBlock, element, linkTo, tableOf } from './dom.js';
+import { breakable, commandBlock, element, linkTo, namesLine, tableOf } from './dom.js';
 import { sequenceDiagram } from './sequence.js';
 
 /** @param {import('./data.js').Finding} finding */
@@ -7,6 +7,7 @@ export function findingView(finding) {
     /** @type {HTMLElement[]} */
     const parts = [element('h1', '', element('span', `state ${rank}`, rank), ' ', ...breakable(finding.title))];
     parts.push(...valuesLine(finding), ...finding.explanation.map(explanationLine));
+    if (finding.also.length > 0) parts.push(namesLine({ label: 'Also', names: finding.also }));
     if (rows) parts.push(element('h2', '', 'Rows that differ'), ...differingRows(rows));
     if (steps.length > 0 || threads) {
         parts.push(element('h2', '', 'What happened', threads ? linkTo(`${id}/threads`, 'deeper', 'Threads and events') : ''));
@@ -33,7 +34,7 @@ export function explanationLine(line) {
 
 /** @param {import('./data.js').RowTable} table */
 function differingRows({ actual, expected, rows, omitted }) {
-    const cells = rows.map(row => [row.name, row.column, row.actual, row.expected]);
+    const cells = rows.map((row, i) => [row.name === rows[i - 1]?.name ? '' : row.name, row.column, row.actual, row.expected]);
     return [tableOf('rows', ['Row', 'Column', actual, expected], cells), element('p', 'quiet', omitted > 0 ? `and ${omitted} more` : '')];
 }
 

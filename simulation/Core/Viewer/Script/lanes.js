@@ -18,14 +18,19 @@ export const RIGHT_MARGIN = 12;
 const NAME_WIDTH_MAX = 180;
 const MARK_DISTANCE = { other: 2, life: 2, client: 8, fault: 11, red: 0 };
 const BAND_LAYERS = ['partition', 'up', 'down', 'leader', 'paused'];
-const LIFE_KINDS = new Set(['boot', 'stop', 'exit', 'pause', 'resume', 'phase', 'role', 'partition']);
-const FAULT_KINDS = new Set(['FAULT', 'crash', 'abort', 'power-loss', 'disk-loss', 'wipe', 'clock-jump', 'clock-drift']);
+const LIFE_KINDS = new Set(['boot', 'stop', 'exit', 'resume', 'phase', 'role', 'partition']);
+const FAULT_KINDS = new Set(['FAULT', 'crash', 'abort', 'power-loss', 'pause', 'disk-loss', 'wipe', 'clock-jump', 'clock-drift']);
+
+/** @param {Run} run @param {number} event */
+export function isFault(run, event) {
+    return FAULT_KINDS.has(run.kind(event)) && !run.routine[event];
+}
 
 /** @param {Run} run @param {number} event @returns {'red' | 'fault' | 'client' | 'life' | 'other'} */
 export function categoryOf(run, event) {
     const kind = run.kind(event);
     if (kind === 'VIOLATION') return 'red';
-    if (FAULT_KINDS.has(kind) && !run.routine[event]) return event === run.deciding ? 'red' : 'fault';
+    if (isFault(run, event)) return event === run.deciding ? 'red' : 'fault';
     return kind === 'operation' || kind === 'step' ? 'client' : LIFE_KINDS.has(kind) ? 'life' : 'other';
 }
 

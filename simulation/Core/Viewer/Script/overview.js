@@ -7,8 +7,11 @@ const SCALE_TICKS_MIN = 1e4;
 
 /** A lane for each machine over the whole run, with the interval that the close view shows. */
 export class Overview {
-    /** @param {HTMLElement} canvas @param {import('./run.js').Run} run @param {import('./zoom.js').Zoom} zoom */
-    constructor(canvas, run, zoom) {
+    /**
+     * @param {HTMLElement} canvas @param {import('./run.js').Run} run @param {import('./zoom.js').Zoom} zoom
+     * @param {(event: number) => void} moved Receives the first event of the interval that the user has chosen.
+     */
+    constructor(canvas, run, zoom, moved) {
         this.surface = new Surface(canvas);
         this.run = run;
         this.zoom = zoom;
@@ -29,6 +32,7 @@ export class Overview {
             if (!canvas.hasPointerCapture(event.pointerId) || Math.abs(event.offsetX - pressed) < 4) return;
             zoom.show(this.#positionAt(Math.min(pressed, event.offsetX)), this.#positionAt(Math.max(pressed, event.offsetX)));
         });
+        canvas.addEventListener('pointerup', () => moved(Math.ceil(run.order.eventAt(zoom.from))));
     }
 
     /** @param {boolean} isStale Whether the size or the colours have changed. Otherwise only the interval is drawn again. */

@@ -6,6 +6,9 @@ import { findingView } from './finding.js';
 import { groupsOf, summaryView } from './summary.js';
 import { openRun } from './viewer.js';
 
+/** The summary as the reader has left it. @type {{parts?: HTMLElement[], top: number, isShown: boolean}} */
+const keptSummary = { top: 0, isShown: false };
+
 /** @param {import('./data.js').SuiteData} suite */
 export async function openSuite(suite) {
     const navigation = byId('findings');
@@ -14,6 +17,9 @@ export async function openSuite(suite) {
     for (const { heading, findings } of groupsOf(suite.findings)) {
         navigation.append(heading, ...findings.map(finding => linkTo(finding.id, '', ...breakable(finding.title))));
     }
+
+    // The browser would restore a position before the view has changed.
+    history.scrollRestoration = 'manual';
 
     // The viewer of a run fills the document only once.
     addEventListener('hashchange', () => byId('page').hidden ? showAddress(suite) : location.reload());
@@ -24,6 +30,8 @@ export async function openSuite(suite) {
 async function showAddress(suite) {
     const [id, part] = location.hash.slice(1).split('/');
     const finding = suite.findings.find(one => one.id === id || suite.summary.length === 0);
+    if (keptSummary.isShown) keptSummary.top = scrollY;
+    keptSummary.isShown = !finding;
     if (part === 'threads' && finding?.threads) {
         const run = await decode(finding.threads);
         byId('suite').hidden = true;
@@ -33,8 +41,8 @@ async function showAddress(suite) {
     }
 
     byId('suite').hidden = false;
-    byId('content').replaceChildren(...finding ? findingView(finding) : summaryView(suite));
+    byId('content').replaceChildren(...finding ? findingView(finding) : (keptSummary.parts ??= summaryView(suite)));
     byId('content').focus({ preventScroll: true });
-    scrollTo(0, 0);
+    scrollTo(0, finding ? 0 : keptSummary.top);
     for (const link of byId('findings').querySelectorAll('a')) link.ariaCurrent = String(link.hash.slice(1) === (finding?.id ?? ''));
 }

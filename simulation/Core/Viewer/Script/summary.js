@@ -1,8 +1,8 @@
-import { breakable, element, linkTo, tableOf } from './dom.js';
+import { breakable, element, linkTo, namesLine, tableOf } from './dom.js';
 import { explanationLine, valuesLine } from './finding.js';
 
 /** The findings, the table of routes and faults, and what was not checked. @param {import('./data.js').SuiteData} suite */
-export function summaryView({ summary: [totals, ...notes], findings, faults, routes }) {
+export function summaryView({ summary: [totals, ...notes], lists, findings, faults, routes }) {
     const rows = routes.map(route => [
         element('span', '', ...breakable(route.name)), ...faults.map(fault => outcomeOf(route, fault)), coverageOf(route),
     ]);
@@ -16,12 +16,16 @@ export function summaryView({ summary: [totals, ...notes], findings, faults, rou
     // Without these lines at the top, a search that has proved nothing would look like a pass.
     const caveats = notes.filter(note => /^(Inconclusive|Incomplete)\b/.test(note));
     const scope = notes.filter(note => !caveats.includes(note));
+    const untried = routes.filter(route => route.isUntried).map(route => route.name);
+    const label = `Without any trial (${untried.length} ${untried.length === 1 ? 'route' : 'routes'})`;
     return [
         element('h1', '', totals),
         ...caveats.map(note => element('p', 'lines undecided', note)),
+        ...untried.length > 0 ? [element('div', 'undecided', namesLine({ label, names: untried }))] : [],
         ...groupsOf(findings).flatMap(group => [group.heading, ...group.findings.map(cardOf)]),
         ...routes.length > 0 ? table : [],
         ...scope.length > 0 ? [element('h2', '', 'What was checked'), element('p', 'lines', scope.join('\n'))] : [],
+        ...lists.map(namesLine),
     ];
 }
 
@@ -64,7 +68,8 @@ function outcomeOf(route, fault) {
 }
 
 /** @param {import('./data.js').Route} route */
-function coverageOf({ state, scope, gaps }) {
+function coverageOf({ state, scope, gaps, isUntried }) {
     const lines = [...scope, ...gaps].map(line => element('p', '', line));
+    if (isUntried) return element('div', '', element('strong', 'state warning', state), ...lines);
     return lines.length === 0 ? state : element('details', '', element('summary', '', state), ...lines);
 }

@@ -25,7 +25,7 @@ class Viewer {
         /** @type {RunView | null} */ this.passing = null;
         this.main = this.#createView(page.run, 'timeline', 'events');
         const { run, timeline } = this.main;
-        this.overview = new Overview(byId('overview'), run, timeline.zoom);
+        this.overview = new Overview(byId('overview'), run, timeline.zoom, event => this.main.list.reveal(event, 0));
         this.markStory = showReport(page, run, event => this.main.jump(event));
         byId('extent').textContent = `${seconds(run.at(run.count))} s${this.overview.isToScale ? '' : ', not to scale'}`;
         byId('machine').append(...run.machines.map(name => new Option(name, name)));

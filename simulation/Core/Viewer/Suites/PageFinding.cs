@@ -11,7 +11,7 @@ internal sealed record PageFinding(string Id, string Rank, string Title)
     /// <summary>Null unless it is an error.</summary>
     public ErrorBasis? Basis { get; init; }
 
-    /// <summary>Its most relevant source line, such as <c>Cart.cs:12</c>.</summary>
+    /// <summary>Its most relevant source line, such as <c>Cart.cs:12</c>, or those of a stale read and its write.</summary>
     public string? Place { get; init; }
 
     /// <summary>The line with which it opens; null unless it is about a request.</summary>
@@ -21,6 +21,9 @@ internal sealed record PageFinding(string Id, string Rank, string Title)
 
     /// <summary>The titles of the further errors that it stands for.</summary>
     public IReadOnlyList<string> SameColumn { get; init; } = [];
+
+    /// <summary>The further tests and routes that have shown it.</summary>
+    public IReadOnlyList<string> Also { get; init; } = [];
 
     /// <summary>The lines of its report, without the story.</summary>
     public IReadOnlyList<string> Explanation { get; init; } = [];

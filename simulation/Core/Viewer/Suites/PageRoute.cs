@@ -5,6 +5,9 @@ namespace SimGraph.Simulation.Viewer.Suites;
 /// <param name="State">Such as "partly checked".</param>
 internal sealed record PageRoute(string Name, string State)
 {
+    /// <summary>Whether it was to be checked, but has had no trial. Its <see cref="Gaps"/> say why.</summary>
+    public bool IsUntried { get; init; }
+
     /// <summary>The states, the actors and the orders that were tried.</summary>
     public IReadOnlyList<string> Scope { get; init; } = [];
 

@@ -18,6 +18,9 @@ internal sealed record SuitePage(string Title, IReadOnlyList<string> Summary, IR
         Converters = { new CleanText(), new JsonStringEnumConverter(JsonNamingPolicy.CamelCase) },
     };
 
+    /// <summary>The lists of tests that follow the summary.</summary>
+    public IReadOnlyList<NameList> Lists { get; init; } = [];
+
     /// <summary>The columns of the table of routes.</summary>
     public IReadOnlyList<string> Faults { get; init; } = [];
 

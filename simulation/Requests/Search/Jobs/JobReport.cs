@@ -77,4 +77,6 @@ internal sealed record ConfirmReport(TrialResult? Result) : JobReport
 {
     /// <summary>Whether the test has continued with the successful response of the trial, so that its failure would count.</summary>
     public bool IsJudgedByTest { get; init; }
+
+    public SentUrls Urls { get; init; } = new();
 }

@@ -87,6 +87,6 @@ internal sealed record ConfirmJob(RequestPlan Plan, RequestTrial Trial) : Reques
         }
 
         RequestVerdict? verdict = new RequestJudge(Plan).Judge(result, report.IsJudgedByTest ? testFailure : null);
-        return verdict is null ? null : new RequestFinding(Plan, result, verdict);
+        return verdict is null ? null : new RequestFinding(Plan, result, verdict) { Urls = report.Urls };
     }
 }

@@ -103,6 +103,12 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         int[] first = [.. Flaky(findings).OrderBy(index => findings[index].Order)
             .Where((index, place) => place < options.Confirmations || findings[index] is { Smallest: null, Failures: 1, Runs: > 1 })];
         ParallelRunner.For(first.Length, options.Jobs, next => Confirm(first[next]), cancellation);
+
+        // Harmless leaks are not shrunk, but the page shows their lines.
+        IEnumerable<int> leaks = Enumerable.Range(0, findings.Length).Except(flaky)
+            .Where(index => findings[index].Result is { Verdict: TestVerdict.Leak, IsHarmless: true })
+            .DistinctBy(index => findings[index].Result.Signature);
+        Describe(findings, [.. leaks.Take(options.Descriptions)], cancellation);
     }
 
     /// <summary>Gives errors and warnings their recordings, without a further run.</summary>
@@ -155,7 +161,12 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
         int count = options.Deadline is null ? options.Descriptions : options.Comparisons;
         bool IsShown(TestFinding finding) => finding is { Request: null, IsMinor: false } && options.Accepts?.Invoke(finding) != true;
         int[] first = [.. OfRequests(findings).Where(index => IsShown(findings[index])).OrderBy(index => findings[index].Rank).Take(count)];
-        ParallelRunner.For(first.Length, options.Jobs, next => findings[first[next]] = Described(findings[first[next]]), cancellation);
+        Describe(findings, first, cancellation);
+    }
+
+    private void Describe(TestFinding[] findings, int[] chosen, CancellationToken cancellation)
+    {
+        ParallelRunner.For(chosen.Length, options.Jobs, next => findings[chosen[next]] = Described(findings[chosen[next]]), cancellation);
 
         TestFinding Described(TestFinding finding)
         {

@@ -47,6 +47,9 @@ internal sealed class HeldRequest(ObservedProcess process, string test, RequestJ
     /// <summary>Whether the test has received the response of that execution.</summary>
     public bool HasTestContinued { get; set; }
 
+    /// <summary>Those of its latest copies.</summary>
+    public SentUrls Urls { get; set; } = new();
+
     public bool Is(ObservedRequest request)
     {
         bool arrivesAlike = request.IsHandler == Plan.IsHandler && (request.IsHandler || request.IsDirect == Plan.IsDirect);

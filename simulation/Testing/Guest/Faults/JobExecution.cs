@@ -72,6 +72,8 @@ internal sealed class JobExecution
         (ScreenJob, [var held]) => held.Screening?.Report() ?? new ScreenReport { Gaps = held.Gaps.All },
         (ConfirmJob, [var held]) => new ConfirmReport(held.Result ?? held.UnfinishedTrialOf(result))
         {
+            Urls = held.Urls,
+
             // A later request that meets the broken connection fails the test too, and shows no defect.
             IsJudgedByTest = held.HasTestContinued && !_process.Requests.HasServerError,
             Gaps = held.Gaps.All,

@@ -118,6 +118,8 @@ internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, R
 
     private Task<WebAnswer> SendAsync(RequestMessage? message, ApplicationHost host, int owner, CancellationToken cancellation)
     {
+        string? url = (message ?? Original)?.Url;
+        held.Urls = owner == CallOwners.Other ? held.Urls with { Other = url } : held.Urls with { Request = url };
         Task<WebAnswer>? answer = null;
         process.Errors.AddRequest(() => answer is { IsCompleted: true });
         return answer = send(host == Hosts.Original ? null : host.Parts, message, Enter, cancellation);

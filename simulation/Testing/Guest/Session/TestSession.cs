@@ -28,6 +28,7 @@ internal sealed class TestSession : IStopHarness
     private readonly List<string> _sharing = [];
     private readonly List<string?> _passed = [];
     private readonly List<string?> _failed = [];
+    private readonly List<PassedRow> _passedRows = [];
     private TestRunResult? _worst;
     private TestMethod? _latest;
     private int _rows;
@@ -170,6 +171,7 @@ internal sealed class TestSession : IStopHarness
         TestRunResult result = (_worst ?? new TestRunResult()) with
         {
             Rows = _rows,
+            PassedRows = Run.Tests is [_] && _rows > 1 ? _passedRows : [],
             Hash = world.Hash,
             Found = [.. _found.OrderBy(static test => test.Name, StringComparer.Ordinal)],
         };
@@ -192,8 +194,9 @@ internal sealed class TestSession : IStopHarness
             case ("Ended", [var name]) when Find(name) is { } test && _running.Contains(test):
                 End(test);
                 break;
-            case ("Passed", [var name]):
+            case ("Passed", [var name, var row]):
                 _rows++;
+                _passedRows.AddRange(row is null ? [] : [new PassedRow(row, Process.Machine.World.Now)]);
                 Report(TestVerdict.Passed, string.Empty, string.Empty, name);
                 break;
             case ("Skipped", [var name, var reason]):

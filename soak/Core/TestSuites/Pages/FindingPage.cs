@@ -25,7 +25,7 @@ internal static class FindingPage
     {
         Finding described = FindingText.Describe(finding);
         SequenceStep[] steps = [.. StepsOf(finding, run)];
-        string[] explanation = [.. FindingText.Explain(finding)];
+        string[] explanation = FindingText.ExplainOnPage(finding);
         IEnumerable<(SourceLocation, int)> ofSteps =
             from step in steps.Index()
             from location in LocationsOf(step.Item, finding.Sources)
@@ -34,7 +34,8 @@ internal static class FindingPage
         return new PageFinding(id, RankOf(finding), FindingText.TitleOf(finding))
         {
             Basis = finding.Basis,
-            Place = described.Locations.FirstOrDefault() is { } place ? $"{Path.GetFileName(place.Path)}:{place.Line}" : null,
+            Place = PlaceOf(finding, described),
+            Also = FindingText.AlsoOf(finding),
             Values = FindingText.ValuesOf(finding),
             Repair = finding.Request?.Verdict.Repair,
             SameColumn = [.. finding.SameColumn.Select(FindingText.TitleOf)],
@@ -47,6 +48,16 @@ internal static class FindingPage
             TestObstacles = [.. RegressionText.ObstaclesOf(finding)],
             Threads = hasThreads && run.Events is not [] ? PageData.Encode(run, described.Heading, string.Join('\n', explanation)) : null,
         };
+    }
+
+    private static string? PlaceOf(TestFinding finding, Finding described)
+    {
+        if (finding.Request?.Story() is { Conflict: var (read, write), Places: var places })
+        {
+            return $"read at {places.MainFrameOf(read)?.Place}, write at {places.MainFrameOf(write)?.Place}";
+        }
+
+        return described.Locations.FirstOrDefault() is { } place ? $"{Path.GetFileName(place.Path)}:{place.Line}" : null;
     }
 
     private static string RankOf(TestFinding finding) => finding switch

@@ -59,12 +59,14 @@ internal static class ReportPage
             .OrderBy(static one => (one.IsAccepted, one.IsMinor, one.Rank));
         (TestFinding Found, PageFinding Shown)[] findings =
             [.. ranked.Select((one, index) => (one, FindingPage.Of(one, ids.Take(one), TestRecording.Of(one), index < ThreadsMax)))];
-        PageRoute[] routes = new RouteTable(report.Search ?? new(), findings).Rows();
+        PageRoute[] routes =
+            new RouteTable(report.Search ?? new(), findings) { ReasonOf = route => RouteText.ReasonOf(route, report) }.Rows();
         string title = FindingText.List([.. report.Tests.Select(static test => test.Assembly).Distinct()]);
         return new SuitePage(title, SuiteView.Summary(report), [.. findings.Select(static one => one.Shown)])
         {
             Faults = [.. routes.SelectMany(static route => route.Cells).Select(static cell => cell.Fault).Distinct()],
             Routes = routes,
+            Lists = [.. SuiteView.ListsOf(report)],
         };
     }
 }

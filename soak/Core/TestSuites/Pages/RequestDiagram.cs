@@ -1,7 +1,10 @@
+using System.Text.RegularExpressions;
 using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SequenceStep;
 
@@ -10,7 +13,7 @@ namespace SimGraph.Soak.TestSuites.Pages;
 // The diagram has the entries of the story that the terminal prints, and more of them. A story has only the calls to servers, so this class
 // adds the arrows of the client at their places: the request, the second request of an overlap, the answers, and the retry.
 /// <summary>Draws the story of a trial, with the requests and the answers of its client.</summary>
-internal sealed class RequestDiagram(RequestFinding finding)
+internal sealed partial class RequestDiagram(RequestFinding finding)
 {
     private const int CallsMax = 40, TextLengthMax = 260;
 
@@ -48,7 +51,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
         }
 
         int begin = finding.Trial is { IsOfPartner: true, Kind: not CallFailureTrial } ? BeginningOfRequest() : 0;
-        _rows.Insert(begin, (null, new($"{Plan.Route}", Client, First)));
+        _rows.Insert(begin, (null, new(TextOf(Plan.Route, finding.Urls.Request), Client, First)));
         if (HasOther)
         {
             AddOther();
@@ -63,6 +66,14 @@ internal sealed class RequestDiagram(RequestFinding finding)
         return (finding.Verdict.Rule.ShowsRetry || finding.Trial.HasWriter) && finding.Result.Second is { } next
             ? [.. steps, .. StepsOfNext(next)] : steps;
     }
+
+    [GeneratedRegex(@"(?<=[/=])[^/?&=]{25,}")]
+    private static partial Regex LongValue { get; }
+
+    // A long value says little, and may be a token. So may any argument of a route whose name mentions a secret.
+    private static string TextOf(Route route, string? url) =>
+        Uri.TryCreate(url, UriKind.Absolute, out Uri? sent) && route.HttpMethod is { } method && !Secrets.AreMentionedIn(route.Pattern)
+            ? $"{method} {LongValue.Replace(sent.PathAndQuery, "…")}" : $"{route}";
 
     private SequenceStep StepOf(ObservedCall call, Lane caller, CallPlaces places)
     {
@@ -119,7 +130,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
         int afterFault = _rows.FindIndex(static row => row.Step.IsFault) + 1;
         int start = _rows.Exists(IsOfOther) ? _rows.FindIndex(IsOfOther) : afterFault > 0 ? afterFault : _rows.Count;
         start = finding.Trial.IsSwap ? 0 : start;
-        string route = $"{finding.PartnerRoute ?? Plan.Route}";
+        string route = TextOf(finding.PartnerRoute ?? Plan.Route, finding.Urls.Other);
         _rows.Insert(start, (null, new(route, Client, Second)));
         if (Outcome.OtherStatus is { } status)
         {
@@ -135,7 +146,7 @@ internal sealed class RequestDiagram(RequestFinding finding)
         var places = new CallPlaces([.. Outcome.Calls, .. calls]);
         SequenceStep[] rest = calls.Length > CallsMax ? [new($"{calls.Length - CallsMax} more")] : [];
         IEnumerable<SequenceStep> steps = calls.Take(CallsMax).Select(call => StepOf(call, lane, places));
-        return [new($"{Plan.Route}", Client, lane), .. steps, .. rest, AnswerOf(lane, next.Status)];
+        return [new(TextOf(Plan.Route, finding.Urls.Request), Client, lane), .. steps, .. rest, AnswerOf(lane, next.Status)];
     }
 
     private Lane LaneOf(ObservedCall call) => call.Owner switch

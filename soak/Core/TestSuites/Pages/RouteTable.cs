@@ -2,6 +2,7 @@
 // if a trial could not be judged, its failure was not confirmed, or another shard reports it. The last column says what was not compared.
 
 using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Search;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
@@ -18,6 +19,9 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
     private const string Unchanged = "Unchanged: these results are those of an earlier command.";
 
     private static readonly string Overlap = new OverlapTrial().Title;
+
+    /// <summary>Returns why no request has reached a route.</summary>
+    public Func<Route, string> ReasonOf { get; init; } = static _ => "No test reaches it.";
 
     /// <summary>The rows with the worst findings come first.</summary>
     public PageRoute[] Rows() =>
@@ -60,14 +64,15 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
             RouteState.Checked => "checked",
             RouteState.PartlyChecked when route is { Trials: > 0, FinishedPass: not Pass.Last } =>
                 $"partly checked: finished {RouteText.Describe(route.FinishedPass)}",
-            RouteState.PartlyChecked => "partly checked",
+            RouteState.PartlyChecked => route.Trials > 0 ? "partly checked" : "no trial",
             _ => "not tried",
         };
         return new PageRoute($"{route.Route}", state)
         {
             Cells = cells,
             Scope = route.IsUnchanged ? [.. route.DescribeScope(), Unchanged] : [.. route.DescribeScope()],
-            Gaps = [.. route.Gaps.Select(RouteText.Describe)],
+            Gaps = [.. route.IsReached ? [] : new[] { ReasonOf(route.Route) }, .. route.Gaps.Select(RouteText.Describe)],
+            IsUntried = route is { Trials: 0, State: not RouteState.Checked },
         };
     }
 

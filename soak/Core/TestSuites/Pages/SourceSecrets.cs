@@ -17,6 +17,10 @@ internal static partial class SourceSecrets
     [GeneratedRegex("'.*?'")]
     private static partial Regex SqlValue { get; }
 
+    // These name roles and policies, which are no credentials.
+    [GeneratedRegex(@"\b(?:Authorize|(?:Require|Add|Use)Authorization)\w*")]
+    private static partial Regex AccessRule { get; }
+
     /// <summary>Hides literals that contain a secret or follow the mention of one. The latter excludes indexes and messages.</summary>
     public static string Hide(string code)
     {
@@ -31,7 +35,8 @@ internal static partial class SourceSecrets
 
             ReadOnlySpan<char> before = code.AsSpan(Math.Max(statement, token.Index - ContextLengthMax)..token.Index);
             bool isNoValue = before is [.., not ' ', '['] || before.EndsWith("Exception(", StringComparison.Ordinal);
-            bool isSecret = Secrets.FindIn(token.Value).Any() || (!isNoValue && Secrets.AreMentionedIn(before));
+            bool isSecret = Secrets.FindIn(token.Value).Any()
+                || (!isNoValue && Secrets.AreMentionedIn(AccessRule.Replace($"{before}", " ")));
             return isSecret ? $"\"{Secrets.Mask}\"{new string('\n', token.ValueSpan.Count('\n'))}"
                 : Secrets.AreMentionedIn(token.Value) ? SqlValue.Replace(token.Value, $"'{Secrets.Mask}'") : token.Value;
         });

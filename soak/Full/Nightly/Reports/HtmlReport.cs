@@ -13,39 +13,54 @@ namespace SimGraph.Soak.Nightly.Reports;
 internal static class HtmlReport
 {
     private const string Style =
-        "body{font:15px/1.45 system-ui;margin:2em auto;padding:0 1em;max-width:72em}table{border-collapse:collapse}"
-        + "td,th{padding:.3em .8em;text-align:left;border-bottom:1px solid #ddd;vertical-align:top}progress{width:5em;margin-right:.5em}"
-        + "pre{white-space:pre-wrap;overflow-wrap:anywhere;background:#f5f5f5;padding:.8em}iframe{width:100%;height:90vh;border:0}"
+        ":root{color-scheme:light dark}body{font:15px/1.45 system-ui;margin:2em auto;padding:0 1em;max-width:72em}"
+        + "table{border-collapse:collapse}"
+        + "td,th{padding:.3em .8em;text-align:left;border-bottom:1px solid #8884;vertical-align:top}progress{width:5em;margin-right:.5em}"
+        + "pre{white-space:pre-wrap;overflow-wrap:anywhere;background:#8882;padding:.8em}iframe{width:100%;height:90vh;border:0}"
         + "section{border-left:4px solid #999;padding-left:1em}.New{border-color:#c00}.Known{border-color:#e90}.Fixed{border-color:#080}";
 
     private const string Introduction =
         "Each run tests a part of the system (a scenario) on simulated machines, whose networks, disks and clocks fail on purpose. A run "
         + "fails if the system breaks a rule, for instance by losing data. Virtual time is how long the runs would take on real machines.";
 
-    public static string Write(SoakReport report)
+    /// <param name="report">The report.</param>
+    /// <param name="path">The path of the page, to which its links are relative.</param>
+    public static string Write(SoakReport report, string path)
     {
         string title = $"Simulation tests. {report.Verdict}";
         var body = new XElement(
             "body", Text("h1", title), report.Summary.Select(static line => Text("p", line)), Text("p", Introduction),
-            report.Failures.Count > 0 ? Text("h2", "Failures") : null, report.Failures.Select(failure => Failure(failure, report)),
+            report.Failures.Count > 0 ? Text("h2", "Failures") : null, report.Failures.Select(failure => Failure(failure, report, path)),
             Trend(report.Results.Sessions), Scenarios(report.Totals), Probes(report.Results.ProbesMissed));
         var head = new XElement(
             "head", new XElement("meta", new XAttribute("charset", "utf-8")), Policy(), Text("title", title), Text("style", Style));
         return $"<!DOCTYPE html>\n{new XElement("html", new XAttribute("lang", "en"), head, body)}\n";
     }
 
-    private static XElement Failure(SoakFailure failure, SoakReport report)
+    private static XElement Failure(SoakFailure failure, SoakReport report, string path)
     {
         var section = new XElement(
             "section", new XAttribute("class", failure.Status), Text("h3", report.TitleOf(failure)),
             Text("p", SoakReport.HistoryOf(failure)));
         if (failure.Status != FailureStatus.Fixed)
         {
-            section.Add(Text("pre", report.DetailsOf(failure)));
+            section.Add(new XElement("pre", report.DetailsOf(failure).Split('\n').SelectMany(line => WithLink(line, path))));
             section.Add(failure.Diagnosis is { Picture.Length: > 0 } ? Picture(failure.Diagnosis.Picture) : null);
         }
 
         return section;
+    }
+
+    private static object[] WithLink(string line, string path)
+    {
+        if (LocalCommands.PageIn(line) is not { } page)
+        {
+            return [$"{line}\n"];
+        }
+
+        string[] segments = Path.GetRelativePath(Path.GetDirectoryName(Path.GetFullPath(path))!, page).Split(Path.DirectorySeparatorChar);
+        var address = new XAttribute("href", string.Join('/', segments.Select(Uri.EscapeDataString)));
+        return [line[..^page.Length], new XElement("a", address, page), "\n"];
     }
 
     // The picture may come from the file of another machine. It inherits the report's policy, which admits only the viewer's script.

@@ -70,6 +70,9 @@ internal sealed partial class LocalCommands(IReadOnlyList<IScenario> scenarios, 
         return string.Join('\n', adapted);
     }
 
+    /// <summary>Returns the path in a line of a report that names a page on this machine; otherwise null.</summary>
+    public static string? PageIn(string line) => NameOf(line) == "page" && File.Exists(TextOf(line)) ? TextOf(line) : null;
+
     private static bool IsValidHere(string line) => NameOf(line) switch
     {
         "original" => false,

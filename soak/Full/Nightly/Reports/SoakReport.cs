@@ -108,8 +108,8 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
                 $"{Quantity.Count(failure.CleanRuns)} clean runs since, with commit {commit}: fixed there with a confidence of 95 %. ",
             FailureStatus.Fixed => $"{Quantity.Count(failure.CleanRuns)} clean runs since: fixed with a confidence of 95 %. ",
             FailureStatus.Unseen when failure.NeedsAnswer => "Not checked since. ",
-            FailureStatus.Unseen =>
-                $"{Quantity.Count(failure.CleanRuns)} clean runs since; fixed after {Quantity.Count(failure.CleanRunsNeeded)}. ",
+            FailureStatus.Unseen => $"{Quantity.Count(failure.CleanRuns)} clean runs since; "
+                + $"it needs {Quantity.Count(failure.CleanRunsNeeded)} to count as fixed. ",
             _ => string.Empty,
         };
         string counted = failure.Counted is { } subject ? $" ({subject.Profile}, method {subject.Method})" : string.Empty;
@@ -130,8 +130,8 @@ internal sealed record SoakReport(SessionResults Results, SessionPrograms Progra
             return SafeText.Of(withoutCommand);
         }
 
-        var commands = new LocalCommands(Programs.Scenarios, Programs.Tests, Options.Assembly);
-        string command = commands.Of(failure) ?? $"there is no scenario {failure.Scenario} any more";
+        var commands = new LocalCommands([.. Programs.Scenarios, .. Programs.Available], Programs.Tests, Options.Assembly);
+        string command = commands.Of(failure) ?? $"none: this session does not know the scenario {failure.Scenario}";
         string schedule = failure.Artifact is { } trace && trace.EndsWith(CoyoteTrace.FileEnding, StringComparison.Ordinal)
             && File.Exists(trace)
             ? $"\nOnly the failing schedule: {ReproduceCommand.For(trace)}{ReproduceCommand.AssemblyOption(Options.Assembly)}" : "";

@@ -54,7 +54,7 @@ public sealed class SoakCommandTests : IDisposable
         // The profiles alternate, so two sessions explore both.
         await _project.CommitAsync("branch", "git tag bad && git checkout -q --detach HEAD~");
         await _project.SoakAsync(0);
-        Assert.Contains(". 0 clean runs since; fixed after", await _project.SoakAsync(0));
+        Assert.Contains(". 0 clean runs since; it needs", await _project.SoakAsync(0));
         await _project.CommitAsync("repair", "git checkout -q bad && rm 1.defect");
         await _project.SoakAsync(0);
         Assert.Matches(@"\. [1-9][\d,]* clean runs since", await _project.SoakAsync(0));

@@ -11,6 +11,8 @@ internal sealed record ProtocolMessage(bool IsFromClient, int End, string Text)
     /// <summary>For an answer, the position of its request in the same list; otherwise, or if that is unknown, -1.</summary>
     public int Request { get; init; } = -1;
 
+    public IReadOnlyList<string> Correlations { get; init; } = [];
+
     public bool IsError { get; init; }
 
     public bool IsRoutine { get; init; }

@@ -94,7 +94,7 @@ internal abstract class RunSeries(long runsMax)
             Elapsed += next.Elapsed;
             _slowest = next.Elapsed > _slowest ? next.Elapsed : _slowest;
             Count(next.Run, next.Result);
-            CountRaces(next.Run, next.Run.Stop is null ? next.Result.World?.Races ?? [] : []);
+            CountRaces(next.Run, next.Run.Stop is null ? next.Result.RacesByRow() : []);
         }
     }
 
