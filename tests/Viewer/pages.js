@@ -4,6 +4,7 @@ import { execFile } from 'node:child_process';
 import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { gzipSync } from 'node:zlib';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const programOf = name => join(ROOT, `tests/Programs/${name}/bin/Release/net10.0/SimGraph.${name}.dll`);
@@ -47,6 +48,7 @@ export async function writeReport(folder) {
         app.Use(async (context, next) => await next(context));
         app.MapGet("/<b>", () => "<img src=x onerror=alert(1)>");
         app.MapPost("/shows/{id}/tickets", async (int id, TicketsDb db) => await Sell(id, db));
+        [Microsoft.AspNetCore.Authorization.Authorize(Roles = "Admin")]
         static async Task<IResult> Sell(int id, TicketsDb db) => await BoxOffice.SellAsync(id, db);`));
     // A second worker would JIT-compile the application again.
     return simgraph(sample, 'artifacts/report.html', 2, 'test', '--faults', '--jobs', '1');
@@ -55,6 +57,25 @@ export async function writeReport(folder) {
 /** The finding of that report, with its threads. */
 export function writeReplay(folder) {
     return picture(join(folder, 'Tickets'), 'replay.html', 2, 'repro', 'artifacts/post-shows-id-tickets-overlap.simgraph', '--no-build');
+}
+
+/** The lock that two workers hold, because one of them is paused. */
+export function writeDemo(folder) {
+    return simgraph(folder, 'artifacts/demo.html', 0, 'demo');
+}
+
+/** The report of a session that has not chosen the scenario in which the previous one has found a failure. */
+export async function writeSoak(folder) {
+    const session = ['soak', '--state', 'soak.db', '--time', '1s', '--jobs', '1', '--scenario'];
+    await simgraph(folder, 'soak.db', 2, ...session, 'interleavings-lost-wake-up', '--method', 'explore');
+    return simgraph(folder, 'soak.html', 0, ...session, 'mailboxes', '--html', 'soak.html');
+}
+
+/** Replaces the data of any page. */
+export async function writeWithData(folder, page, data) {
+    const path = join(folder, 'own-data.html'), encoded = gzipSync(JSON.stringify(data)).toString('base64');
+    await writeFile(path, (await readFile(page, 'utf8')).replace(/(?<=<script id="data"[^>]*>)[^<]*/, encoded));
+    return path;
 }
 
 function picture(folder, page, exitCode, ...command) {

@@ -3,12 +3,11 @@ import { mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
-import { pathToFileURL } from 'node:url';
 import { gunzipSync } from 'node:zlib';
-import { chromium } from 'playwright-core';
+import { assertNoMarkup, drawn, inPage, labelsOf, rowsOf, textsOf } from './browser.js';
 import { writeCluster, writeLostAnswer, writeReplay, writeReport, writeStaleRead } from './pages.js';
 
-let folder, browser, cluster, lostAnswer, staleRead, report, replay;
+let folder, cluster, lostAnswer, staleRead, report, replay;
 
 before(async () => {
     folder = await mkdtemp(join(tmpdir(), 'simgraph-viewer-'));
@@ -17,55 +16,9 @@ before(async () => {
     ]);
     report = await writeReport(folder);
     replay = await writeReplay(folder);
-    browser = await chromium.launch({ executablePath: process.env.CHROMIUM, args: ['--disable-gpu'] });
 });
 
-after(async () => {
-    await browser?.close();
-    await rm(folder, { recursive: true });
-});
-
-/** Runs in the page. Records the text that each canvas shows, with its box. */
-function recordLabels() {
-    const { fillText, scale } = CanvasRenderingContext2D.prototype;
-    CanvasRenderingContext2D.prototype.scale = function (x, y) {
-        this.canvas.labels = [];
-        scale.call(this, x, y);
-    };
-    CanvasRenderingContext2D.prototype.fillText = function (text, x, y) {
-        this.canvas.labels.push({ text, left: x, right: x + this.measureText(text).width, top: y - 5, bottom: y + 5 });
-        fillText.call(this, text, x, y);
-    };
-}
-
-/** Opens a page, and checks afterwards that it had no error, dialog or request, and that no text has become an element. */
-async function inPage(file, act, options = {}) {
-    const page = await browser.newPage({ viewport: { width: 1400, height: 900 }, ...options });
-    const url = pathToFileURL(file).href, problems = [];
-    page.on('pageerror', error => problems.push(error.stack));
-    page.on('console', message => message.type() === 'error' && problems.push(message.text()));
-    page.on('dialog', dialog => problems.push(dialog.message()) && dialog.dismiss());
-    page.on('request', request => request.url() === url || problems.push(request.url()));
-    await page.addInitScript(recordLabels);
-    try {
-        await page.goto(url);
-        await page.locator('#page:visible, #suite:visible').waitFor();
-        await act(page);
-        await assertNoMarkup(page);
-    } finally {
-        await page.close();
-        assert.deepEqual(problems, []);
-    }
-}
-
-async function assertNoMarkup(page) {
-    assert.equal(await page.locator('img, b').count(), 0);
-    assert.equal(await page.locator('script').count(), 2);
-}
-
-const drawn = page => page.evaluate(() => new Promise(resolve => requestAnimationFrame(resolve)));
-const labelsOf = (page, canvas) => drawn(page).then(() => page.locator(canvas).evaluate(({ labels }) => labels));
-const rowsOf = (page, list = '#events') => page.locator(`${list} .row`).allTextContents();
+after(() => rm(folder, { recursive: true }));
 
 /** The numbers of the first and the last event in the close view. */
 async function windowOf(page) {
@@ -236,15 +189,15 @@ test('conflicting operations are intervals, and markup in names and values stays
     assert.match((await rowsOf(page)).join(), /<b>name<b>/);
 }));
 
-const textsOf = (page, selector) => page.locator(selector).allTextContents();
-
 test('the report of tests has the state of each route under each fault', () => inPage(report, async page => {
     const columns = await textsOf(page, '.routes th');
     const cell = (route, column) => page.locator('.routes tr', { hasText: route }).locator('td').nth(columns.indexOf(column)).textContent();
     assert.match(await page.textContent('#content h1'), /1 error, 0 warnings/);
     assert.equal(await cell('POST /shows', 'overlap'), 'E');
     assert.equal(await cell('POST /shows', 'transient error'), '✓');
-    assert.deepEqual([await cell('GET /<b>', 'overlap'), await cell('GET /<b>', 'coverage')], ['–', 'not tried']);
+    assert.equal(await cell('GET /<b>', 'overlap'), '–');
+    assert.match(await cell('GET /<b>', 'coverage'), /^not triedNo test reaches it/);
+    assert.doesNotMatch(await page.locator('#content > .lines').last().textContent(), /GET \/<b>/);
 }));
 
 test('a table with twenty faults and long texts fits 1,400 pixels', () => inPage(report, async page => {
@@ -260,7 +213,8 @@ test('a table with twenty faults and long texts fits 1,400 pixels', () => inPage
 
 test('the report of tests opens with its findings, and says what each rests on', () => inPage(report, async page => {
     assert.deepEqual(await textsOf(page, '#content h2'), ['witnessed error 1', 'Routes and faults', 'What was checked']);
-    assert.match(await page.textContent('h1 + h2 + .card'), /lost update.*BoxOffice.cs:\d+Shows 1 .* → 99; in sequence 98Repair: /);
+    const card = await page.textContent('h2 + .card');
+    assert.match(card, /lost update.*read at BoxOffice.cs:13, write at BoxOffice.cs:\d+Shows 1 .* → 99; in sequence 98Repair: /);
     await page.click('.card a');
     await page.locator('.sequence').waitFor();
 }));
@@ -270,10 +224,12 @@ test('a finding shows its requests, the rows that differ, and its code', () => i
     await page.locator('.sequence').waitFor();
     assert.deepEqual(await textsOf(page, '.lane strong'), ['client', 'first request', 'second request', 'sqlite']);
     assert.deepEqual(await textsOf(page, '.rows td'), ['Shows 1', 'FreeSeats', '100 → 99', '100 → 98']);
-    assert.match((await textsOf(page, '.drawing')).join('\n'), /^POST.*SELECT.*is delayed.*POST.*SELECT.*UPDATE.*200.*UPDATE.*200$/s);
+    const drawings = (await textsOf(page, '.drawing')).join('\n');
+    assert.match(drawings, /^POST \/shows\/1\/.*SELECT.*is delayed.*POST.*SELECT.*UPDATE.*200.*UPDATE.*200$/s);
     const marked = (await textsOf(page, '.marked')).join('\n');
     assert.match(marked, /FindAsync\(id\).*SaveChangesAsync.*app.MapPost/s);
     assert.doesNotMatch(marked, /app.Use/);
+    assert.match((await textsOf(page, '.source')).join(), /Authorize\(Roles = "Admin"\)/);
     assert.match((await textsOf(page, '.command')).join('\n'), /Paste it into .*Trials.RunAsync\("POST \/shows.*; \/\*.*\*\/Copy$/s);
     assert.match(await page.textContent('#content'), /<img src=x/);
     assert.ok(await page.locator('html').evaluate(root => root.scrollWidth <= root.clientWidth));

@@ -36,6 +36,13 @@ internal static class EffectText
     /// <summary>Describes one place at which two effects differ.</summary>
     public static RowTable.Row RowOf(EffectPart place, Effect actual, Effect expected)
     {
+        (int count, int usual) = (actual.At(place).Count(), expected.At(place).Count());
+        if (count > 0 && usual > 0 && actual.At(place).Concat(expected.At(place)).All(part => part.Value == place.Value))
+        {
+            // Only the number of copies differs.
+            return new(Describe([place], Effect.None), string.Empty, MessageText.Count(count, "time"), MessageText.Count(usual, "time"));
+        }
+
         string name = place.IsUpdate || place.IsDeletion ? NameOf(place.Row!) : place.Subject;
         return new(name, place.IsUpdate ? place.Cells[0].Path : string.Empty, ChangeIn(actual, expected), ChangeIn(expected, actual));
 

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Hosting.Requests.Trials;
@@ -75,6 +76,20 @@ public sealed class RequestFindingTests
         Assert.True(With(middleware).IsInPackage(static _ => true, [middleware]));
         Assert.False(With(resolver, middleware).IsInPackage(static _ => true, [middleware]));
         Assert.False(With().IsInPackage(static _ => false, []));
+    }
+
+    [Fact]
+    public void A_lost_update_is_placed_at_its_read_and_its_write_and_not_at_the_held_lookup()
+    {
+        var request = new JudgedRequest("200 t#1:n=50>49") { Twice = "200 t#1:n=50>48" };
+        string[] statements = ["SELECT * FROM t", "SELECT * FROM users", "UPDATE t"];
+        ObservedCall[] calls = [.. statements.Select((text, line) => Call(text) with { Step = line, Stack = [new("Sell", "A.cs", line)] })];
+        calls[1] = calls[1] with { Fault = new OverlapTrial().Fault };
+        TrialResult trial = Overlap("200/200 t#1:n=50>49");
+
+        RequestStory story = Find(request, trial with { First = trial.First with { Calls = calls } }).Story();
+
+        Assert.Equal((new ConflictingCalls(calls[0], calls[2]), calls[2]), (story.Conflict, story.Deciding));
     }
 
     private static RequestFinding Find(JudgedRequest request, TrialResult trial) =>

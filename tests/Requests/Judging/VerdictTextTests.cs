@@ -13,7 +13,7 @@ public sealed class VerdictTextTests
         "2 new rows in cart; in sequence 1")]
     [InlineData("200 +r:day=1,room=a +r:day=2,room=a", "200 +r:day=1,room=a +r:day=2,room=a +r:day=1,room=b +r:day=2,room=b",
         "200/200 +r:day=1,room=a +r:day=2,room=a +r:day=1,room=a +r:day=2,room=a",
-        "4 new rows in r (room a); in sequence 2, and 2 with other values")]
+        "4 new rows in r (room = a); in sequence 2, and 2 with other values")]
     public void An_overlap_opens_with_its_values(string once, string twice, string both, string values) =>
         Assert.Equal(values, new JudgedRequest(once) { Twice = twice }.Judge.Judge(Overlap(both))!.Values);
 
@@ -23,6 +23,16 @@ public sealed class VerdictTextTests
     [InlineData("200 stock#1:count=50>48 +orders:sum=30", "stock 1 count 50 → 48; without the fault 49")]
     public void A_failed_call_opens_with_its_values(string outcome, string values) =>
         Assert.Equal(values, new JudgedRequest("200 stock#1:count=50>49 +orders:sum=30").Judge.Judge(Trial(outcome))!.Values);
+
+    [Fact]
+    public void The_table_describes_a_duplicate_row_once()
+    {
+        var request = new JudgedRequest("200 +cart:food=milk") { Twice = "409 +cart:food=milk" };
+
+        var row = Assert.Single(request.Judge.Judge(Overlap("200/200 +cart:food=milk +cart:food=milk"))!.Rows!.Rows);
+
+        Assert.Equal(("new cart (food = milk)", "2 times", "1 time"), (row.Name, row.Actual, row.Expected));
+    }
 
     [Fact]
     public void Only_the_exception_after_a_failed_call_has_an_original_error()

@@ -6,8 +6,8 @@ export function summaryView({ summary: [totals, ...notes], lists, findings, faul
     const rows = routes.map(route => [
         element('span', '', ...breakable(route.name)), ...faults.map(fault => outcomeOf(route, fault)), coverageOf(route),
     ]);
-    const legend = '✓ passed, E error, W warning, M minor, A accepted. A letter leads to its finding. “–” means that the fault was not '
-        + 'tried on the route, and “?” that a trial could not be judged or confirmed.';
+    const legend = '✓ passed, E error, W warning, M minor, I in a package, A accepted. A letter leads to its finding. “–” means that '
+        + 'the fault was not tried on the route, and “?” that a trial could not be judged or confirmed.';
     const table = [
         element('h2', '', 'Routes and faults'),
         tableOf('routes', ['route', ...faults.map(fault => element('span', '', fault)), 'coverage'], rows), element('p', 'quiet', legend),

@@ -18,7 +18,7 @@ internal static partial class SourceSecrets
     private static partial Regex SqlValue { get; }
 
     // These name roles and policies, which are no credentials.
-    [GeneratedRegex(@"\b(?:Authorize|(?:Require|Add|Use)Authorization)\w*")]
+    [GeneratedRegex(@"\b(?:(?:Authorization\.)?Authorize|(?:Require|Add|Use)Authorization)\w*")]
     private static partial Regex AccessRule { get; }
 
     /// <summary>Hides literals that contain a secret or follow the mention of one. The latter excludes indexes and messages.</summary>

@@ -4,8 +4,11 @@ using SimGraph.Hosting.Requests.Coverage;
 using SimGraph.Hosting.Requests.Findings;
 using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Hosting.Requests.Search.Jobs;
 using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Testing.Model;
+using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;
@@ -32,6 +35,26 @@ public sealed class ReportPageTests
     }
 
     [Fact]
+    public void An_error_in_the_route_of_a_package_takes_one_line_and_passes_but_is_on_the_page()
+    {
+        ScriptedSuite usual = new ScriptedRoutes(A).ToSuite();
+
+        // The user's own routes have the same frames.
+        SourceFrame[] stack = [new("Bank.Move", "Bank.cs", 7), new("Api.Post", "Api.cs", 3)];
+        ObservedRequest Shared(ObservedRequest one) => one with { Calls = [.. one.Calls.Select(call => call with { Stack = stack })] };
+        TestRunResult Run(TestRun run) => usual.Run(run, CancellationToken.None) is var result && result.Report is ObserveReport report
+            ? result with { Report = report with { PackageRoutes = [Route.Parse(A)], Requests = [.. report.Requests.Select(Shared)] } }
+            : result;
+
+        SuiteReport report = new ScriptedSuite([.. SuiteCampaign.List(usual, CancellationToken.None)], Run).Explore(Faults);
+
+        Assert.False(Assert.Single(report.Findings).FailsCommand);
+        Assert.Contains($"In the routes of packages (1 finding): {A}", SuiteView.Summary(report));
+        Assert.EndsWith("0 errors, 0 warnings, 1 in packages.", SuiteView.Summary(report)[0], StringComparison.Ordinal);
+        Assert.Equal("in a package", Assert.Single(ReportPage.Of(report).Findings).Rank);
+    }
+
+    [Fact]
     public void A_failed_trial_without_a_finding_is_no_pass()
     {
         SuitePage page = ReportPage.Of(new ScriptedRoutes(A).ToSuite().Explore(Faults) with { Findings = [] });
@@ -50,6 +73,16 @@ public sealed class ReportPageTests
         // The script of the page shows this member as a tooltip.
         JsonElement sent = JsonSerializer.SerializeToElement(steps[1], JsonSerializerOptions.Web);
         Assert.Equal("Bank.Move (Bank.cs:7)\nApi.Post (Api.cs:3)", sent.GetProperty("frames").GetString());
+    }
+
+    [Fact]
+    public void The_diagram_has_the_arguments_of_a_request_without_long_values()
+    {
+        RequestFinding found = new ScriptedRoutes(A).ToSuite().Explore(Faults).Findings[0].Request!;
+
+        var diagram = new RequestDiagram(found with { Urls = new($"http://localhost/a?from=1&code={new string('x', 40)}") });
+
+        Assert.Equal("POST /a?from=1&code=…", diagram.Steps()[0].Text);
     }
 
     [Fact]

@@ -95,6 +95,9 @@ public sealed class SourceLineTests
     [InlineData("var apiKey = c[\"Api\"] ??\n@\"a b\"; Run(\"select\");", "var apiKey = c[\"Api\"] ??\n\"***\"; Run(\"select\");")]
     [InlineData("Use(@\"-----BEGIN PRIVATE KEY-----\nAAAA\n-----\");", "Use(\"***\"\n\n);")]
     [InlineData("Run(\"insert into tokens values ('a1')\");", "Run(\"insert into tokens values ('***')\");")]
+    [InlineData("[Authorize(Roles = \"Admin\")] [Route(\"a\")]", "[Authorize(Roles = \"Admin\")] [Route(\"a\")]")]
+    [InlineData("[A.Authorization.Authorize(Roles = \"Admin\")]", "[A.Authorization.Authorize(Roles = \"Admin\")]")]
+    [InlineData("[Authorize] void F(string password = \"a\")", "[Authorize] void F(string password = \"***\")")]
     public void An_excerpt_hides_secrets_but_not_code(string line, string expected)
     {
         using var folder = new TemporaryFolder();

@@ -35,6 +35,15 @@ public sealed class SuiteRaceTests
     }
 
     [Fact]
+    public void A_race_in_a_theory_names_its_row()
+    {
+        PassedRow[] rows = [new("One(n: 1)", TimeSpan.FromTicks(-1)), new("One(n: 2)", TimeSpan.Zero), new("One(n: 3)", TimeSpan.MaxValue)];
+        var suite = new ScriptedSuite([A], run => WithRace(run, Passed) with { PassedRows = rows });
+
+        Assert.Contains("Row: One(n: 2), whose assertions have passed.", FindingText.Explain(Assert.Single(suite.Explore(Seeds).Findings)));
+    }
+
+    [Fact]
     public void A_race_whose_other_order_fails_the_test_is_an_error()
     {
         var suite = new ScriptedSuite([A], static run => WithRace(run, run.Steering?.Place == Write ? Failed(A) : Passed));
