@@ -11,7 +11,7 @@ namespace SimGraph.Hosting.Requests.Generation;
 // For one route, this is a best-first search. It sends the likeliest request, and learns from the refusal: which inputs it names, and
 // which tables the handler has read. A change that gets further, or gets a new refusal, is continued first.
 //
-// SearchOrder chooses the routes. Those that write come first, and each gets its first pass as soon as it is reached, accounts at the end.
+// SearchOrder chooses the routes. Those that write come first, and each gets its first pass as soon as it is reached, accounts a bit later.
 // Only then come the queries, the long turns, the variants of successful requests that execute other statements, and packages. There are
 // no random choices, and all limits count requests, so the result is the same on every machine, unless the user limits the time.
 //
@@ -59,7 +59,11 @@ internal sealed class RouteSearch
         _routes = Array.FindAll(all, static route => route.Shape.Table is null);
         SearchedRoute[] allowed = Array.FindAll(all, route => !omitted.Contains($"{route.Route}"));
         _wanted = [.. allowed.Intersect(_routes).Where(route => firstPasses.IsWanted(route.Route))];
-        _order = new([.. allowed.Intersect(_routes)], [.. allowed.Except(_routes)], _catalog, Search) { MayContinue = runner.MayContinue };
+        _order = new([.. allowed.Intersect(_routes)], [.. allowed.Except(_routes)], _catalog, Search)
+        {
+            MayContinue = runner.MayContinue,
+            Stalled = () => firstPasses.Run(RequestRank.Account),
+        };
         (_runner, _firstPasses, _proposals) = (runner, firstPasses, new StepProposals(_catalog));
         _delivery = new InputDelivery(runner, new InputChoices(_catalog));
     }

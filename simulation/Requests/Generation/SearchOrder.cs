@@ -37,6 +37,9 @@ internal sealed class SearchOrder(
     /// <summary>Once this returns false, no route gets a turn.</summary>
     public Func<bool> MayContinue { get; init; } = static () => true;
 
+    /// <summary>Is called whenever short turns no longer help, and so before any route gets more than those.</summary>
+    public Action Stalled { get; init; } = static () => { };
+
     private bool HasLogin => catalog.Logins.Any(static login => login.Source?.Route is { IsEntrance: true });
 
     private IEnumerable<SearchedRoute> Pending => _needed.Where(static route => route.Successes is []).OrderBy(static one => one.Number);
@@ -55,6 +58,7 @@ internal sealed class SearchOrder(
             LogIn,
             () => Round(_needed.Where(route => route.Writes || _wanted.Contains(route)), ShortTurn),
             () => Round(_needed.Where(MayShowValues), Glance),
+            Stall,
             AddFiles,
             () => Round(routes.Where(static route => route.Writes), ShortTurn),
             () => Round(routes.Where(MayShowValues), Glance),
@@ -108,6 +112,12 @@ internal sealed class SearchOrder(
         (SearchedRoute[] Routes, int Turn)[] steps =
             [(isRegistered ? [.. entrances, .. near] : [], ShortTurn), (entrances, LongTurn), (isRegistered ? near : [], LongTurn)];
         return steps.Any(step => step.Routes.Any(route => Round([route], step.Turn)));
+    }
+
+    private bool Stall()
+    {
+        Stalled();
+        return false;
     }
 
     private bool AddFiles()

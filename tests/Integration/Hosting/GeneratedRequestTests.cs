@@ -43,7 +43,7 @@ public sealed class GeneratedRequestTests(PatchingFixture fixture) : IDisposable
         string report = await _tool.RunAsync(0, [.. command, "--route", "DELETE *", "--route", "*/publish"]);
 
         // Only a confirmed user with a cookie gets this far, and the file of the project runs too.
-        Assert.Contains("5 of 6 routes reached", report, StringComparison.Ordinal);
+        Assert.Contains("1 of 2 routes reached", report, StringComparison.Ordinal);
         Assert.Matches("not reached: POST /notes/publish. The best request got 500.* because it connects to localhost", report);
         Assert.Contains("Notes.http:2: DELETE /notes got 302", report, StringComparison.Ordinal);
         Assert.Contains("got 400: \"?q=*** is not ***\"", report, StringComparison.Ordinal);

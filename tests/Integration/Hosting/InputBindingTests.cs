@@ -12,7 +12,9 @@ public sealed class InputBindingTests(PatchingFixture fixture)
         using var tool = new HostedTool(fixture);
         string[] test = await fixture.Projects.TestCommandAsync("HandlerTests/Bindings");
 
-        string report = await tool.RunAsync(0, [.. test, "--faults", "--jobs", "1", "--route", "/gap/*", "--route", "/form", "--verbose"]);
+        // A filter saves the trials of most routes, but unlike --route not their search. The result is therefore inconclusive.
+        string report =
+            await tool.RunAsync(7, [.. test, "--faults", "--jobs", "1", "--filter", "gap", "--filter", "post-form", "--verbose"]);
 
         Assert.Contains("23 of 24 routes reached", report, StringComparison.Ordinal);
         Assert.Contains("SimGraph does not run db/reset.sql", report, StringComparison.Ordinal);

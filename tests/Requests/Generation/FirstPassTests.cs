@@ -51,6 +51,7 @@ public sealed class FirstPassTests
         _closesAfterTrials = true;
         GeneratedRequests first = Search(faulty: []);
         Assert.Equal((true, 4), (first.IsPaused, first.Reached.Count));
+        Assert.True(_events.IndexOf("try /bb") < _events.IndexOf("send /e"), "an account waits for further efforts for a refused route");
 
         _events.Clear();
         Assert.Equal(5, Search(faulty: [], first).Reached.Count);
