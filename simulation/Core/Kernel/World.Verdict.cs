@@ -13,8 +13,8 @@ public sealed partial class World
     internal RunFindings Findings => field ??= new RunFindings(Count);
 
     /// <summary>
-    /// Accepts known findings, so that they do not fail the run. The run continues after a leak, or after the exception of a task or a
-    /// request. Any other accepted finding ends it.
+    /// Accepts known findings, so that they do not fail the run. The run continues after a leak, a standing rule, or the exception of a
+    /// task or a request. Any other accepted finding ends it.
     /// </summary>
     /// <param name="findings">Their names, as the message of the failing test shows them. A <c>*</c> stands for any text.</param>
     /// <exception cref="ArgumentException">A name is blank, or is only <c>*</c>.</exception>

@@ -276,6 +276,7 @@ internal sealed partial class BytePipe : ScheduledEvent
             case FlightKind.Data:
                 Readable += flight.Length;
                 _receiver.Host.Machine.Process?.Rules?.Receives();
+                _sender.Host.Machine.Process?.Rules?.Delivers();
                 _network.World.Trace.Emit(TraceKind.Deliver, _receiver.Host.Machine, _sender.Id, flight.Length);
                 break;
             case FlightKind.End:

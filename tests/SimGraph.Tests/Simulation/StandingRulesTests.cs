@@ -41,7 +41,7 @@ public sealed class StandingRulesTests
     public void A_server_answers_what_it_accepted(string action, string? expected) => Assert.Equal(expected, ViolationOf((platform, _) =>
     {
         IStopObserver observer = StopObserver.Current!;
-        observer.Accepts(platform, request: 1, "read");
+        observer.Accepts(platform, request: 1, "read", CancellationToken.None);
         observer.Answers(platform, request: action == "answers" ? 1UL : 2);
         if (action == "abandons")
         {
@@ -84,21 +84,84 @@ public sealed class StandingRulesTests
         new MachineOptions()));
 
     [Theory]
-    [InlineData(1_000, 1, null)]
-    [InlineData(1_000, 20, null)]
-    [InlineData(10, 1, "liveness.busy-without-input")]
-    public void An_ordinary_program_may_poll_every_millisecond(int microseconds, int timers, string? expected) =>
+    [InlineData(1_000, 1, 101_000, null)]
+    [InlineData(1_000, 20, 101_000, null)]
+    [InlineData(10, 1, 12_000, null)]
+    [InlineData(10, 1, 101_000, "liveness.busy-without-input")]
+    public void An_ordinary_program_may_poll_or_compute(int microseconds, int timers, int waits, string? expected) =>
         Assert.Equal(expected, ViolationOf(
             async (platform, stop) =>
             {
                 await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
-                for (int round = 0; round < 11_000 / timers; round++)
+                for (int round = 0; round < waits / timers; round++)
                 {
                     await Task.WhenAll(
                         Enumerable.Range(0, timers).Select(_ => platform.Clock.DelayAsync(TimeSpan.FromMicroseconds(microseconds), stop)));
                 }
             },
             new MachineOptions()));
+
+    [Fact]
+    public void An_ordinary_program_may_pace_what_it_sends() => Assert.Null(Worlds.Run(1, static async (world, _) =>
+    {
+        world.AddMachine("m", new MachineOptions()).Boot(static async (platform, stop) =>
+        {
+            await using IListener listener = await platform.Network.ListenAsync(Here, stop);
+            await using IConnection connection = await listener.AcceptAsync(stop);
+            await Worlds.UntilStoppedAsync(stop);
+        });
+        await world.AddMachine("sender", new MachineOptions()).Boot(static async (platform, stop) =>
+        {
+            await platform.Clock.DelayAsync(Millisecond * 100, stop);
+            await using IConnection connection = await platform.Network.ConnectAsync(Here, stop);
+            for (int tick = 0; tick < 110_000; tick++)
+            {
+                if (tick % 1_000 == 0)
+                {
+                    await connection.WriteAsync(new byte[1], stop);
+                }
+
+                await platform.Clock.DelayAsync(Millisecond / 20, stop);
+            }
+        }).Exited;
+    }).Violation?.Name);
+
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, "liveness.busy-retry")]
+    public void An_ordinary_program_may_fall_back_but_not_spin_on_a_full_disk(bool isFull, string? expected) =>
+        Assert.Equal(expected, Worlds.Run(1, async (world, _) =>
+        {
+            Machine machine = world.AddMachine("m", new MachineOptions());
+            await machine.Boot(async (platform, stop) =>
+            {
+                await using IFile file = await platform.Disk.OpenAsync("log", FileOpenMode.CreateNew, stop);
+                machine.Disk.FillFor(TimeSpan.FromHours(1));
+                for (int item = 0; item < 2_500; item++)
+                {
+                    await Assert.ThrowsAsync<DiskException>(() => isFull ? file.WriteAsync(0, new byte[1], stop).AsTask()
+                        : platform.Disk.OpenAsync("optional", FileOpenMode.Existing, stop).AsTask());
+                    await platform.Disk.ExistsAsync("other", stop);
+                }
+            }).Exited;
+        }).Violation?.Name);
+
+    [Theory]
+    [InlineData("liveness.busy-retry", "test.later")]
+    [InlineData("liveness.busy-retry (task main)", "test.later")]
+    [InlineData("liveness.busy-without-input", "liveness.busy-retry")]
+    public void An_accepted_rule_hides_no_check(string name, string expected) => Assert.Equal(expected, Worlds.Run(1, async (world, _) =>
+    {
+        world.Accept(name);
+        await world.AddMachine("m", Strict).Boot(static async (platform, stop) =>
+        {
+            for (int call = 0; call < 300; call++)
+            {
+                await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
+            }
+        }).Exited;
+        world.Fail(ViolationClass.Safety, "test.later", "the scenario's own check");
+    }).Violation?.Name);
 
     [Theory]
     [InlineData("connect", 0, "liveness.busy-retry")]
