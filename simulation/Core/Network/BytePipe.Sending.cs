@@ -40,6 +40,22 @@ internal sealed partial class BytePipe
         return length;
     }
 
+    /// <summary>Records that a fault has ended the connection. Each end may learn that much later.</summary>
+    public void NoteHit()
+    {
+        _isHit = _receiver.Outgoing._isHit = true;
+        _link.NoteFault();
+    }
+
+    /// <summary>A fault goes on disturbing for as long as a connection that it has hit is in use.</summary>
+    public void NoteObstacle()
+    {
+        if (_isSilent || _isHeld || _isHit || _isUnacknowledged)
+        {
+            _link.NoteFault();
+        }
+    }
+
     /// <summary>Sends the last step of the handshake, optionally muting everything after it.</summary>
     public void SendEstablished(bool andNothingMore)
     {
@@ -181,7 +197,7 @@ internal sealed partial class BytePipe
     /// <summary>Simulates a middlebox that drops the connection and sends a reset to one or both ends.</summary>
     private void Break(bool resetReceiver, bool resetSender)
     {
-        _link.NoteFault();
+        NoteHit();
         if (resetReceiver)
         {
             Launch(FlightKind.Reset, 0, 0);
@@ -191,15 +207,6 @@ internal sealed partial class BytePipe
         {
             _isBroken = true;
             _receiver.Outgoing.SendReset(bySender: false);
-        }
-    }
-
-    /// <summary>A fault goes on disturbing for as long as a connection that it has hit is in use.</summary>
-    private void NoteObstacle()
-    {
-        if (_isSilent || _isHeld || _isBroken || _isUnacknowledged)
-        {
-            _link.NoteFault();
         }
     }
 

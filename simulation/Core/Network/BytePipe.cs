@@ -32,6 +32,7 @@ internal sealed partial class BytePipe : ScheduledEvent
     private bool _isSilent;
     private bool _isMute;
     private bool _isBroken;
+    private bool _isHit;
     private bool _isSenderGone;
     private bool _isUnacknowledged;
 
@@ -155,6 +156,7 @@ internal sealed partial class BytePipe : ScheduledEvent
         _network.Faults.Count(NetworkFault.GiveUp, _sender.Host.Machine, _sender.Id);
         SenderVanished();
         _sender.HasTimedOut = true;
+        NoteHit();
         _sender.WasReset("the peer has not acknowledged anything for too long");
     }
 

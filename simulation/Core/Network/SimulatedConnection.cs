@@ -362,5 +362,9 @@ internal sealed partial class SimulatedConnection : IConnection
     private NetworkException ClosedHere(string action) =>
         new(NetworkError.Aborted, $"{action} {RemoteAddress}: the connection was closed by this end");
 
-    private NetworkException ResetByPeer(string action) => new(NetworkError.Reset, $"{action} {RemoteAddress}: {_resetReason}");
+    private NetworkException ResetByPeer(string action)
+    {
+        Outgoing.NoteObstacle();
+        return new(NetworkError.Reset, $"{action} {RemoteAddress}: {_resetReason}");
+    }
 }

@@ -145,6 +145,7 @@ public sealed class SimulatedNetwork : MachineDevice
         {
             if (!sparesLocal || end.RemoteAddress.Host != machine.Name)
             {
+                end.Outgoing.NoteHit();
                 end.WasReset("the connection was reset");
             }
         }

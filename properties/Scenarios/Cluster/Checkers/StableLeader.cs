@@ -29,6 +29,7 @@ internal sealed class StableLeader(ClusterNode node, ClusterUnderTest cluster, I
     private readonly Dictionary<NodeId, Contact> _contacts = [];
     private readonly HashSet<(ulong Term, NodeId Target)> _orderedTransfers = [];
     private ConsensusCore? _core;
+    private Membership _members = Membership.Empty;
     private (ulong Term, NodeId? Leader) _last;
     private (ulong Stamp, TimeSpan SentAt) _heartbeat;
     private ulong _termStart;
@@ -117,6 +118,7 @@ internal sealed class StableLeader(ClusterNode node, ClusterUnderTest cluster, I
     private void Follow(ConsensusCore core)
     {
         _core = core;
+        FollowAddresses(core.Membership);
         if ((core.Term, core.Leader) == _last)
         {
             return;
@@ -129,6 +131,25 @@ internal sealed class StableLeader(ClusterNode node, ClusterUnderTest cluster, I
 
         (_last, _termStart) = ((core.Term, core.Leader), core.Last.Index);
         _contacts.Clear();
+    }
+
+    /// <summary>A node that is told a wrong address must try it. That disturbs the link, until a heartbeat is answered again.</summary>
+    private void FollowAddresses(Membership members)
+    {
+        if (ReferenceEquals(members, _members))
+        {
+            return;
+        }
+
+        foreach (Member member in members.Voters.Concat(members.Learners).Where(one => one.Address != _members.Find(one.Id)?.Address))
+        {
+            if (NodeOf(member.Id) is var other && member.Address != other.Options.AdvertisedAddress?.ToString())
+            {
+                World.Network.LinkBetween(node.Machine, other.Machine).NoteFault();
+            }
+        }
+
+        _members = members;
     }
 
     /// <summary>Until it has committed an entry, a leader may need more than a quorum.</summary>

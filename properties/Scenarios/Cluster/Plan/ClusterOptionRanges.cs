@@ -19,6 +19,8 @@ internal static class ClusterOptionRanges
     private const int FrameHeadBytes = 64 * 1024;
     private const int WriteBytesMax = 2 * 1024 * 1024;
 
+    private static readonly TimeSpan BackupStoreTime = TimeSpan.FromMilliseconds(500);
+
     public static OptionRanges<ReplicaOptions> Replica { get; } = new OptionRanges<ReplicaOptions>("Replica")
         .Milliseconds("ConnectLimit", 100, 5_000, static (options, time) => options with { ConnectLimit = time })
         .Milliseconds("HandshakeLimit", 100, 5_000, static (options, time) => options with { HandshakeLimit = time })
@@ -78,10 +80,15 @@ internal static class ClusterOptionRanges
         // The largest write must cross a healthy network in time.
         TimeSpan write = 2 * (plan.Network.LatencyBase + plan.Network.LatencyJitter) * (WriteBytesMax / plan.Network.WindowBytes);
         TimeSpan least = write < options.WriteLimit ? write : options.WriteLimit;
+
+        // A member lets a silent backup go. A healthy one is silent while it receives and stores an answer.
+        TimeSpan silence = plan.Backup is null ? TimeSpan.Zero : least + BackupStoreTime;
         bool dialsMovingNodes = plan.Sets(DialAddresses) && (plan.UsesSecondPort || plan.Finding is not null);
         return drawn with
         {
             WriteLimit = Restrictions.NetworkCapacity.AppliesIf(drawn.WriteLimit < least, world) ? least : drawn.WriteLimit,
+            SnapshotKeepLimit = Restrictions.NetworkCapacity.AppliesIf(drawn.SnapshotKeepLimit < silence, world)
+                ? silence : drawn.SnapshotKeepLimit,
             DialAddresses = Restrictions.KnownAddresses.AppliesIf(dialsMovingNodes, world) ? options.DialAddresses : drawn.DialAddresses,
             State = options.State with { Tree = Tree.Apply(options.State.Tree, plan.Options) },
             Discovery = options.Discovery is { } discovery ? Discovery.Apply(discovery, plan.Options) : null,
