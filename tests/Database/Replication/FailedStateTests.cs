@@ -30,6 +30,25 @@ public sealed class FailedStateTests
         static options => options with { FlushEntries = FlushEntries },
         chancePoints: false);
 
+    // The follower survives this failure. When it stops, the rules for its disk require the warning.
+    [Fact]
+    public void A_follower_warns_when_it_cannot_store_a_snapshot() => SimulatedCluster.Run(
+        size: 3,
+        async cluster =>
+        {
+            Machine follower = cluster.Machines[3];
+            follower.Crash();
+            await WriteAsync(cluster);
+            cluster.Boot(3);
+            await cluster.World.Trace.Triggers.WhenAsync("repl.snapshot-begun", skip: 0, [.. cluster.Machines.Values], default);
+            follower.Disk.FailNext(DiskFaultKind.WriteError);
+            await cluster.DelayAsync(SimulatedCluster.ElectionTimeout * 10);
+            Assert.True(follower.Process!.DiskRules!.HasSeenFailure);
+            Assert.Equal(cluster.Nodes[await cluster.LeaderAsync()].Status.AppliedIndex, cluster.Nodes[3].Status.AppliedIndex);
+        },
+        static options => options with { FlushEntries = FlushEntries },
+        chancePoints: false);
+
     [Fact]
     public void A_node_outwaits_a_flush_that_is_slower_than_the_stall_limit() => SimulatedCluster.Run(
         size: 3,
