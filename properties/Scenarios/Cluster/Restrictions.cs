@@ -21,8 +21,7 @@ internal static class Restrictions
             + "beside it too.");
 
     public static Exemption NeededFounder { get; } = New(
-        "needed-founder",
-        "While the others may need a founder to elect a leader, it may lose its disk, but must then start again at the same address.");
+        "needed-founder", "While the others may need a founder to elect a leader, it may lose its disk, but must then start again.");
 
     public static Exemption LastCopy { get; } = New(
         "last-copy",

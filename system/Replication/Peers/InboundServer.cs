@@ -348,6 +348,11 @@ internal sealed class InboundServer
         if (_folders.Refuse(from, hello.Folder) is { } reason)
         {
             _platform.Probes.Reachable("repl.folder-refused");
+            if (!hello.Folder.BelongsToCluster)
+            {
+                _directory.LearnOfEmptyFolder(from, hello.Address);
+            }
+
             return (HandshakeVerdict.Refused, reason);
         }
 

@@ -94,6 +94,30 @@ public sealed class FoundingTests
     }
 
     [Fact]
+    public void A_wiped_founder_at_a_new_address_is_not_waited_for()
+    {
+        bool hasMoved = false;
+        SimulatedCluster.Run(3, async cluster =>
+        {
+            // The log records only the folders of nodes 1 and 2, so node 3 votes only if all voters do.
+            cluster.Machines[3].Crash();
+            await WriteAsync(cluster);
+            cluster.Machines[1].Crash();
+            cluster.Machines[2].Crash();
+            cluster.Boot(1);
+            cluster.Boot(3);
+            await AssertNoLeaderAsync(cluster);
+
+            hasMoved = true;
+            Wipe(cluster, 2);
+            await cluster.DelayAsync(40 * SimulatedCluster.ElectionTimeout);
+            Assert.Equal(ConsensusRole.Leader, cluster.Nodes[1].Status.Role);
+            await AssertWritesAsync(cluster, 1);
+        }, options => hasMoved && options.Self.Value == 2
+            ? options with { AdvertisedAddress = null, Members = options.Members.SetItem(options.Self, new("n2", 7001)) } : options);
+    }
+
+    [Fact]
     public void A_client_refuses_a_cluster_that_is_created_again() => SimulatedCluster.Run(1, cluster => cluster.UseAsync(
         async (old, platform) =>
         {

@@ -201,7 +201,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
             case ChangeKind.ReplaceDisk or ChangeKind.MoveToNewDisk
                 when !Restrictions.LastCopy.AppliesIf(!isDispensable, world) && MayLoseDisk(chosen):
                 node.LoseDisk(chosen.Incarnation);
-                MoveIf(change.Kind == ChangeKind.MoveToNewDisk && MayDestroy(node, present, members), node);
+                MoveIf(change.Kind == ChangeKind.MoveToNewDisk, node);
                 await NameWrongVoterAsync(platform, administrator, members, change, stop);
                 await (Repairs(change) ? RenewAsync(administrator, members, node, change, stop)
                     : ChangeAsync(platform, administrator, members, change with { Kind = ChangeKind.ReplaceDisk }, stop));
