@@ -113,8 +113,9 @@ internal sealed partial class AuditWriter
         }
         finally
         {
+            // A cancellation here would replace the error of the write, which nobody would then learn of.
             await file.DisposeAsync();
-            await _platform.Disk.DeleteAsync(path, cancellationToken);
+            await _platform.Disk.DeleteAsync(path, Uninterrupted.Token);
         }
     }
 }
