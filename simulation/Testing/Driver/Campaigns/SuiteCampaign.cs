@@ -119,16 +119,16 @@ internal sealed class SuiteCampaign(
             Explore(source, cancellation);
         }
 
-        source.IncludeVariants();
+        source.Further.IncludeVariants();
         Remember(listed, tests, known);
         tests = source.Tests;
         TestFinding[] findings = Review(FindingsOf(tests, source), source, cancellation);
         source.Searches.Remember(findings.Where(finding => finding.FailsCommand && !_options.Accepts(finding)));
-        IEnumerable<CoverageGap> gaps = source.Further.Concat(source.OwnTests).SelectMany(static series => series.Gaps);
+        IEnumerable<CoverageGap> gaps = source.Further.Others.Concat(source.OwnTests).SelectMany(static series => series.Gaps);
         _elapsed += clock.GetElapsedTime(start);
         return new SuiteReport(TotalsOf(source), [.. findings.OrderBy(static finding => finding.Order)], _elapsed)
         {
-            CombinedRuns = source.Further.Where(static series => series is not FaultSeries).Sum(static series => (long)series.Runs),
+            CombinedRuns = source.Further.Others.Where(static one => one is not FaultSeries).Sum(static one => (long)one.Runs),
             Counters = RunGaps.Add(Premises.Sum(_counters), gaps),
             Search = _options.InjectsFaults ? source.Searches.Totals() : null,
             RequestNotes =
@@ -167,15 +167,15 @@ internal sealed class SuiteCampaign(
 
     private TestFinding[] FindingsOf(SoloSeries[] tests, SeriesSource source)
     {
-        TestFinding[] ofTests = SuiteFindings.Of(Name, source.OwnTests, source.Further, source.Fields);
+        TestFinding[] ofTests = SuiteFindings.Of(Name, source.OwnTests, source.Further.Others, source.Further.Fields);
         TestFinding[] ofAllShards = [.. ofTests, .. SuiteFindings.Of(Name, [.. tests.Except(source.OwnTests)], [], [])];
         return [.. source.Searches.Findings(Name).Where(searched => !ofAllShards.Any(own => own.ShowsStopOf(searched))), .. ofTests];
     }
 
     private TestTotals[] TotalsOf(SeriesSource source)
     {
-        var faults = source.Further.OfType<FaultSeries>().ToDictionary(static series => series.Test, static series => series.Totals);
-        var bounded = source.Bounded.ToDictionary(static series => series.Origin);
+        var faults = source.Further.Others.OfType<FaultSeries>().ToDictionary(static one => one.Test, static one => one.Totals);
+        var bounded = source.Further.Bounded.ToDictionary(static series => series.Origin);
         TestTotals Of(SoloSeries one) => new(Name, one.Test, one.Quiet!.AsReported().Verdict, Math.Max(1, one.Runs), one.Elapsed)
         {
             Faults = faults.GetValueOrDefault(one.Test),

@@ -9,26 +9,17 @@ namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
 // The Explorer asks for one run at a time, and reports each result. This class decides which series gets that run. First, every test runs
 // once without disturbances, which shows its cost, its requests and the static fields that it uses. The later stages are planned from that:
 // the trials of routes, which may begin among those first runs, then further seeds and combinations of tests, and last the variants of
-// suspicious runs. Within a stage, each kind of series has a share of the time, so that a few slow tests cannot use it all.
+// suspicious runs.
 /// <summary>Supplies the runs of series to a campaign, in stages. Only the trials of routes overlap with the previous stage.</summary>
 internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, SuiteOptions options, TimeProvider clock, TimeSpan startUp)
     : ICaseSource
 {
-    private const double SoloShare = 0.6;
-    private const double OrderShare = 0.08;
-    private const double PairShare = 0.32;
-    private const double FaultShare = 3;
     private const double SuspectShare = 0.1;
-    private const double MarginShare = 0.5;
-    private const double PreemptionShare = 3;
     private const double RetryPart = 0.3;
 
     private readonly RunTimeouts _timeouts = new(options, startUp);
     private readonly FirstRuns _first = new(tests, options.OnlyTrials ? null : RunTimeouts.LeastOf(options), options.InjectsFaults);
     private readonly ILookup<TestMethod, SoloSeries> _solos = tests.ToLookup(static test => test.Test);
-    private readonly SeriesShare _seeds = new(SoloShare, []);
-    private readonly SeriesShare _margins = new(MarginShare, []);
-    private readonly List<(RunSeries Origin, RunSeries Variant)> _variants = [];
     private readonly List<SeriesRun> _running = [];
     private readonly HashSet<string?> _failing = [];
     private readonly HashSet<(string? Test, string Signature)> _reported = [];
@@ -71,13 +62,9 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     /// <summary>Each series orders its own results.</summary>
     public bool IsOrdered => false;
 
-    /// <summary>The series of several tests, and those with faults.</summary>
-    public RunSeries[] Further { get; private set; } = [];
+    public FurtherSeries Further { get; } = new(assembly, tests, options);
 
     public RequestSearches Searches { get; } = new(assembly.Path, tests, options);
-
-    /// <summary>One for each test that has had its first run, if the campaign has a bound on preemptions.</summary>
-    public PreemptionSeries[] Bounded { get; private set; } = [];
 
     /// <summary>Whether a search has replaced the seeds of the passing tests.</summary>
     public bool OmitsSeeds => (options.OnlyTrials && !Searches.IsEmpty) || options.Routes is not [] || options.OnlyPreemptions
@@ -85,8 +72,6 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
 
     /// <summary>The tests of which a further run has been stopped as slow, and so has no verdict.</summary>
     public HashSet<TestMethod> SetAside { get; } = [];
-
-    public IReadOnlyList<SharedField> Fields { get; private set; } = [];
 
     /// <summary>The latest passing run that the campaign has repeated with another result; null if there is none.</summary>
     public TestRun? Unrepeated { get; private set; }
@@ -116,9 +101,6 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         _running.FindAll(run => (isOverdue && run.Share is null) || run.WarmAge >= run.TimeLimit()).ForEach(static run => run.Stop());
         Progressed?.Invoke(Progress);
     }
-
-    /// <summary>After the campaign: adds the runs that have varied those of a series, such as for its margin, to that series.</summary>
-    public void IncludeVariants() => _variants.ForEach(static one => one.Origin.Include(one.Variant));
 
     /// <summary>Continues after <see cref="RequestSearches.OnlyFirstPass"/>, with new limits.</summary>
     public void Resume(SuiteOptions limits)
@@ -208,7 +190,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
 
         if (run.Violation is { Class: ViolationClass.Nondeterminism })
         {
-            Array.ForEach(Array.FindAll(Bounded, one => tried.Tests.Tests.Contains(one.Origin.Test)), static one => one.Retract());
+            Further.Retract(tried.Tests);
         }
 
         _runs++;
@@ -264,7 +246,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     {
         foreach (SoloSeries test in shared.Tests.Where(one => one.Quiet is null || options.Selects(one.Test)))
         {
-            Action<SoloSeries> schedule = test.Quiet is null ? _first.RunAlone : _seeds.Add;
+            Action<SoloSeries> schedule = test.Quiet is null ? _first.RunAlone : Further.AddSeeds;
             schedule(test);
         }
     }
@@ -283,24 +265,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             _obstacle ??= (test.Test.Name, refused.Message);
         }
 
-        if (test.Predecessors is null)
-        {
-            _seeds.Add(test);
-        }
-
-        if (test.Quiet is { Verdict: TestVerdict.Passed or TestVerdict.Leak, TimedPoints.Count: > 0 })
-        {
-            var margin = new MarginSeries(test, options);
-            _margins.Add(margin);
-            _variants.Add((test, margin));
-        }
-
-        if (test.Quiet is { HasPassed: true, Stop: not { IsError: true }, StopMoments.Count: > 0 })
-        {
-            var stops = new StopSeries(test);
-            _margins.Add(stops);
-            _variants.Add((test, stops));
-        }
+        Further.Admit(test);
     }
 
     private SeriesCase? NextOfStage() => _stage switch
@@ -345,50 +310,9 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
             _time.KeepRest();
         }
 
-        _shares = stage == Stage.Exploring ? PlanExploration() : PlanSuspects();
+        _shares = stage == Stage.Exploring
+            ? Further.PlanExploration(OwnTests, Searches, OmitsSeeds) : Further.PlanSuspects(OmitsSeeds ? [] : OwnTests);
         _time.Begin(stage == Stage.Exploring ? 1 - SuspectShare : SuspectShare);
-    }
-
-    private SeriesShare[] PlanExploration()
-    {
-        // Each .http file expects an empty database, so none runs with another.
-        var combinations = new Combinations(assembly.Plan.Http is null ? OwnTests : [], options);
-        RunSeries[] orders = [.. combinations.Prerequisites(), .. combinations.Orders()], pairs = [.. combinations.Pairs()];
-        RunSeries[] faults =
-        [
-            .. OwnTests.Where(test => options.InjectsFaults && test.Quiet?.Verdict is TestVerdict.Passed or TestVerdict.Leak)
-                .Where(test => options.Routes is [] && Searches.LeavesOut(test.Test, assembly.Plan.System))
-                .Select(test => new FaultSeries(test.Test, assembly, options)),
-        ];
-        (Further, Fields) = ([.. orders, .. pairs, .. faults], combinations.Fields);
-
-        if (options.Preemptions is { } bound)
-        {
-            Bounded = [.. OwnTests.Where(static test => test.Quiet is not null).Select(test => new PreemptionSeries(test, bound))];
-            _variants.AddRange(Bounded.Select(static series => ((RunSeries)series.Origin, (RunSeries)series)));
-        }
-
-        // Only further runs show whether a test that has failed is flaky.
-        IEnumerable<RunSeries> failing =
-            orders.OfType<PrerequisiteSeries>().SelectMany(series => _solos[series.Test].Prepend<RunSeries>(series));
-        SeriesShare[] searches = [new(FaultShare, faults), new(PreemptionShare, Bounded)];
-        return OmitsSeeds ? [.. searches, new(SoloShare, failing)]
-            : [.. searches, _margins, _seeds, new(OrderShare, orders), new(PairShare, pairs)];
-    }
-
-    // A test that has failed beside another may simply be flaky, and in a large suite it has had too few seeds alone to show that.
-    // A data race that has failed no test so far may do so in its other order.
-    private SeriesShare[] PlanSuspects()
-    {
-        var victims = Further.SelectMany(static series => series.Failures).Select(static failure => failure.Result.Test).ToHashSet();
-        ReversalSeries[] reversals =
-        [
-            .. OwnTests.Where(test => !test.AlwaysFails && !OmitsSeeds).Concat<RunSeries>(Further.OfType<CombinedSeries>())
-                .Where(static series => series.RacingPairs.Count > 0 && !series.Failures.Any(static failure => failure.IsError))
-                .Select(static series => new ReversalSeries(series)),
-        ];
-        _variants.AddRange(reversals.Select(static reversal => (reversal.Origin, (RunSeries)reversal)));
-        return [new(1, reversals), new(1, tests.Where(test => victims.Contains(test.Test.Name)))];
     }
 
     private SeriesCase? Start(RunSeries? series, SeriesShare? share = null)
