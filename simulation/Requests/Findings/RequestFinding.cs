@@ -64,11 +64,14 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     /// <param name="shared">The frames that the user's own routes have too, such as those of middleware.</param>
     public bool IsInPackage(Func<Route, bool> isOfPackage, IEnumerable<SourceFrame> shared)
     {
-        // The endpoint of a package may call the user's code, as that of GraphQL calls resolvers.
-        IEnumerable<SourceFrame> frames = Plan.References.Where(usual => usual.Trial.Partner is null).Append(Result)
-            .SelectMany(static one => one.Outcomes()).SelectMany(static outcome => outcome.Calls)
-            .Where(static call => call.Owner != CallOwners.Background).SelectMany(static call => call.Stack);
-        return !Trial.IsBackground && Routes.Append(PartnerRoute ?? Plan.Route).All(isOfPackage) && !frames.Except(shared).Any();
+        // The endpoint of a package may call the user's code, as that of GraphQL calls resolvers. Only calls and exceptions show that.
+        ObservedCall[] calls =
+        [
+            .. Plan.References.Where(usual => usual.Trial.Partner is null).Append(Result).SelectMany(static one => one.Outcomes())
+                .SelectMany(static outcome => outcome.Calls).Where(static call => call.Owner != CallOwners.Background),
+        ];
+        bool runsOwnCode = calls.SelectMany(static call => call.Stack).Concat(Verdict.ExceptionFrames).Except(shared).Any();
+        return !Trial.IsBackground && Routes.Append(PartnerRoute ?? Plan.Route).All(isOfPackage) && calls is not [] && !runsOwnCode;
     }
 
     /// <summary>Returns this finding as the one that stands for a group.</summary>

@@ -76,6 +76,10 @@ public sealed class RequestFindingTests
         Assert.True(With(middleware).IsInPackage(static _ => true, [middleware]));
         Assert.False(With(resolver, middleware).IsInPackage(static _ => true, [middleware]));
         Assert.False(With().IsInPackage(static _ => false, []));
+
+        RequestFinding silent = With();
+        Assert.False((silent with { Verdict = silent.Verdict with { ExceptionFrames = [resolver] } }).IsInPackage(static _ => true, []));
+        Assert.False(Find(Transfer with { Calls = [] }, Trial($"200 {Debit}")).IsInPackage(static _ => true, []));
     }
 
     [Fact]
