@@ -54,9 +54,7 @@ internal sealed class ContextDatabase(object context)
     /// </summary>
     public string[] CreateMissingTables()
     {
-        object model = CallService("Metadata.IDesignTimeModel", "get_Model")!;
-        object? tables = Invoke(TypeOf("RelationalModelExtensions")!.GetMethod("GetRelationalModel")!, null, model);
-        var operations = (IEnumerable<object>)CallService("Migrations.IMigrationsModelDiffer", "GetDifferences", null, tables)!;
+        (object model, IEnumerable<object> operations) = ReadModel();
         string[] missing = [.. operations.Select(TableOf).OfType<string>().Distinct().Where(table => !Exists(table))];
         if (missing is [])
         {
@@ -72,6 +70,55 @@ internal sealed class ContextDatabase(object context)
             return null;
         });
         return missing;
+    }
+
+    /// <summary>
+    /// Adds the columns of the model that the migrated tables lack, and returns their names. A team may have added them by hand. Without
+    /// them, the application may fail to insert its initial rows, and then runs in a state that it never has in production.
+    /// </summary>
+    public string[] AddMissingColumns()
+    {
+        (object model, IEnumerable<object> operations) = ReadModel();
+        var migrations = (IReadOnlyDictionary<string, TypeInfo>)CallService("Migrations.IMigrationsAssembly", "get_Migrations")!;
+        IEnumerable<object> migrated = migrations.Values
+            .Select(type => CallService("Migrations.IMigrationsAssembly", "CreateMigration", type, Property(_facade, "ProviderName"))!)
+            .SelectMany(static migration => (IEnumerable<object>)Property(migration, "UpOperations")!);
+
+        // Only a column that no migration declares costs a query. It may come from a renaming or from SQL.
+        object[] missing =
+        [
+            .. from column in ColumnsIn(operations).ExceptBy(ColumnsIn(migrated).Select(NameOf), NameOf)
+               group column by TableOf(column)! into table
+               where Exists(table.Key)
+               let existing = ColumnsOf(table.Key)
+               from column in table
+               where !existing.Contains($"{Property(column, "Name")}", StringComparer.OrdinalIgnoreCase)
+               select column,
+        ];
+        return [.. missing.Where(column => SqlOf([WithDefault(column)], model).All(TryExecute)).Select(NameOf)];
+
+        static string NameOf(object column) => $"{Property(column, "Table")}.{Property(column, "Name")}";
+    }
+
+    private static IEnumerable<object> ColumnsIn(IEnumerable<object> operations) => operations.SelectMany(static one =>
+        one.GetType().Name switch
+        {
+            "CreateTableOperation" => (IEnumerable<object>)Property(one, "Columns")!,
+            "AddColumnOperation" => [one],
+            _ => [],
+        });
+
+    // The rows that the migrations have inserted need a value.
+    private static object WithDefault(object column)
+    {
+        if (Property(column, "IsNullable") is false && (Property(column, "DefaultValue") ?? Property(column, "DefaultValueSql")) is null)
+        {
+            var type = (Type)Property(column, "ClrType")!;
+            object? value = type == typeof(string) ? string.Empty : type.IsValueType ? Activator.CreateInstance(type) : null;
+            column.GetType().GetProperty("DefaultValue")!.SetValue(column, value);
+        }
+
+        return column;
     }
 
     private static Type? TypeOf(string name) =>
@@ -94,6 +141,14 @@ internal sealed class ContextDatabase(object context)
         MethodInfo method = type.GetMethods()
             .Single(one => one.Name == name && one.GetParameters().Length == arguments.Length && one.ReturnType != typeof(void));
         return Invoke(method, services.GetService(type), arguments);
+    }
+
+    /// <summary>Returns the model, and the operations that create its schema.</summary>
+    private (object Model, IEnumerable<object> Operations) ReadModel()
+    {
+        object model = CallService("Metadata.IDesignTimeModel", "get_Model")!;
+        object? tables = Invoke(TypeOf("RelationalModelExtensions")!.GetMethod("GetRelationalModel")!, null, model);
+        return (model, (IEnumerable<object>)CallService("Migrations.IMigrationsModelDiffer", "GetDifferences", null, tables)!);
     }
 
     /// <summary>Returns the quoted name of the table that an operation creates or changes; null if it has none.</summary>
@@ -121,6 +176,14 @@ internal sealed class ContextDatabase(object context)
     private bool Exists(string table) => Connection.GetType().Namespace == "Npgsql"
         ? Execute($"SELECT to_regclass($name${table}$name$) IS NOT NULL") is true
         : TryExecute($"SELECT 1 FROM {table} WHERE 0 = 1");
+
+    private string[] ColumnsOf(string table) => (string[])WhileOpen(() =>
+    {
+        using DbCommand command = Connection.CreateCommand();
+        command.CommandText = $"SELECT * FROM {table} WHERE 0 = 1";
+        using DbDataReader reader = command.ExecuteReader();
+        return Enumerable.Range(0, reader.FieldCount).Select(reader.GetName).ToArray();
+    })!;
 
     private bool TryExecute(string sql)
     {

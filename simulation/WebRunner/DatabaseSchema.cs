@@ -62,6 +62,11 @@ internal sealed class DatabaseSchema(ApplicationSetup setup)
         void Report(string error) => setup.Replaced($"the migrations, which fail ({error})");
         ContextDatabase[] migrated = setup.CreatesOwnSchema ? [] : Array.FindAll(databases, database => database.TryMigrate(Report));
         Array.ForEach(migrated, database => _scripts.RunOnce(database.Connection, isMigrated: true));
+        if (migrated.SelectMany(static database => database.AddMissingColumns()).ToArray() is [_, ..] columns)
+        {
+            setup.Replaced($"columns that the migrations lack, which are added from the model ({string.Join(", ", columns)})");
+        }
+
         foreach (ContextDatabase database in databases.Except(migrated))
         {
             _scripts.RunOnce(database.Connection, isMigrated: false);
