@@ -14,6 +14,9 @@ internal sealed record RouteCoverage(Route Route)
     /// <summary>The last pass that all of its requests have finished.</summary>
     public Pass FinishedPass { get; init; } = Pass.Last;
 
+    /// <summary>Whether an obstacle has ended the search of a request. It then has no pass left, but has not finished them.</summary>
+    public bool HasGivenUp { get; init; }
+
     /// <summary>Whether this command has executed one of its runs, instead of taking the result from an earlier one.</summary>
     public bool HasNewRun { get; init; }
 
@@ -60,6 +63,7 @@ internal sealed record RouteCoverage(Route Route)
                RerunReason = RerunReason.Of(route.Select(static one => one.RerunReason)),
                Trials = route.Sum(static one => one.Trials),
                FinishedPass = route.Min(static one => one.FinishedPass),
+               HasGivenUp = route.Any(static one => one.HasGivenUp),
                Scope = [.. route.SelectMany(static one => one.Scope).Distinct()],
                Outcomes = [.. route.SelectMany(static one => one.Outcomes).Distinct()],
                Gaps = [.. route.SelectMany(static one => one.Gaps).Except(hasCalls ? [RequestGaps.NoSuccess, RequestGaps.NoCalls] : [])],

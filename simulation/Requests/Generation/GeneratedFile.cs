@@ -49,9 +49,12 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
 
     public static GeneratedFile OfCrash(Attempt crash) => Of(crash.Step, CrashSuffix, "gets status 500");
 
-    public static GeneratedFile OfRefusal(Attempt best)
+    /// <param name="best">The request that has come furthest.</param>
+    /// <param name="awaitsLogin">Whether the search has been stopped before it has given the route a login.</param>
+    public static GeneratedFile OfRefusal(Attempt best, bool awaitsLogin)
     {
-        string refusal = best.Exchange.Describe() + (best.IsAccepted ? ", but changed no row or server" : null);
+        string refusal = awaitsLogin && best.Exchange.AsksForLogin ? "had no login, and the search has ended before it could try one"
+            : best.Exchange.Describe() + (best.IsAccepted ? ", but changed no row or server" : null);
 
         // A successful answer may have the rows of a real database.
         string shown = best.IsAccepted ? "changed no row or server" : refusal;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Hosting.Requests.Endpoints;
 
 namespace SimGraph.Hosting.Requests.Generation;
@@ -20,7 +21,8 @@ internal sealed class InputChoices(StepCatalog catalog)
         }
 
         (InputValue[] found, bool isGood) = new ValueRanking(step.Route, input, refused?.Tables ?? []).BestOf(catalog.Values);
-        InputValue[] known = [.. found.Take(1).SelectMany(WithOtherRows), .. found.Skip(1)];
+        InputValue[] unused = !isGood && IsOfNewRow(input, refused) ? [new(InputValue.Digits)] : [];
+        InputValue[] known = [.. unused, .. found.Take(1).SelectMany(WithOtherRows), .. found.Skip(1)];
         bool isKey = InputNames.IsKey(input);
         bool refers = isKey || input.Place == InputPlace.Path || InputNames.Has(input.Name, NamesExistingValue);
 
@@ -37,6 +39,14 @@ internal sealed class InputChoices(StepCatalog catalog)
         int beforeOmission = input.IsOptional ? 1 : 4;
         return [.. all.Take(isLeftOut ? 0 : beforeOmission).Append(InputValue.Omitted).Union(all)];
     }
+
+    // The client chooses the key of a row whose insertion has failed. The key of another row may be free in the search, whose sequences
+    // are never restored, and taken in the file's own run.
+    private static bool IsOfNewRow(RouteInput input, Attempt? refused) =>
+        input is { Kind: InputKind.Integer, References: null } && InputNames.IsKey(input) && refused is not null
+        && refused.Exchange.Calls.Where(static call => call.IsError).SelectMany(TableNames.FullNamesFilledBy)
+            .Select(InputNames.StemOf).Any(table => InputNames.SubjectOf(input.Name) is [_, ..] subject
+                && table.EndsWith(InputNames.StemOf(subject), StringComparison.Ordinal));
 
     private static InputValue[] ForContainer(RouteInput input)
     {

@@ -156,7 +156,7 @@ internal sealed class RouteSearch
     [
         .. route.Successes.Select((one, index) => GeneratedFile.OfSuccess(LastStepOf(one), index)),
         .. route is { Successes: [], Best: { } best } && !_reachedByFiles.Contains(route.Route)
-            ? [GeneratedFile.OfRefusal(best)]
+            ? [GeneratedFile.OfRefusal(best, awaitsLogin: (_runner.IsCutShort || _runner.IsPaused) && !route.HasTriedLogin)]
             : (GeneratedFile[])[],
         .. route is { Crash: { } crash, Shape.IsInPackage: false } ? [GeneratedFile.OfCrash(crash)] : (GeneratedFile[])[],
     ];
@@ -236,6 +236,7 @@ internal sealed class RouteSearch
 
         bool hasInventedUser =
             step[step.Route!.Login].Text.StartsWith(GrantHeaders.User, StringComparison.Ordinal) || SessionKeys.AreGranted(step);
+        step.Route.HasTriedLogin |= step.HasLogin;
         step.Route.Crash ??= attempt.Exchange.IsServerError && !hasInventedUser ? attempt : null;
         return attempt;
     }

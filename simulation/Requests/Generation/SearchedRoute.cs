@@ -39,6 +39,9 @@ internal sealed class SearchedRoute(RouteShape shape, int number, string name)
     /// <summary>The request that has come furthest without reaching it.</summary>
     public Attempt? Best { get; set; }
 
+    /// <summary>Whether any of its requests has had a login.</summary>
+    public bool HasTriedLogin { get; set; }
+
     /// <summary>The first request that has got status 500.</summary>
     public Attempt? Crash { get; set; }
 

@@ -174,6 +174,7 @@ internal sealed class RequestSearch
         if (obstacle is not null)
         {
             Log.Add(obstacle);
+            Log.HasGivenUp |= state == _states[0];
             state.Abandon();
             return;
         }

@@ -39,6 +39,9 @@ internal sealed class TrialLog(Route route)
 
     public bool IsFinished => FinishedPass == Pass.Last;
 
+    /// <summary>See <see cref="RouteCoverage.HasGivenUp"/>.</summary>
+    public bool HasGivenUp { get; set; }
+
     /// <summary>Whether trials were left out because they could only have shown a confirmed cause again.</summary>
     public bool OmitsKnownCause { get; set; }
 
@@ -58,6 +61,7 @@ internal sealed class TrialLog(Route route)
         IsReached = true,
         Trials = _causes.Count,
         FinishedPass = FinishedPass,
+        HasGivenUp = HasGivenUp,
         HasNewRun = _hasNewRun,
         RerunReason = _rerunReason,
         Outcomes =

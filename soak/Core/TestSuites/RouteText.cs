@@ -107,7 +107,7 @@ internal static class RouteText
     // pass left either, so only a checked route is said to have finished all.
     private static IEnumerable<string> Passes(IReadOnlyList<RouteCoverage> routes) =>
         from route in routes.All(static one => one.FinishedPass == Pass.Last) ? [] : routes
-        where route is { Trials: > 0, FinishedPass: > Pass.None and < Pass.Last } or { State: RouteState.Checked }
+        where route is { Trials: > 0, HasGivenUp: false, FinishedPass: > Pass.None and < Pass.Last } or { State: RouteState.Checked }
         orderby route.FinishedPass
         group route.Route by route.FinishedPass into alike
         from line in Listed($"Finished {Describe(alike.Key)}", alike)

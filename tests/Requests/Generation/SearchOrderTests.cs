@@ -87,6 +87,28 @@ public sealed class SearchOrderTests
         Assert.DoesNotContain(found.Routes, static route => route.Pattern!.StartsWith(RouteShape.ModelRows, StringComparison.Ordinal));
     }
 
+    [Fact]
+    public void A_key_that_the_client_chooses_does_not_depend_on_the_sequence_of_another_table()
+    {
+        RouteInput key = new() { Name = "kindId", Place = InputPlace.Query, Kind = InputKind.Integer };
+
+        GeneratedRequests found = Search([Create("ants"), Create("kinds") with { Inputs = [key] }]);
+
+        Assert.Matches(@"/kinds\?kindId=\d{4}\s", found.Files.Single(static one => one.Name == "post-kinds").Text);
+    }
+
+    [Fact]
+    public void A_route_that_has_had_no_login_in_time_is_not_said_to_refuse_it()
+    {
+        RouteShape[] shapes = [.. Tables.Select(Create), Create("x")];
+        var runner = new SequenceRunner(_application, environment: null) { IsOutOfTime = static () => true };
+        var search = new RouteSearch(shapes, [], runner, new FirstPasses(runner, new(), static (_, _) => null));
+
+        search.Run([]);
+
+        Assert.Contains("had no login", search.Result().Files[0].Refusal, StringComparison.Ordinal);
+    }
+
     private static RouteShape Create(string table) => new("POST", $"/{table}", $"/{table}") { NeedsLogin = true };
 
     private static RouteShape Update(string table) => new("PUT", $"/{table}/{{id}}", $"/{table}/{{id}}")
@@ -131,6 +153,8 @@ public sealed class SearchOrderTests
             ["_simgraph", _, "bees"] when !_rows.Contains($"cats {Regex.Match(request.Text, @"\d+")}") => Answer(400),
             ["_simgraph", _, var table] => Write(table, $"{++_lastKey}"),
             _ when !_rows.Contains("users 1") || _application.Now > _expiry => Answer(401),
+            ["kinds"] when !Regex.IsMatch(request.Path, @"=\d{3}") =>
+                Answer(500) with { Calls = [new("INSERT INTO kinds", string.Empty) { IsError = true, Writes = true }] },
             ["never"] or ["a"] => Answer(400),
             [var table] => Write(table == "x" ? "ants" : table, $"{++_lastKey}"),
             [var table, var id] when _rows.Contains($"{table} {id}") => Write("log", id),

@@ -23,6 +23,9 @@ internal sealed class FakeSuite(params string[] faulty)
     /// <summary>Changes the report of each item of a batch.</summary>
     public Func<ScreenReport, ScreenReport> AtItem { get; init; } = static report => report;
 
+    /// <summary>Whether a request that has a run of its own is not reached there.</summary>
+    public bool FailsAlone { get; init; }
+
     /// <summary>Whether no confirmation has a finding.</summary>
     public bool RefutesSuspects { get; init; }
 
@@ -50,6 +53,7 @@ internal sealed class FakeSuite(params string[] faulty)
             Runs.Add(run);
             JobResult result = run.Job switch
             {
+                ScreenJob when FailsAlone => new JobResult(null),
                 ScreenJob screen => new JobResult(Screen(screen, isClosed: false)),
                 BatchJob batch => new JobResult(new BatchReport([.. batch.Items.Select(Visit)])),
                 _ => Confirm((ConfirmJob)run.Job),

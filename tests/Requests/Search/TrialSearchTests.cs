@@ -57,6 +57,16 @@ public sealed class TrialSearchTests
     }
 
     [Fact]
+    public void A_request_that_works_only_in_a_batch_has_given_up_its_later_passes()
+    {
+        RouteCoverage CoverageOf(FakeSuite suite) =>
+            RouteCoverage.Merge(suite.Observe([A, B]).Run().Search.Logs.Select(static log => log.Coverage))[0];
+
+        Assert.True(CoverageOf(new FakeSuite { FailsAlone = true }) is { Trials: > 0, HasGivenUp: true });
+        Assert.False(CoverageOf(new FakeSuite()).HasGivenUp);
+    }
+
+    [Fact]
     public void The_items_after_the_end_of_a_batch_get_another() => Assert.Equal(
         [$"BatchJob {A}, {B}, {C}", $"BatchJob {B}, {C}", $"ScreenJob {C}"],
         RunsOf(new FakeSuite { ReachedItems = 1 }.Observe([A, B, C]).Run(Pass.First)));

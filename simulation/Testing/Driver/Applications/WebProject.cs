@@ -51,8 +51,9 @@ internal sealed class WebProject(BuiltTests built, Func<string[], ApplicationSer
     }
 
     /// <summary>Returns the advice about settings; null if the application has missed none.</summary>
+    /// <remarks>It has the names of their variables, because a report would hide the end of <c>Credentials:Key</c> as a secret.</remarks>
     public static string? DescribeMissing(IReadOnlyList<string> settings) => settings is not [var latest, ..] ? null
-        : $"It has read settings that have no value: {string.Join(", ", settings.Take(5))}. "
+        : $"It has read settings that have no value: {string.Join(", ", settings.Take(5)).Replace(":", "__", StringComparison.Ordinal)}. "
             + "Put what it needs into appsettings.Development.json, "
             + $"or into an environment variable such as {latest.Replace(":", "__", StringComparison.Ordinal)}.";
 

@@ -62,7 +62,7 @@ internal sealed class RouteTable(RouteTotals search, (TestFinding Found, PageFin
         string state = route.State switch
         {
             RouteState.Checked => "checked",
-            RouteState.PartlyChecked when route is { Trials: > 0, FinishedPass: not Pass.Last } =>
+            RouteState.PartlyChecked when route is { Trials: > 0, HasGivenUp: false, FinishedPass: not Pass.Last } =>
                 $"partly checked: finished {RouteText.Describe(route.FinishedPass)}",
             RouteState.PartlyChecked => route.Trials > 0 ? "partly checked" : "no trial",
             _ => "not tried",
