@@ -45,7 +45,10 @@ public sealed class SimulatedNamedNetworkConformance : NamedNetworkConformance
         client.Pause();
         await hosts.Servers[0].Clock.DelayAsync(TimeSpan.FromSeconds(1), CancellationToken.None);
         client.Resume();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => connecting);
+
+        // As on a real network, the cancellation may come too late, and the caller then owns the connection.
+        Exception? failure = await Record.ExceptionAsync(async () => await (await connecting).DisposeAsync());
+        Assert.True(failure is null or OperationCanceledException, failure?.ToString());
 
         // The cancelled call must have no later effects.
         await hosts.Client.Clock.DelayAsync(TimeSpan.FromMinutes(1), CancellationToken.None);
