@@ -22,9 +22,8 @@ namespace SimGraph.Hosting.Requests.Generation;
 // generated request refers to earlier responses instead of containing their keys and tokens, so its file can be replayed and has no
 // secrets.
 //
-// A route gets about 80 attempts, and as many again that begin with the user's own files. Scaffolded pages of Identity count as routes of
-// a package, unless they use a service of the application. Each run of the search may take 20 CPU minutes, or three quarters of what --time
-// or --cpu-time has left.
+// A route gets about 80 attempts, and as many again that begin with the user's own files. Each run of the search may take 20 CPU minutes,
+// or three quarters of what --time or --cpu-time has left.
 //
 // Between its attempts, the search restores rows and clears IMemoryCache. Other state in memory remains, so a generated file may fail in
 // its own run. Its route is then reported as not checked.

@@ -32,19 +32,6 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         .. new EntityReader(_types).Read(contexts, services),
     ];
 
-    // Scaffolding copies the pages of Identity into their area of the project. A team that extends one gives it a service of its own.
-    private static bool UsesOnlyIdentity(Type page)
-    {
-        string[][] namespaces =
-        [
-            .. from constructor in page.GetConstructors()
-               from parameter in constructor.GetParameters()
-               select $"{parameter.ParameterType.Namespace}".Split('.'),
-        ];
-        return namespaces.Any(static parts => parts is ["Microsoft", "AspNetCore", "Identity", ..])
-            && namespaces.All(static parts => parts is ["Microsoft", "AspNetCore", ..] or [.., "Logging"] or ["System", "Text", ..]);
-    }
-
     private static string TemplateOf(RoutePattern pattern, Func<RoutePatternParameterPart, string?> fixedValueOf) =>
         "/" + string.Join('/', pattern.PathSegments.Select(segment => string.Concat(segment.Parts.Select(part => part switch
         {
@@ -156,9 +143,7 @@ internal sealed class RouteReader(IServiceProvider services, Assembly[] own)
         }
     }
 
-    private bool IsInPackage(RouteNames.Handler handler) =>
-        (handler.Action is CompiledPageActionDescriptor { AreaName: "Identity" } page && UsesOnlyIdentity(page.HandlerTypeInfo))
-        || !handler.Classes().Any(type => Array.IndexOf(own, type?.Assembly) >= 0);
+    private bool IsInPackage(RouteNames.Handler handler) => !handler.Classes().Any(type => Array.IndexOf(own, type?.Assembly) >= 0);
 
     private AuthorizationPolicy? PolicyOf(EndpointMetadataCollection metadata)
     {
