@@ -8,6 +8,8 @@ namespace SimGraph.Hosting.Requests.Judging;
 /// <param name="Repair">How the database can make that check.</param>
 internal sealed record RowLookup(string Key, string Repair)
 {
+    private const string Serialize = "Look up and insert in one serializable transaction.";
+
     /// <summary>Returns the first lookup that precedes the insertion of rows, and tells them apart; null if there is none.</summary>
     /// <param name="rows">What a sequence of the requests inserts into one table.</param>
     /// <param name="calls">The calls of one request.</param>
@@ -26,7 +28,7 @@ internal sealed record RowLookup(string Key, string Repair)
             let compared = byUse[true].Any() ? byUse[true] : inRange
             where compared.Any() && AreUnique(rows, compared)
             let key = $"{row.Subject} ({string.Join(", ", compared)})"
-            select new RowLookup(key, RepairOf(key, condition, byUse[false]));
+            select new RowLookup(key, RepairOf(key, call, byUse[false]));
         return lookups.FirstOrDefault();
     }
 
@@ -47,9 +49,10 @@ internal sealed record RowLookup(string Key, string Repair)
                select cell.Name,
         ];
         string key = $"{rows[0].Subject} ({string.Join(", ", columns)})";
-        string? fewer = columns is [_] ? null : ", or on those of these columns that the request compares";
+
+        // The values do not show which columns are compared, or how. An index on all of them would let other duplicates pass.
         return columns is [] || !AreUnique(rows, columns) ? null
-            : new RowLookup(key, $"Add a unique index on {key}{fewer}, and handle its violation.");
+            : new RowLookup(key, $"The request checks loaded rows of {rows[0].Subject} in its own code. {Serialize}");
     }
 
     // An index that refuses the rows of a sequence would be wrong.
@@ -64,21 +67,37 @@ internal sealed record RowLookup(string Key, string Repair)
     private static bool TestsRange(string condition) =>
         condition.Replace("<>", "!=", StringComparison.Ordinal).AsSpan().ContainsAny('<', '>');
 
-    private static string RepairOf(string key, string condition, IEnumerable<string> otherColumns)
+    private static string RepairOf(string key, ObservedCall call, IEnumerable<string> otherColumns)
     {
+        string condition = ConditionOf(call);
         if (TestsRange(condition))
         {
-            return $"The lookup in {key} tests a range, which no unique index can do. Look up and insert in one serializable transaction.";
+            return $"The lookup in {key} tests a range, which no unique index can do. {Serialize}";
         }
 
         var reader = new SqlReader(condition);
         if (reader.Mentions("OR"))
         {
-            return $"Add a unique index for each alternative of the lookup in {key}, and handle its violation.";
+            return RepeatedIn(call) is { } column
+                ? $"The lookup in {key} accepts several values of {column}, which no unique index can do. {Serialize}"
+                : $"Add a unique index for each alternative of the lookup in {key}, and handle its violation.{CaveatOf(call)}";
         }
 
         string[] filter = [.. otherColumns.Where(reader.Mentions)];
         string? filtered = filter is [] ? null : $", filtered by the lookup's condition on {string.Join(" and ", filter)}";
-        return $"Add a unique index on {key}{filtered}, and handle its violation.";
+        return $"Add a unique index on {key}{filtered}, and handle its violation.{CaveatOf(call)}";
+    }
+
+    // For example, a lookup of three neighboring days finds the candidates for an overlap of times.
+    private static string? RepeatedIn(ObservedCall call) => call.Statements
+        .SelectMany(static sql => sql.Facts.Names).Where(static name => name.Use.HasFlag(SqlUse.EqualToValue))
+        .CountBy(static name => name.Name).FirstOrDefault(static column => column.Value > 1).Key;
+
+    // A query that loads a list may be only the first part of the check.
+    private static string? CaveatOf(ObservedCall call)
+    {
+        var reader = new SqlReader(string.Join(' ', call.Statements));
+        return call.Statements is [] || reader.Mentions("LIMIT") || reader.Mentions("EXISTS") || reader.Mentions("COUNT") ? null
+            : " If the request compares the loaded rows further, use one serializable transaction instead.";
     }
 }

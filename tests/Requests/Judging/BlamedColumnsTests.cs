@@ -29,6 +29,9 @@ public sealed class BlamedColumnsTests
     [InlineData("room = ? AND day IS NULL", "t (room)", "filtered by the lookup's condition on day")]
     [InlineData("room = ? OR day = ?", "t (room, day)", "for each alternative")]
     [InlineData("room = ? AND day > ?", "t (room)", "serializable")]
+    [InlineData("room = ? AND (date_trunc(?, day) = ? OR date_trunc(?, day) = ?)", "t (room, day)", "several values of day, which no")]
+    [InlineData("(room = ? AND day = ?) OR (day = ? AND room = ?)", "t (room, day)", "several values of room, which no")]
+    [InlineData("room = ?", "t (room)", "If the request compares the loaded rows further")]
     [InlineData("day > ?", "t (day)", "serializable")]
     public void The_lookup_of_a_duplicate_row_decides_its_index(string condition, string key, string advice)
     {
@@ -46,11 +49,27 @@ public sealed class BlamedColumnsTests
     [Theory]
     [InlineData("SELECT * FROM t", "+t:room=7,day=3")]
     [InlineData("SELECT * FROM t WHERE room = ?", "+t:room=7,day=3 +t:room=7,day=4")]
-    public void After_a_lookup_in_memory_the_values_of_the_rows_decide_the_index(string query, string rows)
+    public void A_lookup_in_memory_gets_no_index_because_its_columns_are_unknown(string query, string rows)
     {
         var request = new JudgedRequest($"201 {rows}") { Twice = $"409 {rows}", Calls = [Call(query), Call("INSERT INTO t")] };
 
-        AssertBlames("t (room, day)", "unique index on t (room, day), or", request.Judge.Judge(Overlap($"201/201 {rows} {rows}"))!);
+        RequestVerdict verdict = request.Judge.Judge(Overlap($"201/201 {rows} {rows}"))!;
+
+        AssertBlames("t (room, day)", "serializable", verdict);
+        Assert.DoesNotContain("index on t", verdict.Repair, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("SELECT * FROM t WHERE room = ? LIMIT ?")]
+    [InlineData("SELECT EXISTS (SELECT ? FROM t WHERE room = ?)")]
+    [InlineData("SELECT count(*) FROM t WHERE room = ?")]
+    public void A_lookup_that_loads_no_list_needs_only_the_index(string query)
+    {
+        var request = new JudgedRequest("201 +t:room=7") { Twice = "409 +t:room=7", Calls = [Call(query), Call("INSERT INTO t")] };
+
+        Assert.Equal(
+            "Add a unique index on t (room), and handle its violation.",
+            request.Judge.Judge(Overlap("201/201 +t:room=7 +t:room=7"))!.Repair);
     }
 
     [Fact]
