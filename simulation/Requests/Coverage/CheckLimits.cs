@@ -153,4 +153,8 @@ internal static class CheckLimits
 
     public static CheckLimit FailedTasks =>
         new(10_000, "A test with more than 10,000 failed tasks is not checked for unobserved exceptions.", SmallerTest);
+
+    /// <summary>Fits the remedy of a gap to a project that has only generated requests.</summary>
+    public static CoverageGap WithoutTests(CoverageGap gap) => gap.Remedy != FewerTests ? gap
+        : gap with { Remedy = "Select fewer of the generated .http files with --filter, so that the other routes get their turn." };
 }

@@ -50,6 +50,16 @@ internal sealed record RouteCoverage(Route Route)
         group tried.Text by aspect into texts
         select $"{texts.Key}: {string.Join(" · ", texts)}";
 
+    // Two kinds of files send a route a request without reaching it: one that shows a status 500, and one that changes nothing.
+    /// <summary>Returns the coverage if no generated request has reached the route. The trials of such requests finish no pass.</summary>
+    public RouteCoverage AsUnreached() => this switch
+    {
+        { IsReached: false } => this,
+        _ when Gaps.Contains(RequestGaps.NoCalls) => this with { HasGivenUp = true },
+        _ when Gaps.Contains(RequestGaps.NoSuccess) => new RouteCoverage(Route),
+        _ => this with { Gaps = [RequestGaps.NoEffect, .. Gaps], HasGivenUp = true },
+    };
+
     /// <summary>Combines what several requests or test assemblies have shown about each route.</summary>
     public static RouteCoverage[] Merge(IEnumerable<RouteCoverage> parts) =>
     [

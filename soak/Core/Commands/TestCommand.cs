@@ -138,7 +138,7 @@ internal static class TestCommand
             // A number of seeds promises the same findings whatever ran before.
             Memory = options.Seeds is null ? SuiteMemory.OfUser() : null,
         };
-        SuiteReport report = view.Watch(progress => suites.Explore(options, progress, terminal.Interrupted));
+        SuiteReport report = view.Watch(progress => suites.Explore(options, progress, terminal.Interrupted)) with { Elapsed = suites.Age };
         hasMatch |= report.HasGenerated && setup.Filters is [];
         if (!hasMatch && !report.Skipped.Any(static one => one.IsLate) && !terminal.Interrupted.IsCancellationRequested)
         {

@@ -21,6 +21,11 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
 
     public IReadOnlyList<SkippedProject> Skipped { get; private init; } = [];
 
+    /// <summary>The real time since the end of the build.</summary>
+    public TimeSpan Age => TimeProvider.System.GetElapsedTime(BuiltAt);
+
+    private long BuiltAt { get; init; } = TimeProvider.System.GetTimestamp();
+
     private TimeSpan Preparation { get; init; }
 
     private Action<string> Note { get; init; } = static _ => { };
@@ -60,6 +65,7 @@ internal sealed class BuiltSuites(IReadOnlyList<BuiltTests> built, PrivateRuntim
             {
                 Skipped = projects.Skipped,
                 Note = text => terminal.Error.WriteLine(SafeText.Of(text)),
+                BuiltAt = builtAt,
                 Preparation = TimeProvider.System.GetElapsedTime(builtAt),
             };
         },

@@ -81,7 +81,10 @@ internal sealed class GeneratedSuite
             select finding with { RequestFile = PathOf(finding.Run.Tests[^1]) },
         ],
         Search = report.Search is { } totals
-            ? totals with { Coverage = [.. totals.Coverage.Select(WithoutRefused).Select(WithMissingInputs).Select(WithCut)] }
+            ? totals with
+            {
+                Coverage = [.. totals.Coverage.Select(WithoutRefused).Select(WithMissingInputs).Select(WithCut).Select(WithRemedies)],
+            }
             : null,
     };
 
@@ -112,13 +115,10 @@ internal sealed class GeneratedSuite
         ? [$"Routes that write{(writers.OmitsPackages ? ", outside packages" : null)}: {writers.Reached} of {writers.Total} reached."]
         : [];
 
-    // Two kinds of files send a route a request without reaching it: one that shows a status 500, and one that changes nothing.
-    private RouteCoverage WithoutRefused(RouteCoverage route) => route switch
-    {
-        _ when !route.IsReached || !Unreached.Contains(route.Route) || route.Gaps.Contains(RequestGaps.NoCalls) => route,
-        _ when route.Gaps.Contains(RequestGaps.NoSuccess) => new RouteCoverage(route.Route),
-        _ => route with { Gaps = [RequestGaps.NoEffect, .. route.Gaps] },
-    };
+    private RouteCoverage WithoutRefused(RouteCoverage route) => Unreached.Contains(route.Route) ? route.AsUnreached() : route;
+
+    private RouteCoverage WithRemedies(RouteCoverage route) =>
+        FollowsTests ? route : route with { Gaps = [.. route.Gaps.Select(CheckLimits.WithoutTests)] };
 
     // A search that has not ended might have reached any route, or further branches of one that writes.
     private RouteCoverage WithCut(RouteCoverage route) =>
