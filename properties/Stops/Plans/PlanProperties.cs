@@ -42,7 +42,7 @@ public sealed class PlanProperties
 
     public static TheoryData<string> Names => new(
         from subject in Subjects
-        select SlowAttribute.MarkIf(subject.Scenario is not ClusterScenario, new TheoryDataRow<string>(subject.Scenario.Name)));
+        select SlowAttribute.MarkIf(subject.Scenario.Name != "cluster", new TheoryDataRow<string>(subject.Scenario.Name)));
 
     [Theory]
     [MemberData(nameof(Names))]
