@@ -107,15 +107,23 @@ internal sealed partial class AuditWriter
     {
         string path = DiskPath.Join(_folder.Directory, AuditFileName.RoomTest);
         IFile file = await _platform.Disk.OpenAsync(path, FileOpenMode.OpenOrCreate, cancellationToken);
+        bool isWritten = false;
         try
         {
             await file.WriteDurablyAsync(0, new byte[_options.EventBytesMax], cancellationToken);
+            isWritten = true;
         }
         finally
         {
-            // A cancellation here would replace the error of the write, which nobody would then learn of.
             await file.DisposeAsync();
-            await _platform.Disk.DeleteAsync(path, Uninterrupted.Token);
+            try
+            {
+                await _platform.Disk.DeleteAsync(path, cancellationToken);
+            }
+            catch (OperationCanceledException) when (!isWritten)
+            {
+                // The caller must get the error of the write. The next check deletes the file.
+            }
         }
     }
 }
