@@ -1,3 +1,5 @@
+using SimGraph.Simulation.Exploration.Shrinking;
+
 namespace SimGraph.Simulation.Disk;
 
 /// <summary>The latency of one kind of operation: uniform around a mean, with occasional slow operations up to the tail.</summary>
@@ -7,7 +9,9 @@ namespace SimGraph.Simulation.Disk;
 /// </param>
 /// <param name="Tail">The maximum latency of a slow operation; at least <paramref name="Mean"/>.</param>
 /// <param name="SlowPartsPerMillion">The probability that an operation is slow.</param>
-public sealed record DiskLatency(TimeSpan Min, TimeSpan Mean, TimeSpan Tail, int SlowPartsPerMillion = 0)
+public sealed record DiskLatency(
+    [property: KeptInShrinking] TimeSpan Min, [property: KeptInShrinking] TimeSpan Mean, [property: KeptInShrinking] TimeSpan Tail,
+    int SlowPartsPerMillion = 0)
 {
     private static readonly TimeSpan LongestTime = TimeSpan.FromMinutes(1);
 
