@@ -152,7 +152,7 @@ internal sealed class OfficePromises(ConsensusOptions options)
 
     private Follower FollowerOf(NodeId id) => _followers.TryGetValue(id, out Follower? known) ? known : _followers[id] = new Follower();
 
-    /// <summary>Begins anew with each leadership, and returns whether the node leads.</summary>
+    /// <summary>Resets what is tracked when the leadership changes, and returns whether the node leads.</summary>
     private bool Follow(ConsensusCore core)
     {
         if (core.Role == ConsensusRole.Leader && core.Term != _ledTerm)

@@ -47,7 +47,7 @@ internal sealed partial class BytePipe
         _link.NoteFault();
     }
 
-    /// <summary>A fault goes on disturbing for as long as a connection that it has hit is in use.</summary>
+    /// <summary>A fault counts as a disturbance for as long as a connection that it has affected is in use.</summary>
     public void NoteObstacle()
     {
         if (_isSilent || _isHeld || _isHit || _isUnacknowledged)

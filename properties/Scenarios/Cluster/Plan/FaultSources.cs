@@ -162,7 +162,7 @@ internal sealed class FaultSources(ClusterPlanner planner)
             with { ReadsFromDisk = true, FlushEntries = Math.Min(plan.FlushEntries, FewEntries / 2) };
     }
 
-    /// <summary>Lets a follower fall behind, and interrupts the steps by which it catches up.</summary>
+    /// <summary>Makes a follower fall behind, and injects faults while it catches up.</summary>
     private ClusterPlan AddCatchUps(ClusterPlan plan) => plan
         .With([new PlannedFault(plan.ElectionTimeout * 3, Crash, FaultTarget.Follower, 0, plan.SafetyTime / 4, 0)])
         .With(Enumerable.Range(0, Interruptions).Select(_ =>
