@@ -121,7 +121,7 @@ test('a fault has the words of the story, and its plan is routine', () => inPage
 }));
 
 test('other faults are described in words, and only the spans of HTTP repeat messages', async () => {
-    const source = await readFile(new URL('../../simulation/Core/Viewer/Script/wording.js', import.meta.url), 'base64');
+    const source = await readFile(new URL('../../simulation/Library/Core/Viewer/Script/wording.js', import.meta.url), 'base64');
     const { faultInWords, repeatsMessages } = await import(`data:text/javascript;base64,${source}`);
     assert.equal(faultInWords('network.clog to n2'), 'slow network to n2');
     assert.equal(faultInWords('1.5s PowerLoss(7) for 2s'), 'power loss for 2s');

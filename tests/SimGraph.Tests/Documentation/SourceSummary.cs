@@ -9,10 +9,10 @@ namespace SimGraph.Tests.Documentation;
 internal static class SourceSummary
 {
     /// <param name="instance">A rule or a doubt.</param>
-    /// <param name="folder">The folder of its file, below simulation/Requests.</param>
+    /// <param name="folder">The folder of its file, below simulation/Rules.</param>
     public static string Of(object instance, string folder)
     {
-        string path = RepositoryFiles.Find("simulation", "Requests", folder, $"{instance.GetType().Name}.cs");
+        string path = RepositoryFiles.Find("simulation", "Rules", folder, $"{instance.GetType().Name}.cs");
 
         // Only the comment of the class is not indented.
         return MarkdownOf(File.ReadLines(path).Where(IsComment));

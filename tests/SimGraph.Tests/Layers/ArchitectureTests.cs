@@ -62,8 +62,8 @@ public sealed class ArchitectureTests
         "Hosting/Guest/Calls/", "Hosting/Guest/Running/HostedRun.cs", "Hosting/Guest/Runtime/Channel/", "Hosting/Guest/Runtime/Processes/",
         "Hosting/Guest/Runtime/Reuse/", "Hosting/Guest/Runtime/Sqlite/", "Hosting/Guest/Runtime/SystemCalls/",
         "Hosting/Guest/Runtime/Threads/", "Hosting/Guest/Runtime/Verdicts/", "Hosting/Guest/Stops/", "Hosting/Guest/Systems/Faults/",
-        "Testing/Guest/Applications/", "Testing/Guest/Calls/", "Testing/Guest/Containers/", "Testing/Guest/Faults/", "Testing/Guest/Hosts/",
-        "Testing/Guest/Rows/", "Testing/Guest/Session/",
+        "Suites/Guest/Applications/", "Suites/Guest/Calls/", "Suites/Guest/Containers/", "Suites/Guest/Faults/", "Suites/Guest/Hosts/",
+        "Suites/Guest/Rows/", "Suites/Guest/Session/",
     ];
 
     public static TheoryData<string> Projects => [.. Dependencies.Select(rule => rule.Project)];
@@ -100,14 +100,14 @@ public sealed class ArchitectureTests
     [Fact]
     public void The_layers_of_Hosting_use_only_the_layers_below_them()
     {
-        TypeUse[] uses = TypeUse.AllIn("simulation/Hosting", "SimGraph.Hosting");
+        TypeUse[] uses = TypeUse.AllIn("simulation/LinuxHost/Hosting", "SimGraph.Hosting");
         Assert.Equivalent(HostingLayers.Keys, uses.Select(static use => LayerOf(use.User)).Distinct(), strict: true);
 
         IEnumerable<string> wrongUses = uses.Where(static use => !MayUse(use.User, LayerOf(use.Used))).Select(static use => $"{use}");
 
         // The compiler copies constants, so only an import shows their use. The namespace Patching also has a public type of the model.
         IEnumerable<string> wrongImports =
-            from type in SourceType.AllIn("simulation/Hosting")
+            from type in SourceType.AllIn("simulation/LinuxHost/Hosting")
             from import in type.Imports
             let layer = LayerOf(import)
             where layer is "Driver" or "Guest" && !MayUse(type, layer)
@@ -118,8 +118,8 @@ public sealed class ArchitectureTests
     }
 
     [Fact]
-    public void The_layers_of_Testing_use_only_the_layers_below_them_in_both_projects() => AssertNone(
-        from type in SourceType.AllIn("simulation/Testing")
+    public void The_layers_of_Suites_use_only_the_layers_below_them_in_both_projects() => AssertNone(
+        from type in SourceType.AllIn("simulation/LinuxHost/Suites")
         from import in type.Imports
         let layer = LayerOf(import)
         where layer is "Driver" or "Guest" && !MayUse(type, layer)
@@ -128,10 +128,10 @@ public sealed class ArchitectureTests
     [Fact]
     public void Only_the_adapters_of_the_guest_leave_the_simulation()
     {
-        string root = RepositoryFiles.Find("simulation");
+        string root = RepositoryFiles.Find("simulation", "LinuxHost");
         string[] users =
         [
-            .. from project in (string[])["Hosting", "Testing"]
+            .. from project in (string[])["Hosting", "Suites"]
                from file in Directory.GetFiles(Path.Join(root, project), "*.cs", SearchOption.AllDirectories)
                where File.ReadLines(file).Any(static line => line.Split("//")[0].Contains("Caller.Unsimulated", StringComparison.Ordinal))
                select Path.GetRelativePath(root, file).Replace('\\', '/'),
@@ -165,17 +165,17 @@ public sealed class ArchitectureTests
     [Fact]
     public void Only_the_list_of_servers_uses_the_code_of_a_server() => Assert.Equal(
         ["BrokerCalls", "KnownServer"],
-        TypeUse.AllIn("simulation/Hosting", "SimGraph.Hosting")
+        TypeUse.AllIn("simulation/LinuxHost/Hosting", "SimGraph.Hosting")
             .Where(static use => use.Used.Folders is ["Model", "Servers", var server, ..] && !use.User.Folders.Contains(server))
             .Select(static use => use.User.Name).Distinct().Order(StringComparer.Ordinal));
 
     [Theory]
-    [InlineData("simulation/Core", "SimGraph.Simulation")]
-    [InlineData("simulation/Linux", "SimGraph.Hosting.Linux")]
-    [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
-    [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
-    [InlineData("simulation/Hosting", "SimGraph.Hosting")]
-    [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
+    [InlineData("simulation/Library/Core", "SimGraph.Simulation")]
+    [InlineData("simulation/Library/Posix", "SimGraph.Hosting.Linux")]
+    [InlineData("simulation/LinuxHost/Native", "SimGraph.Hosting.Native")]
+    [InlineData("simulation/Rules", "SimGraph.Hosting.Requests")]
+    [InlineData("simulation/LinuxHost/Hosting", "SimGraph.Hosting")]
+    [InlineData("simulation/LinuxHost/Suites", "SimGraph.Hosting.Testing")]
     [InlineData("soak", "simgraph")]
     [InlineData("tests/Tools", "simgraph-tools")]
     public void Folders_form_exactly_the_listed_cycles(string project, string assembly)
@@ -194,11 +194,11 @@ public sealed class ArchitectureTests
     }
 
     [Theory]
-    [InlineData("simulation/Linux", "SimGraph.Hosting.Linux")]
-    [InlineData("simulation/Native", "SimGraph.Hosting.Native")]
-    [InlineData("simulation/Requests", "SimGraph.Hosting.Requests")]
-    [InlineData("simulation/Hosting", "SimGraph.Hosting")]
-    [InlineData("simulation/Testing", "SimGraph.Hosting.Testing")]
+    [InlineData("simulation/Library/Posix", "SimGraph.Hosting.Linux")]
+    [InlineData("simulation/LinuxHost/Native", "SimGraph.Hosting.Native")]
+    [InlineData("simulation/Rules", "SimGraph.Hosting.Requests")]
+    [InlineData("simulation/LinuxHost/Hosting", "SimGraph.Hosting")]
+    [InlineData("simulation/LinuxHost/Suites", "SimGraph.Hosting.Testing")]
     [InlineData("simulation/Regression", "SimGraph.Regression")]
     [InlineData("soak", "SimGraph.Soak")]
     [InlineData("tests/Tools", "SimGraph.Soak.Tools")]

@@ -14,10 +14,7 @@ internal sealed partial record SourceType(string Namespace, string Name, string[
     {
         string root = RepositoryFiles.Find(project);
         return from file in Directory.GetFiles(root, "*.cs", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
-               let path = Path.GetRelativePath(root, file).Split(Path.DirectorySeparatorChar)[..^1]
-
-               // These two folders of the command form one tree of namespaces.
-               let folders = project == "soak" && path is ["Core" or "Full", .. var rest] ? rest : path
+               let folders = Path.GetRelativePath(root, file).Split(Path.DirectorySeparatorChar)[..^1]
                where folders is not ["bin" or "obj", ..]
                from type in Parse(File.ReadAllText(file), folders)
                select type;

@@ -9,7 +9,7 @@ public sealed class PackageReadmeTests
     public void Code_in_the_README_matches_the_sample()
     {
         string[] sources = [.. Directory.GetFiles(PackageFiles.Sample, "*.cs").Select(file => Normalized(File.ReadLines(file)))];
-        string[] blocks = [.. Blocks(File.ReadAllLines(RepositoryFiles.Find("simulation", "Core", "README.md")))];
+        string[] blocks = [.. Blocks(File.ReadAllLines(RepositoryFiles.Find("simulation", "Library", "Core", "README.md")))];
         Assert.NotEmpty(blocks);
         Assert.All(blocks, block => Assert.Contains(sources, source => source.Contains(block, StringComparison.Ordinal)));
     }

@@ -15,7 +15,7 @@ internal sealed class Workspace(string? keepFolder, TextWriter error) : ScratchT
     public const string ToolProject = "soak/SimGraph.Soak.csproj";
     public const string ServerProject = "system/Server/SimGraph.Server.csproj";
 
-    private const string RewriterProject = "simulation/CoyoteRewriter/SimGraph.CoyoteRewriter.csproj";
+    private const string RewriterProject = "simulation/Library/CoyoteRewriter/SimGraph.CoyoteRewriter.csproj";
     private static readonly TimeSpan GitTimeout = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan BuildTimeout = TimeSpan.FromMinutes(20);
 

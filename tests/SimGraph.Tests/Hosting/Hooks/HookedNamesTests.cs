@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Hosting.Hooks;
 public sealed partial class HookedNamesTests
 {
     private static readonly string[] Folders =
-        ["Hosting/Guest", "Testing/Guest", "Hosting/Driver/Systems/Aspire/Inspection", "TestRunner", "SqlServerStandIn"];
+        ["Hosting/Guest", "Suites/Guest", "Hosting/Driver/Systems/Aspire/Inspection", "Adapters/TestRunner", "Adapters/SqlServerStandIn"];
 
     // The engine for containers reads JSON with similar calls.
     private static readonly string[] Skipped = ["obj", "Containers"];
@@ -48,10 +48,10 @@ public sealed partial class HookedNamesTests
     [InlineData("WaitForShutdownAsync")]
     public void The_guest_takes_the_names_of_threads_and_frames_from_the_hooks(string name) =>
         Assert.DoesNotContain(
-            SourcesIn("Hosting/Guest").Concat(SourcesIn("Testing/Guest")), code => code.Contains(name, StringComparison.Ordinal));
+            SourcesIn("Hosting/Guest").Concat(SourcesIn("Suites/Guest")), code => code.Contains(name, StringComparison.Ordinal));
 
     private static IEnumerable<string> SourcesIn(string folder) =>
-        Directory.EnumerateFiles(RepositoryFiles.Find(["simulation", .. folder.Split('/')]), "*.cs", SearchOption.AllDirectories)
+        Directory.EnumerateFiles(RepositoryFiles.Find("simulation", "LinuxHost", folder), "*.cs", SearchOption.AllDirectories)
             .Where(static path => !path.Split(Path.DirectorySeparatorChar)[^4..].Intersect(Skipped).Any()).Select(File.ReadAllText);
 
     private static IEnumerable<string> LiteralsIn(string code) => Literal.Matches(code).Select(static match => match.Groups[1].Value);

@@ -11,10 +11,11 @@ public sealed partial class CheckLimitTests
     // The folders of simulation/ whose code decides what is checked.
     private static readonly string[] Folders =
     [
-        "Hosting/Driver/Systems/Sweeps", "Hosting/Guest/Calls", "Hosting/Guest/Runtime/Races", "Hosting/Guest/Runtime/Rewriting",
-        "Hosting/Guest/Runtime/Verdicts", "Hosting/Guest/Stops", "Testing/Driver/Applications", "Testing/Driver/Campaigns",
-        "Testing/Guest/Applications", "Testing/Guest/Calls", "Testing/Guest/Faults", "Testing/Guest/Hosts",
-        "Testing/Guest/Rows", "Testing/Guest/Session", "Requests",
+        "LinuxHost/Hosting/Driver/Systems/Sweeps", "LinuxHost/Hosting/Guest/Calls", "LinuxHost/Hosting/Guest/Runtime/Races",
+        "LinuxHost/Hosting/Guest/Runtime/Rewriting", "LinuxHost/Hosting/Guest/Runtime/Verdicts", "LinuxHost/Hosting/Guest/Stops",
+        "LinuxHost/Suites/Driver/Applications", "LinuxHost/Suites/Driver/Campaigns", "LinuxHost/Suites/Guest/Applications",
+        "LinuxHost/Suites/Guest/Calls", "LinuxHost/Suites/Guest/Faults", "LinuxHost/Suites/Guest/Hosts", "LinuxHost/Suites/Guest/Rows",
+        "LinuxHost/Suites/Guest/Session", "Rules",
     ];
 
     private static IEnumerable<(string Name, CheckLimit Limit)> All =>
