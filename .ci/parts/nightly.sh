@@ -14,7 +14,7 @@ nightly_seeds() {
     local project setting=SIMGRAPH_TEST_SEED=${SIMGRAPH_TEST_SEED:-$(date -u +%Y%m%d)}
     local tests=("$setting" dotnet test -c Release --project)
     get_programs
-    for project in tests/{SimGraph.Tests,Database,Requests}; do
+    for project in tests/{SimGraph.Tests,Database,Rules}; do
         step "new seeds in $project" with_test_settings "${tests[@]}" "$project"
     done
 

@@ -27,7 +27,7 @@ jobs:
         run: dotnet test -c Release --no-build --project tests/Database/SimGraph.Database.Tests.csproj
       - name: Tests of trials and rules
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
-        run: dotnet test -c Release --no-build --project tests/Requests/SimGraph.Requests.Tests.csproj
+        run: dotnet test -c Release --no-build --project tests/Rules/SimGraph.Rules.Tests.csproj
       - name: Tests of trials without the simulator
         if: ${{ !cancelled() && steps.build.outcome == 'success' }}
         run: dotnet test -c Release --no-build --project tests/Regression/SimGraph.Regression.Tests.csproj

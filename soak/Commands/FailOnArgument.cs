@@ -1,6 +1,6 @@
 using System.CommandLine;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 namespace SimGraph.Soak.Commands;
 

@@ -5,7 +5,7 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Hosting.Threads;
 using SimGraph.Simulation.Strategies;
 using SimGraph.Soak.Scenarios;

@@ -2,7 +2,7 @@ using System.CommandLine;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Builds;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Commands;

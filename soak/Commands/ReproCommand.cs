@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Globalization;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.States;
 using SimGraph.Simulation.Suites;

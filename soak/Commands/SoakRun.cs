@@ -1,5 +1,5 @@
 using System.Data.Common;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.ExistingTests;

@@ -1,5 +1,5 @@
 using System.CommandLine;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

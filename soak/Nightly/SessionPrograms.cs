@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Soak.Nightly.State;

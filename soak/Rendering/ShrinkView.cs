@@ -1,7 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Failures;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Soak.Results;

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Rules.Requests;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.TextFiles;

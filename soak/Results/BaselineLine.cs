@@ -107,7 +107,7 @@ internal sealed partial record BaselineLine(string Text)
     private static string Field(string text) => SafeText.Printable(text).Replace('\n', ' ').Replace('\t', ' ').Trim();
 
     private bool Includes(string route) =>
-        Route is null || HasRoute(route) || HasRoute(Hosting.Requests.Routes.Route.WithoutSelectors(route));
+        Route is null || HasRoute(route) || HasRoute(SimGraph.Rules.Routes.Route.WithoutSelectors(route));
 
     private bool HasRoute(string route) =>
         FormsOf(Route!).Any(form => WithUpperMethod(form) == WithUpperMethod(string.Join(' ', WordsOf(Field(route)))));
@@ -115,7 +115,7 @@ internal sealed partial record BaselineLine(string Text)
     private bool ListsAs(Finding finding, FindingRank rank) =>
         FormsOf(Text).Any(form => finding.Signatures.Any(signature => Is(form, FieldsOf(finding, rank, signature))));
 
-    private static string[] FormsOf(string text) => [text, Hosting.Requests.Routes.Route.WithoutIndex(text)];
+    private static string[] FormsOf(string text) => [text, SimGraph.Rules.Routes.Route.WithoutIndex(text)];
 
     // Fields may contain spaces and '#', so only the expected ones show where the next field or a comment begins.
     private static bool Is(string text, string[] fields)

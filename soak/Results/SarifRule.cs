@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Requests;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 

@@ -6,9 +6,9 @@ using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 

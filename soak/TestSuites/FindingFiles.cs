@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Rendering;
 

@@ -1,8 +1,8 @@
 // If the same routes have a new error, repro cannot tell whether the recorded finding is gone, because that error may be the old damage in
 // another form. The new findings are listed separately from the others, and minor ones are omitted.
 
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Fixes;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Fixes;
 
 namespace SimGraph.Soak.TestSuites;
 

@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Driver.Applications;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Applications;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Rendering;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Regressions;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Regressions;
 
 namespace SimGraph.Soak.TestSuites;
 

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Model.Syntax;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;

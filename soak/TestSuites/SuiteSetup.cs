@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Testing.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.HttpFiles;
 using SimGraph.Soak.Rendering;
 
 namespace SimGraph.Soak.TestSuites;

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.Rendering;

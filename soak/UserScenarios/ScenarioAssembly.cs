@@ -5,7 +5,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Testing.Discovery;

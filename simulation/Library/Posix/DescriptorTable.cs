@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>The descriptors of a process. Each holds one of the <see cref="OpenFile.References"/> of its file.</summary>
 /// <param name="first">The lowest number after those of real descriptors.</param>

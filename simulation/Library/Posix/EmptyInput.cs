@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>The standard input of a program, which is always at its end.</summary>
 internal sealed class EmptyInput : OpenFile;

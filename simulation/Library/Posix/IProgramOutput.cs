@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>Receives the console output of hosted programs.</summary>
 internal interface IProgramOutput

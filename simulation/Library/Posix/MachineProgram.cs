@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Faults;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>One execution of a .NET or native program on a machine, from start to exit or crash, as its sockets and files see it.</summary>
 /// <param name="machine">A booted machine. The program lives as long as the machine's current incarnation.</param>

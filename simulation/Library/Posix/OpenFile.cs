@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>What a descriptor refers to: an open file description of Linux, which several descriptors and processes may share.</summary>
 internal abstract class OpenFile

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>The events of <c>poll</c> and <c>epoll</c>.</summary>
 [Flags]

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>The user of all programs, whichever user starts the simulator. It is not root, because servers refuse to run as root.</summary>
 internal static class ProgramUser

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Faults;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux;
+namespace SimGraph.Posix;
 
 /// <summary>The state of the kernel that all programs of a run share.</summary>
 /// <param name="world">The world of the run.</param>

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Native.Processes;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native;
 

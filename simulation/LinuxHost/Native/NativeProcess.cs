@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native.Files;
 using SimGraph.Hosting.Native.Processes;
 using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native;
 

@@ -1,10 +1,10 @@
 // The machine stops when its first process ends, and an end by signal n has the exit code 128 + n.
 
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Native.Descriptors;
 using SimGraph.Hosting.Native.Processes;
 using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;

@@ -1,5 +1,5 @@
 using System.Collections.Frozen;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Native;
 

@@ -2,9 +2,9 @@ using System.Data.Common;
 using System.Globalization;
 using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Databases;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 using AmbientTransaction = System.Transactions.Transaction;
 

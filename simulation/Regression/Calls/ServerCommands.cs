@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
 namespace SimGraph.Regression.Calls;
 

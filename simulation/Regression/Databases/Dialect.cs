@@ -3,8 +3,8 @@ using System.Data.Common;
 using System.Net.Sockets;
 using System.Reflection;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Regression.Databases;

@@ -1,7 +1,7 @@
 using System.Data.Common;
 using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Regression.Databases;
 

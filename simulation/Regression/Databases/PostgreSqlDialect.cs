@@ -1,6 +1,6 @@
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Regression.Databases;
 

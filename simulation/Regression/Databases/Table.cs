@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 using static System.Collections.StructuralComparisons;
 
 namespace SimGraph.Regression.Databases;

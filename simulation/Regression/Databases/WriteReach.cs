@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
 namespace SimGraph.Regression.Databases;
 

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using System.Diagnostics;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Ownership;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 using static SimGraph.Simulation.Faults.MachineFaultKind;

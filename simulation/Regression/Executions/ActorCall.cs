@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Regression.Executions;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Regression.Ownership;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Regression.Executions;

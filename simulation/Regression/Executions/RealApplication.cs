@@ -1,13 +1,13 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Screenings;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Regression.Ownership;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Screenings;
+using SimGraph.Rules.Trials;
 
 namespace SimGraph.Regression.Executions;
 

@@ -1,16 +1,16 @@
 using System.Runtime.ExceptionServices;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Search;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Screenings;
-using SimGraph.Hosting.Requests.Search.Targets;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Ownership;
 using SimGraph.Regression.Verdicts;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Search;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Screenings;
+using SimGraph.Rules.Search.Targets;
 
 namespace SimGraph.Regression.Executions;
 

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Outcomes;
 using SimGraph.Regression.Hosts;
 using SimGraph.Regression.Ownership;
+using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Regression.Executions;
 

@@ -1,11 +1,11 @@
 using System.Diagnostics;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Ownership;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 
@@ -19,7 +19,7 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
 
     /// <param name="trial">The trial.</param>
     /// <param name="plan">Its partners and references.</param>
-    /// <param name="retries">See <see cref="Hosting.Requests.Search.Jobs.ConfirmJob.Retries"/>.</param>
+    /// <param name="retries">See <see cref="SimGraph.Rules.Search.Jobs.ConfirmJob.Retries"/>.</param>
     public TrialResult Execute(RequestTrial trial, RequestPlan plan, bool retries)
     {
         bool partnerBegins = trial.IsOfPartner || trial.Kind == Reference.PartnerFirst;

@@ -7,9 +7,9 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.Extensions.DependencyInjection;
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Databases;
+using SimGraph.Rules.Calls;
 
 namespace SimGraph.Regression.Files;
 

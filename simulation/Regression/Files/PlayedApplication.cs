@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Databases;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Rows;
 using SimGraph.WebRunner;
 
 namespace SimGraph.Regression.Files;

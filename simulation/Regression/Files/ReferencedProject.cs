@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.DependencyModel;
-using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Builds;
 
 namespace SimGraph.Regression.Files;
 

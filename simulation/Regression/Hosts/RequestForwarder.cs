@@ -2,8 +2,8 @@ using System.Net;
 using System.Security.Claims;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using SimGraph.Hosting.Requests.Routes;
 using SimGraph.Regression.Calls;
+using SimGraph.Rules.Routes;
 using SimGraph.TestRunner.Web;
 
 namespace SimGraph.Regression.Hosts;
@@ -26,7 +26,7 @@ internal sealed class RequestForwarder(HttpContext arrived, RequestInterceptor i
     public Route? Route => _route ?? (_forwarded?.GetEndpoint() is null ? null : RouteOf(_forwarded));
 
     public static Route RouteOf(HttpContext context) =>
-        Hosting.Requests.Routes.Route.OfHttp(context.Request.Method, RouteNames.Of(context).Pattern);
+        SimGraph.Rules.Routes.Route.OfHttp(context.Request.Method, RouteNames.Of(context).Pattern);
 
     /// <summary>Returns when the scoped services are disposed, which may end a transaction. An exception becomes status 500.</summary>
     /// <param name="listener">Receives the database calls.</param>

@@ -1,9 +1,9 @@
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Databases;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Regression.Ownership;
 

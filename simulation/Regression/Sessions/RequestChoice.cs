@@ -1,9 +1,9 @@
 using System.Collections.Concurrent;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Regression.Executions;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Trials;
 
 namespace SimGraph.Regression.Sessions;
 

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Ownership;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Regression.Sessions;
 

@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Ownership;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Regression.Sessions;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Rules.Requests;
 
 namespace SimGraph.Regression;
 

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Regression.Verdicts;

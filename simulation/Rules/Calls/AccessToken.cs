@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>An OAuth access token that a server has issued to the application (RFC 6749, section 5.1).</summary>
 /// <param name="Hash">Stands for the token, which is a secret.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>What a connection can do to a <see cref="CallPart"/>.</summary>
 internal enum CallAction

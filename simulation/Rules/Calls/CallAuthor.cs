@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>What the stack of a call says about its purpose.</summary>
 internal enum CallAuthor

@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Unicode;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>Collects an <see cref="ObservedCall.Body"/> in bounded memory.</summary>
 internal sealed class CallBody

@@ -1,7 +1,7 @@
 using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>Defines a fault of a single call. Connections know only the actions; trials, sweeps and reports read the rest.</summary>
 /// <param name="Kind">Its name in plans and scripts.</param>

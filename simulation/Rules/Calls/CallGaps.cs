@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>The reasons why some traffic gets no faults in trials, or fewer.</summary>
 internal static class CallGaps

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>Compares the names of calls. In results and recordings, a name has no secrets, as in <c>POST /bot/***/send</c>.</summary>
 internal static class CallNames

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>The messages of a call. The delivery of a broker is a request, and its acknowledgement is the answer.</summary>
 internal enum CallPart

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>What faults and rules must know about the receiver of a call. Each server describes itself in its own folder.</summary>
 /// <param name="Name">Its name in reports.</param>

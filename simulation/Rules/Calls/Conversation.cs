@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>The protocol of one connection: where its calls end, what they mean, and how its server refuses one.</summary>
 internal abstract class Conversation

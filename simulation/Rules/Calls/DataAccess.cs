@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>What one command does to keys or documents. For SQL, <see cref="TableNames"/> reads that from the statements.</summary>
 /// <param name="Name">A collection, or the pattern of a key.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>The kinds of a <see cref="DataAccess"/>. All but the first write.</summary>
 internal enum DataAccessKind

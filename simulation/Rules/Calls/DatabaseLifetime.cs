@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>How long the database of a call would exist if its test ran without the simulator.</summary>
 internal enum DatabaseLifetime

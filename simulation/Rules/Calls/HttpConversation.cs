@@ -3,7 +3,7 @@ using System.Text.RegularExpressions;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>A connection with HTTP/1. A refused call gets status 503, as from a proxy in front of the server.</summary>
 internal sealed partial class HttpConversation : Conversation

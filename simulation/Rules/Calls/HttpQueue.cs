@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>
 /// A queue or a topic that receives its messages over HTTP, and delivers them at least once. Its SDK sends a message again if the answer

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>Asks a server whether one call changes rows. The client does not notice.</summary>
 internal interface IWriteProbe

@@ -1,7 +1,7 @@
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>One round trip of an application to a database or another server.</summary>
 /// <param name="Name">The text without its values, which is the same in each execution.</param>

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>
 /// Decides which values of a row or a statement are hidden in reports. There are three cases:

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>How much of a row or a statement may be secret. See <see cref="SecretColumns"/>.</summary>
 internal enum SecretScope

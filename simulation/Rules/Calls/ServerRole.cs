@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>What a server is to its application.</summary>
 internal enum ServerRole

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>What the text of a statement says about its effects.</summary>
 /// <param name="Verb">Its first word, in upper case.</param>

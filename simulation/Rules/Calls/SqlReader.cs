@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 // It looks only at neighboring tokens, and has no grammar. So it accepts every dialect, and also a fragment of a procedure or a statement
 // that is cut off, all of which a parser would refuse.

@@ -3,7 +3,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>
 /// Finds the values of a statement or a batch that reports must hide. In

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>One part of a batch, without its values. For another protocol than SQL, it is the name of a command.</summary>
 internal sealed class SqlStatement(string text)

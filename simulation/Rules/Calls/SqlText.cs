@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 // Recordings identify a call by its name, so the results of Shorten and ShapeOf must never change.
 /// <summary>Removes the values from SQL, and shortens it. <see cref="SqlReader"/> finds out what a statement does.</summary>

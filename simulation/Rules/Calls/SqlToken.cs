@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>A word, a value or a sign in standard SQL.</summary>
 /// <param name="Start">Its position in the statement.</param>

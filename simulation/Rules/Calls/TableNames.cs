@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>Finds the tables and columns that statements and baselines name. The meaning of a name plays no part.</summary>
 internal static class TableNames

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>Remembers the results of a pure function for recent texts. It starts anew when it is full.</summary>
 /// <param name="compute">The function.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>Tells when the changes of calls become visible to others.</summary>
 internal static class Transactions

@@ -1,8 +1,8 @@
 using System.Diagnostics;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Calls;
+namespace SimGraph.Rules.Calls;
 
 /// <summary>A connection that is not decoded. A call is all that the client sends until the server sends.</summary>
 internal sealed class TurnConversation : Conversation

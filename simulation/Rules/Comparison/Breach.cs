@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 /// <summary>What a rule has found in a trial. It has no rank yet: it is an error unless a doubt applies to it.</summary>
 /// <param name="Harm">What kind of thing is wrong.</param>

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 /// <summary>The answers of a trial with a cached query: before the write, after it, from empty caches, and later.</summary>
 internal sealed class CacheEvidence

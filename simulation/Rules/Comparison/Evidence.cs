@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 // Rules and doubts see a trial only through this class, and it contains no opinion. It joins two things: what the request does without a
 // fault (Expected), and what has happened in the trial. Both are reduced to effects, which omit generated keys and times.

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 // A request with a failed call should have its usual effect or none. This class sorts every difference from the usual effect into one of
 // five groups, so that each rule can ask for the group that it is about. Take a payment that usually debits 30, and inserts a receipt:

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 /// <summary>What is wrong in a <see cref="Breach"/>. A doubt reads it in order to know whether its condition would fit.</summary>
 internal enum Harm

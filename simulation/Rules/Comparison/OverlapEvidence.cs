@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 // Two overlapping requests are correct if they are serializable: they end like one of their sequences. A request that was refused may be
 // missing from that sequence, because its client knows that nothing has happened. So two sales of a seat may leave 98 of 100 seats, or 99

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 // A worker can be any object: a hosted service, a dataflow block, a loop over a channel, a thread or a timer. So SimGraph never asks a
 // worker whether it is alive. It sends one more request after the fault, and looks for the work that always follows a request.

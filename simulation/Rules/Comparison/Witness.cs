@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Comparison;
+namespace SimGraph.Rules.Comparison;
 
 // The evidence decides this, and not the rule. For example, a retry that hangs and a retry that is refused both break no-recovery, but only
 // the refusal may be intended.

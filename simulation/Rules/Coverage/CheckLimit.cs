@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>A fixed size beyond which a check skips work, together with the gap that says so. See <see cref="CheckLimits"/>.</summary>
 /// <param name="Max">The largest count that is still checked.</param>

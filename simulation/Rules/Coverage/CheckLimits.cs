@@ -5,7 +5,7 @@
 // The texts are literals, because the threads of hosted programs read these properties. Formatting a number there would use the program's
 // array pool and culture, and so change its run.
 
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>The limits beyond which checks skip work.</summary>
 internal static class CheckLimits

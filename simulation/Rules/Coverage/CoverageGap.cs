@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>Something that a pass does not cover. It names no route, so that a summary can list all routes with the same gap.</summary>
 /// <param name="Kind">Its kind.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>Collects the gaps of one request during a run.</summary>
 /// <param name="ofObservers">Returns what could not be observed so far, such as a table that is too large.</param>

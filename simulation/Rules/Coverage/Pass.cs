@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>A group of trials. Every route gets those of one pass before any gets those of the next.</summary>
 internal enum Pass

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>The reasons for which a request gets fewer trials or comparisons. Those of calls and rows stand where they arise.</summary>
 internal static class RequestGaps

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>Why a run was executed, instead of taking its result from an earlier command.</summary>
 /// <param name="Text">A clause that follows "because". It names inputs, and never shows their values.</param>

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>How far a route has been checked. A method that tests call directly counts as a route.</summary>
 internal sealed record RouteCoverage(Route Route)

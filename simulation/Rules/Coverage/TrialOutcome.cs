@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>How trials with one kind of fault have ended.</summary>
 /// <param name="Fault">The name of that kind.</param>

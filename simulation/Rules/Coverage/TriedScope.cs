@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Coverage;
+namespace SimGraph.Rules.Coverage;
 
 /// <summary>One phrase of what the trials of a route have covered.</summary>
 /// <param name="Aspect">One of the <see cref="Aspects"/>.</param>

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Comparison;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A team may accept that the end of a process cuts work off. For example, a crash skips the catch block that would undo a write. It is an

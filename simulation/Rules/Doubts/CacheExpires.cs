@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Comparison;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A cache may be stale for a while on purpose. For example, a price list is kept for ten minutes after a change. An entry that is still

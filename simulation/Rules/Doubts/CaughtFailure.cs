@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Doubts.Experiments;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Doubts.Experiments;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A handler without a result has caught an exception, and may report it through another object. For example, it adds the error to a list

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Doubts.Experiments;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Doubts.Experiments;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// The changes that a failed request leaves may be harmless if its client tries again. For example, a request sets the state of an order,

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Doubts.Experiments;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Doubts.Experiments;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 // A rule says that a trial differs from what is expected. Some correct designs differ in the same way: an outbox sends a message twice, and
 // is right if the receiver recognizes the copy. SimGraph cannot see that receiver, so it reports a warning with this condition instead of

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// Code may expect that an object is disposed. For example, a watchdog cancels a <c>CancellationTokenSource</c> that its request has

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A job with several commits has states between them, in which a request may rightly do something else. For example, a job that is

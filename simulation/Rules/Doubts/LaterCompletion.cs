@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Doubts.Experiments;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Doubts.Experiments;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>A worker may do later what is missing now. For example, the relay of an outbox sends a message in its next round.</summary>
 internal sealed class LaterCompletion : Doubt

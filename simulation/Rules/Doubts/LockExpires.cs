@@ -1,10 +1,10 @@
 using System.Net;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Doubts.Experiments;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Doubts.Experiments;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// What blocks a retry may end by itself. Examples are a lease in a column such as <c>locked_until</c>, a lock in Redis with a time to

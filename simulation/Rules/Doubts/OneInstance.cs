@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Comparison;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// An application may be meant to run as a single instance. For example, a semaphore in memory guards its counter. A rolling deployment

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// The changes of a GET may be optional, because HTTP lets clients repeat it or answer it from a cache. An example is a counter of

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Comparison;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A client may always wait for its first request before it sends the second. Two independent senders, such as two webhooks, do not.

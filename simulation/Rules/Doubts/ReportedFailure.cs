@@ -1,8 +1,8 @@
 using System.Net;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A response with a successful status may report a failure in its body. Examples are <c>{"imported": 2}</c> for three items, and status

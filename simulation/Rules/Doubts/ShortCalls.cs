@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A lock has expired during a slow call, but that call may never take so long in production. The warning is minor unless the call goes to

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Comparison;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>A PUT or DELETE is not idempotent, but the team may know that no client or proxy repeats it.</summary>
 /// <remarks>The doubt does not apply to a request with an idempotency key, because that key is sent for repetitions.</remarks>

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// Concurrent requests have exceeded a rate limit, which need not be exact. SimGraph recognizes a rate limit by its status 429.

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// The application may store a failure as its outcome, for someone to act on. For example, a job that cannot be started gets the state

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A second request may undo the first, as with a button for "follow". Two concurrent clicks then switch it only once, which is what a user

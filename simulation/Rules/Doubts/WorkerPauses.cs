@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Doubts.Experiments;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Doubts.Experiments;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A worker may only be backing off after a failure. SimGraph normally checks that with further requests, but it cannot if the test has

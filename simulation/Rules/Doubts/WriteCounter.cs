@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Doubts;
+namespace SimGraph.Rules.Doubts;
 
 /// <summary>
 /// A value may only count writes or attempts, and is then rightly higher after a retry. Examples are the version of a row, a concurrency

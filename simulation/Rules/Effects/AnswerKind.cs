@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>How an answer differs from those without a fault, from least to most.</summary>
 internal enum AnswerKind

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>Learns from executions without faults what a successful answer to a request looks like.</summary>
 internal sealed class AnswerReader

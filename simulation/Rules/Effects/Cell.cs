@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>A value before and after a change: a column, or a member of a document.</summary>
 /// <param name="Name">Such as <c>cart.items[].price</c>. All elements of an array have the same name.</param>

@@ -1,8 +1,8 @@
 using System.Globalization;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>Describes a value: <c>= 7</c> if it is new, and <c>open → paid</c> if it is updated. A secret is only "set".</summary>
 /// <param name="cell">The cell.</param>

@@ -7,10 +7,10 @@
 // Data that looks like a cache is not compared, such as a cart that is deleted when its order is stored in SQL.
 
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>Selects the keys of Redis that belong to an effect.</summary>
 internal sealed partial class ComparedKeys

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>Compares generated times in the near future by their distance from the clock, because their dates are all equal.</summary>
 internal sealed class Deadlines

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 // An effect is a multiset of parts. Each part has a place, which says what it changes, and a value. The examples below write a part as
 // place=value, and compare

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer.Suites;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>Describes an effect in a part of a sentence. Only here and in <see cref="CellText"/> are secrets hidden.</summary>
 internal static class EffectText

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 // A request rewrites a key if it reads it and stores a new value, and a second copy changes it again. Keys without a time to live are data
 // if the request uses no other database or service, only appends to their list or stream, or rewrites or increments them. The exceptions

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>The parts of a value that are not compared. Each mask includes those before it.</summary>
 internal enum Mask

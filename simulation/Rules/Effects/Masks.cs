@@ -4,7 +4,7 @@
 
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>Learns what is generated at each place: the weakest mask under which equal executions agree.</summary>
 internal sealed partial class Masks

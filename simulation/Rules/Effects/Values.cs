@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace SimGraph.Hosting.Requests.Effects;
+namespace SimGraph.Rules.Effects;
 
 /// <summary>Reads numbers and times from the text in which databases print them.</summary>
 internal static class Values

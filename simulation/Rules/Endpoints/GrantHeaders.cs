@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Endpoints;
+namespace SimGraph.Rules.Endpoints;
 
 /// <summary>The headers with which a request gets rights that no route hands out. They work only under SimGraph.</summary>
 internal static class GrantHeaders

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Endpoints;
+namespace SimGraph.Rules.Endpoints;
 
 /// <summary>The part of a request that has an input.</summary>
 internal enum InputPlace

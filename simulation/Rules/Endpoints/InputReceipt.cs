@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Endpoints;
+namespace SimGraph.Rules.Endpoints;
 
 /// <summary>What a handler has received of one request.</summary>
 internal sealed class InputReceipt

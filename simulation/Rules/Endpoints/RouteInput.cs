@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Endpoints;
+namespace SimGraph.Rules.Endpoints;
 
 /// <summary>A parameter of a route, or a member of its body. Two inputs are equal only if they are the same object.</summary>
 internal sealed class RouteInput

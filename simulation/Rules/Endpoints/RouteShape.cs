@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Endpoints;
+namespace SimGraph.Rules.Endpoints;
 
 // SimGraph.WebRunner compiles the files of this folder too, and passes their values to the guest as JSON.
 /// <summary>What the metadata and the types of an endpoint say about its requests.</summary>

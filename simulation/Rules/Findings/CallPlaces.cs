@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 // The innermost line of a call is often in a repository that all calls share, and says little. The line that a reader needs is the step:
 // the debit and the credit of a transfer both come from Db.cs:20, but from lines 13 and 14 of Transfers.cs. A frame is a step if its method

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 // An ellipsis only replaces whole tokens, and each bracket that remains is closed, so the result still reads as a statement. The least
 // useful parts go first: lists of columns, long values, single assignments, and at last the end.

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 /// <summary>The calls with which the held request of an overlap reads a table whose rows end up wrong, and then writes it.</summary>
 internal sealed record ConflictingCalls(ObservedCall Read, ObservedCall Write)

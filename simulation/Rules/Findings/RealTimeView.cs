@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 // A printed test that passes with the bug would be a wrong verdict. So a finding gets a test only if the package can execute its trial,
 // and can see the harm. The package sees less than the simulator: only the calls of EF Core, the rows and the responses, without workers,

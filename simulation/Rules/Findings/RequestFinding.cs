@@ -1,12 +1,12 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 // This record is made when the run of a single trial breaks a rule, and every report reads it: the terminal, the page, result files, the
 // baseline and soak sessions. It changes once on that way. One defect usually breaks many trials, so the gravest of their findings is

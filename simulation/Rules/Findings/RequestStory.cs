@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 // A request may make hundreds of calls, and a report has room for a dozen. The story keeps the faulted call and its neighbors, then the
 // writes, and then the nearest reads, and counts the rest. A held call is listed where it arrives, so that the order is the server's. The

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 /// <summary>What a line of a <see cref="RequestStory"/> shows.</summary>
 internal enum StoryEntryKind

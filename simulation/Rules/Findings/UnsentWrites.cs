@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Findings;
+namespace SimGraph.Rules.Findings;
 
 /// <summary>Finds the writes that a request has not sent because of a fault, and that can explain its missing changes.</summary>
 internal static class UnsentWrites

@@ -1,11 +1,11 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>A step that has been sent after its sequence, and how far it has come.</summary>
 internal sealed partial class Attempt(RequestStep step, Exchange exchange)

@@ -1,12 +1,12 @@
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Screenings;
-using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Screenings;
+using SimGraph.Rules.Search.Targets;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // Starting an application costs more than the first pass of a route. So the host of the search also executes that pass, and what the
 // search has seen of a file takes the place of its first run. Like any batch, this only clears trials and yields suspects.

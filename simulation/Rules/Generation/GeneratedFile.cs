@@ -1,9 +1,9 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>A generated <c>.http</c> file. Its last request belongs to its route, and the others prepare that.</summary>
 /// <param name="Name">Its name without the extension, such as <c>post-orders</c>.</param>

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Targets;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>The result of a <see cref="RouteSearch"/>.</summary>
 internal sealed record GeneratedRequests

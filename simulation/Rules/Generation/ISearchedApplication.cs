@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Rules.HttpFiles;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>An application that can return to the rows and sessions of its start, and to a stack of later states.</summary>
 internal interface ISearchedApplication : IWebApplication

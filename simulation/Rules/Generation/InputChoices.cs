@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Endpoints;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>Lists the values to try for an input, the likeliest first: references to earlier answers, invented values, and none.</summary>
 internal sealed class InputChoices(StepCatalog catalog)

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.HttpFiles;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // A request can succeed although its values never reach the handler, which then sells 0 items, and loses no update. Each response of the
 // search therefore has an InputReceipt. This class adds the inputs that a handler has looked for, and names those that no request delivers.

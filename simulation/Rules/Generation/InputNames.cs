@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // Names only order the guesses of the search. No verdict depends on them.
 /// <summary>Compares the names of inputs, columns and tables, in whatever case and number.</summary>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>The value of an input as JSON. Its placeholders let another user send the same request.</summary>
 /// <param name="Text">Such as <c>"«user»@example.com"</c>, or <c>{{«source».response.body.$.id}}</c>.</param>

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>A value that a successful request has revealed, and to which later ones can refer.</summary>
 /// <param name="Source">That request.</param>

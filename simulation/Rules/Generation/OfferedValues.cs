@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>
 /// Adds the inputs that a browser sends without its user: the parameters of a mailed link, and the hidden fields of a form, such as the

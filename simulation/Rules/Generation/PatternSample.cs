@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>Builds a text for a simple regular expression, such as <c>ABC-1234</c> for <c>^[A-Z]{3}-\d{4}$</c>.</summary>
 internal static partial class PatternSample

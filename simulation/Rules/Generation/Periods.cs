@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Endpoints;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // An empty or reversed period conflicts with no other, and would hide a double booking. Few names say which of two dates is the later one:
 // an arrival ends a flight, but begins a stay. So all dates of a request differ, and names only give the first guess of their order.

@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // A step is a recipe. It has no key or token itself, but refers to the steps whose answers have them. So it can be sent again after the
 // rows have been restored, and its sequence follows from its references: "add a product to the cart" needs "log in" and "create a product".

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // What a route writes is known only after it has been reached. So its path must tell whether it may help another route. That only orders
 // the search: all routes are tried before one is given up, and before a row comes from the model.

@@ -1,12 +1,12 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search;
-using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search;
+using SimGraph.Rules.Search.Targets;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // For one route, this is a best-first search. It sends the likeliest request, and learns from the refusal: which inputs it names, and
 // which tables the handler has read. A change that gets further, or gets a new refusal, is continued first.

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // Most refusals only mean that another route must come first, because each success can supply a login, a key or a precondition. So the
 // routes take turns in rounds. The search makes the cheapest effort that can still help, and returns to the cheapest after each success:

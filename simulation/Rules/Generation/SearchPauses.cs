@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>The moments at which a search lets its suspects be confirmed. See <see cref="FirstPasses"/>.</summary>
 internal enum SearchPauses

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>A route, and what the search has found for it so far.</summary>
 /// <param name="shape">Its inputs.</param>

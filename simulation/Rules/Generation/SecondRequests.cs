@@ -1,11 +1,11 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // Two copies of a request may be safe although two different requests are not: only one copy can delete the cart, but two visitors both
 // lower the stock. So a file ends with a second request of its route. Both are prepared before either is sent, so that a trial can overlap

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // Most sequences begin alike, with a registration, a login and the rows that a route needs. So the state after such a beginning is kept,
 // and later sequences start from it. Keeping a state costs about as much as three requests, and a sequence with another beginning discards

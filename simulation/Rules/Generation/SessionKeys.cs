@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // The search treats each key of the session as a table. So a checkout that has read "Cart" is tried after the request that has written it.
 // A key that no request can set as needed, such as the role of an administrator, is granted like a claim.

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>The requests that have succeeded, from which later ones take their logins, keys and preconditions.</summary>
 internal sealed class StepCatalog

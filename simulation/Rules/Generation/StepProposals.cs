@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>Proposes the first request for a route, and the changes that may get a refused one further.</summary>
 internal sealed partial class StepProposals(StepCatalog catalog)

@@ -1,8 +1,8 @@
 using System.Text;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.HttpFiles;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.HttpFiles;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>
 /// Writes a step in the syntax of <c>.http</c> files. The search sends that very text, so a file does what the search has seen.

@@ -1,9 +1,9 @@
 using System.Globalization;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Endpoints;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 /// <summary>Rates how well the known values suit one input. For <c>productId</c>, the key of a new row in Products is best.</summary>
 /// <param name="route">The route of the input.</param>

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Generation;
+namespace SimGraph.Rules.Generation;
 
 // Queries are easy to reach, and nearly all errors are in routes that write. A run that has reached every page of an application, but
 // none of its forms, has therefore shown nothing. Nor has one that reaches the forms, and has no time left to try them.

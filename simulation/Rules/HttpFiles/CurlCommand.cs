@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>Reads a request that is written as a command line of curl, as Swagger UI and browsers copy it.</summary>
 internal static partial class CurlCommand

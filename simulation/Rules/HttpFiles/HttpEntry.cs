@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>One request of an <c>.http</c> file, with its variables not yet replaced.</summary>
 /// <param name="Line">The number of its request line.</param>

@@ -2,7 +2,7 @@ using System.Text.Json;
 using SimGraph;
 using SimGraph.Simulation.TextFiles;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>Reads the variables that the editors keep outside an <c>.http</c> file: in its folder, or in one above.</summary>
 /// <param name="application">Reads the files.</param>

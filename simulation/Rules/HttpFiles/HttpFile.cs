@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>A file of requests, as Visual Studio, Rider and REST Client for VS Code save it.</summary>
 /// <param name="Path">Its path from the folder of the project.</param>

@@ -1,7 +1,7 @@
 using System.Text;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>A request or a response.</summary>
 /// <param name="Headers">Each has the form <c>Name:value</c>.</param>

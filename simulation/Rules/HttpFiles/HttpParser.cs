@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 // The three editors share no specification, so this accepts what any of them does. A block between two lines of ### has this form:
 //

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 // An .http file has no assertions, and people keep requests in it that are meant to be refused. So no answer ends a file. Only a request
 // that cannot be built is left out, with a message.

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 // Rider has no other way to use a response than JavaScript. Most scripts only copy values, so their assignments are translated into
 // templates, and no engine runs inside the simulation. Conditions and all other statements are skipped, which the parser reports.

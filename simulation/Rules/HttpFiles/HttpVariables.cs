@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 // A variable is either a template, which the user has written and which may refer to others, or data from a response or a script. Only
 // data is escaped, according to its position in a URL or a form, so one variable can appear in several spellings in one request. That is

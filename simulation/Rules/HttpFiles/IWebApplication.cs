@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>The running application, as the sender of requests sees it. Its methods block in virtual time.</summary>
 internal interface IWebApplication

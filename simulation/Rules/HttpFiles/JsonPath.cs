@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 // The editors accept more than RFC 9535, such as a path without its `$`, or `$.[0].first-name`, so a library for that standard would
 // refuse their files.

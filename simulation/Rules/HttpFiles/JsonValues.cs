@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>Reads the values of a JSON body by their paths, such as <c>$.items[0].id</c>.</summary>
 internal static class JsonValues

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 // These values only suggest inputs, so patterns for the HTML that Razor writes suffice. A parser would have to be loaded into every run.
 /// <summary>Finds the keys that a page or a redirect offers: in its addresses, its hidden fields and its lists of options.</summary>

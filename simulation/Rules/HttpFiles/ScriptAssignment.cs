@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>A statement of an <see cref="HttpScript"/> that sets a variable.</summary>
 /// <param name="Variable">Its name.</param>

@@ -3,7 +3,7 @@ using System.IO.Hashing;
 using System.Text.RegularExpressions;
 using SimGraph;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>
 /// Computes the variables that begin with a dollar sign, such as <c>{{$guid}}</c>. Their random values repeat in each run.

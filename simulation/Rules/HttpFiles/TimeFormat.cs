@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>Formats <c>{{$datetime}}</c>. REST Client has the formats of Day.js, and Visual Studio those of .NET.</summary>
 internal static partial class TimeFormat

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.HttpFiles;
+namespace SimGraph.Rules.HttpFiles;
 
 /// <summary>Inserts a value of an earlier response into a URL or a form. The text before it shows whether it is data or a link.</summary>
 internal static partial class UrlValues

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Judging;
+namespace SimGraph.Rules.Judging;
 
 // The column that needs the repair is not always the one with the wrong value. If two requests redeem one coupon, the balance is wrong, but
 // the defect is the unguarded change of coupons.used. The role of a column follows from its values in sequence, and from the queries that

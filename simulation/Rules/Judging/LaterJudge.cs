@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Judging;
+namespace SimGraph.Rules.Judging;
 
 // A trial that waits is observed several times in the following hour. Each observation is judged like a trial of its own, and if one is
 // sound, so is the trial: an outbox has sent its message, or a lease has expired and another worker has finished the job.

@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Viewer.Suites;
 
-namespace SimGraph.Hosting.Requests.Judging;
+namespace SimGraph.Rules.Judging;
 
 /// <summary>Describes the answers and the committed changes of a trial, beside those without a fault.</summary>
 internal sealed class OutcomeText(Evidence evidence)

@@ -1,13 +1,13 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Requests;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Judging;
+namespace SimGraph.Rules.Judging;
 
 // The judge is a pure function from the executions of a request to a verdict. It works in four steps:
 //

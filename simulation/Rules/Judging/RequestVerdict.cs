@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Rules;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Requests;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Viewer.Suites;
 
-namespace SimGraph.Hosting.Requests.Judging;
+namespace SimGraph.Rules.Judging;
 
 /// <summary>What is wrong with a trial, and how bad that is.</summary>
 /// <param name="Rule">The rule that it breaks.</param>

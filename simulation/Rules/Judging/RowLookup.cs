@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Effects;
 
-namespace SimGraph.Hosting.Requests.Judging;
+namespace SimGraph.Rules.Judging;
 
 /// <summary>The query by which a request checks that a row does not exist yet. It shows the index that would refuse a duplicate.</summary>
 /// <param name="Key">The table with the compared columns, such as <c>users (tenant, email)</c>.</param>

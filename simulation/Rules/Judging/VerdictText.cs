@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Doubts.Experiments;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Doubts.Experiments;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Requests;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Judging;
+namespace SimGraph.Rules.Judging;
 
 /// <summary>Gives a ruling its cause, by which findings are joined and accepted, and its title and explanation.</summary>
 internal sealed class VerdictText(Evidence evidence, Ruling ruling)

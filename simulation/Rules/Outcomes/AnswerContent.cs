@@ -1,7 +1,7 @@
 using System.Text;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>What an answer says besides its status.</summary>
 /// <param name="Location">The value of that header, if any.</param>

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 // Three checks keep bookkeeping out of a request's effect. TablesFilledIn omits the tables into which it inserts, even if the request does
 // so too, as with the history of a job. PrivateTables removes those that nothing else writes, such as a heartbeat. And LogSinks recognizes

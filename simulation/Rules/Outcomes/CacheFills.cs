@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>The keys that a query writes are no change of data: it fills a cache, renews a session, or counts against a limit.</summary>
 internal static class CacheFills

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>The values of <see cref="Calls.ObservedCall.Owner"/> in a trial.</summary>
 internal static class CallOwners

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>Recognizes antiforgery tokens, which differ in each response although they say nothing about it.</summary>
 internal static class FormTokens

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>A change that a host makes without a request, such as a heartbeat.</summary>
 /// <param name="Subject">A table, or the name of a call.</param>

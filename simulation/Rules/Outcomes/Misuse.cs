@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>Recognizes the exceptions with which the runtime reports a mistake of the program, such as a null reference.</summary>
 internal static class Misuse

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>A request of a test to its application.</summary>
 /// <param name="Number">Its position in its test, from 0. Direct requests and handlers are counted separately.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 // SimGraph.TestRunner observes a request to an application with views, and writes a line "source.name=text" for each of these:
 //

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>Adapts a request and its partner to each other, so that they meet in the same rows.</summary>
 internal static class PairMessages

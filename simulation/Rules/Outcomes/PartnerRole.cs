@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>Why a second request is tried with the target.</summary>
 internal enum PartnerRole

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>An exception of the application.</summary>
 /// <param name="Types">The full names of its type and of the types of its inner exceptions, outermost first.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>An HTTP request that can be sent again.</summary>
 /// <param name="Method">The method.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>Where a request can be observed again.</summary>
 /// <param name="Tests">The names of the tests of a run. The last one sends it.</param>

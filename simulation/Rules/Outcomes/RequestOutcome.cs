@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>The answer to a request, and the committed state after the background work that follows it.</summary>
 /// <param name="Status">The HTTP status. A direct request has <see cref="Returned"/> or <see cref="Threw"/>.</param>

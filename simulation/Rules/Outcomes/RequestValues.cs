@@ -2,10 +2,10 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 // Each value has a place, such as "path 2", "query user", "header Idempotency-Key" or "body $.items[0].sku". Plans and recordings name
 // places, because a value may be a secret, and may differ in the next run.

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Outcomes;
+namespace SimGraph.Rules.Outcomes;
 
 /// <summary>What an HTTP status means to a client.</summary>
 internal static class Statuses

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Planning;
+namespace SimGraph.Rules.Planning;
 
 // A large stock would need too many requests. So the amount of the request, if its state has one, is doubled until it is refused, and is
 // then halved until even the original amount is refused.

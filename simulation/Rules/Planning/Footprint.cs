@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Planning;
+namespace SimGraph.Rules.Planning;
 
 // Two calls commute unless one writes what the other uses. Where a call does not show what it uses, it stands for its whole server. That
 // errs toward more orders.

@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Planning;
+namespace SimGraph.Rules.Planning;
 
 // Overlaps with one switch and failed calls show most defects, so they form the first pass. It includes the reads: a check and its
 // write can be parted between two queries, and a query may follow a commit. It needs no request of another test, and so can begin

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Planning;
+namespace SimGraph.Rules.Planning;
 
 /// <summary>Tells the initial rows of an application from its migrations, which insert rows into their own history too.</summary>
 internal static class Seeding

@@ -1,13 +1,13 @@
 using System.Globalization;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Planning;
+namespace SimGraph.Rules.Planning;
 
 // The data of a test is usually far from any boundary, and lives for a second. The executions without faults show where production may
 // differ: an amount that the request checks and lowers, a query with a LIMIT, a token with a lifetime. Each such sign gives one state.

@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Planning;
+namespace SimGraph.Rules.Planning;
 
 // Each kind of trial selects its own calls. This class combines the kinds with further actors and orders, keeps the trials that suit the
 // state, and puts the cheap ones first.

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Planning;
+namespace SimGraph.Rules.Planning;
 
 /// <summary>Selects the trials in which a worker or a consumer of the same host is one of the actors.</summary>
 internal static class WorkerTrials

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Requests.Routes;
+namespace SimGraph.Rules.Routes;
 
 // Requests with the same route are searched, reported and accepted together. A test can reach its application in three ways:
 //

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace SimGraph.Hosting.Requests.Routes;
+namespace SimGraph.Rules.Routes;
 
 /// <summary>Recordings, the state of soak sessions and the memory of a suite have a route as its text.</summary>
 internal sealed class RouteJson : JsonConverter<Route>

@@ -1,6 +1,6 @@
 using System.IO.Enumeration;
 
-namespace SimGraph.Hosting.Requests.Routes;
+namespace SimGraph.Rules.Routes;
 
 /// <summary>A route or its path, in upper or lower case, in which <c>*</c> stands for any text. Parameters may have values.</summary>
 internal static class RoutePattern

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>The whole value of a column before and after a change, as text. It may be a secret.</summary>
 internal sealed record ColumnChange(string Name, string? Old, string? New)

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>A statement or a connection of the simulator has failed. The message can follow a colon.</summary>
 #pragma warning disable CA1032 // Each failure needs a message.

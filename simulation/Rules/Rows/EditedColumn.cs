@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>A column of the row that a <see cref="RowEditor"/> copies.</summary>
 /// <param name="Column">The column.</param>

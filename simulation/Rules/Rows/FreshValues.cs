@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>Derives distinct values from a quoted literal. They keep its format, so that the application can still read them.</summary>
 internal static class FreshValues

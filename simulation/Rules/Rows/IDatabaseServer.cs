@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>A simulated server whose rows are read.</summary>
 internal interface IDatabaseServer

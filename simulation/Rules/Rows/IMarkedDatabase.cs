@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>The committed rows of one database. Its methods block, and throw <see cref="DatabaseException"/>.</summary>
 internal interface IMarkedDatabase

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>A table with its rows at the mark. A new instance counts as empty at the mark.</summary>
 internal interface IMarkedTable<in TSelf>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>The simulator's own connection to a server. Its methods block, and throw <see cref="DatabaseException"/>.</summary>
 internal interface IServerLink

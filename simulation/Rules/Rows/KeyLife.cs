@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>How long a key of Redis still lives. The exact time would differ in each execution.</summary>
 internal enum KeyLife

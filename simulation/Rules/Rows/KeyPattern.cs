@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>Divides a key such as <c>cart:7:items</c> into its table, <c>cart:*:items</c>, and its row, <c>7</c>.</summary>
 internal static partial class KeyPattern

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>Follows the tables of a database through changes of its schema. Each table is either compared or a gap.</summary>
 internal sealed class MarkedTables<T>(RowGaps gaps)

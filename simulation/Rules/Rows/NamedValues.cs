@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Security.Cryptography;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>Compares the rows of stores without a schema, in which each row has its own columns.</summary>
 internal static class NamedValues

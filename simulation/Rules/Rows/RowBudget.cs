@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>Bounds the memory for rows. Values are never shortened, so whatever exceeds a bound is a gap.</summary>
 internal sealed class RowBudget(RowGaps gaps)

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>A committed change of one row.</summary>
 /// <param name="Table">The name of its table.</param>

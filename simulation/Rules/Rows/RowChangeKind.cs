@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>What has happened to a row.</summary>
 internal enum RowChangeKind

@@ -1,6 +1,6 @@
 using System.Globalization;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>
 /// Edits one table of a SQL database. Constraints and triggers apply as they do for the application, so that the state stays one that the

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>What a run could not compare or restore, without repetitions.</summary>
 internal sealed class RowGaps

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>The client's side of SCRAM-SHA-256 (RFC 5802, section 3).</summary>
 internal sealed class Scram(string user, string password)

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Rows;
+namespace SimGraph.Rules.Rows;
 
 /// <summary>A table, with the columns that can be written.</summary>
 /// <param name="Name">Its name in reports.</param>

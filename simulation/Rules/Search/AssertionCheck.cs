@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>The last step of a confirmation: it decides whether the assertions of the test count against a trial.</summary>
 internal static class AssertionCheck

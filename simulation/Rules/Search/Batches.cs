@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Targets;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 // The set-up of a production suite costs more than the first pass of a request. So the requests of tests that may share a host get their
 // first pass in one run, called a batch. A batch only clears trials. Its rows differ from those of a test that runs alone, so a suspect is

@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Targets;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Targets;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>Gives the suspects of one request their own runs, and adds the confirmed ones to its log.</summary>
 /// <param name="log">The log of the request.</param>

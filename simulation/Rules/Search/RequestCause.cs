@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Search.Jobs;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>One defect, whichever requests have shown it.</summary>
 /// <param name="Run">The run that shows it.</param>

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 // One defect usually breaks many trials: at several calls, under several faults, and through several routes. A report should have one
 // finding for it. So a run is dropped if another run explains it, the rest are grouped by their cause, and causes at the same source lines

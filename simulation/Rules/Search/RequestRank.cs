@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>What the calls of a request say about its chance of having a defect. The likeliest comes first.</summary>
 internal enum RequestRank

@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Targets;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Targets;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 // A request is screened again for each separate pass, after a trial that has damaged the host, and in each further state that a trial
 // finds, such as the last item in stock. StateProgress knows what remains to be screened, and Confirmations has the suspects.

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>Derives the urgency of routes from earlier campaigns. A route stays urgent until a search of it is complete.</summary>
 internal sealed class RouteHistory(Dictionary<Route, RouteMemory> routes)

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>What earlier campaigns have shown about a route. It decides only when the route is searched.</summary>
 /// <param name="Code">The hash of the code that it can reach.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>Why a route is searched before others, the strongest reason first.</summary>
 internal enum RouteUrgency

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Targets;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Targets;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 // A time limit can end a command at any moment, so the likeliest defects must come first. This class decides that order, on three
 // levels: Turns orders the kinds of runs, ReadyIn the requests within a pass, and RankOf says which requests are likely to have a defect.

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>What the search of one request does on behalf of all, because they have the same background workers.</summary>
 /// <param name="Trials">The faults of those workers.</param>

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>Remembers how far the screenings of one request have come in one state of its data.</summary>
 /// <param name="first">The job of its first screening.</param>

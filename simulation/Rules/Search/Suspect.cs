@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Requests;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>A trial that waits for a run of its own.</summary>
 /// <param name="Job">The job of that run.</param>

@@ -1,17 +1,17 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 // A route may count as checked only if nothing was left out silently. So a search notes here the outcome of each trial, and a gap for
 // everything that it could not try or compare. The table of routes in the report is computed from these logs.

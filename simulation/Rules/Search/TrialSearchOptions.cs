@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>What a <see cref="TrialSearch"/> tries, and how it divides that into runs.</summary>
 internal sealed record TrialSearchOptions

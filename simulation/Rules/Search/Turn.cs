@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Search;
+namespace SimGraph.Rules.Search;
 
 /// <summary>A kind of run that a campaign can start next. <see cref="RunOrder.Turns"/> puts them in order.</summary>
 internal enum Turn

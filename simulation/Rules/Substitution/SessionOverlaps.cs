@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Substitution;
+namespace SimGraph.Rules.Substitution;
 
 // The run of an ordinary test records no calls, so the order in which the server has executed the statements is unknown. It is therefore
 // enough that two sessions are open at the same time.

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Substitution;
+namespace SimGraph.Rules.Substitution;
 
 /// <summary>The texts by which code can recognize an error of SQL Server without a reference to its client.</summary>
 internal static class SqlErrorTexts

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Substitution;
+namespace SimGraph.Rules.Substitution;
 
 /// <summary>Code that looks for a <c>SqlException</c> or its text, which the stand-in never produces.</summary>
 /// <param name="Place">Its source line, its method or its package.</param>

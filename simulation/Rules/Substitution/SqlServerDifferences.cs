@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Substitution;
+namespace SimGraph.Rules.Substitution;
 
 // A doubt says that a design may be sound although the trial is possible. This class says that the trial itself may be impossible with
 // SQL Server. So it comes after the judge, and applies to every rule. An error stays one if another trial shows it without a difference.

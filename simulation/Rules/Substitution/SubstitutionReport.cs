@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Requests.Substitution;
+namespace SimGraph.Rules.Substitution;
 
 /// <summary>What a run has met while PostgreSQL stood in for SQL Server.</summary>
 /// <param name="Program">The path of the assembly that has run.</param>

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 // Screening finds out how a second request meets the first: in rows, in a key that one creates, or in a load that the first keeps. It
 // only describes that here. UndisturbedTrial, OverlapTrial and CallFailureTrial then select the trials of each pair.

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>A restart while one job is under way and a second waits in the queue. A worker may finish only the first.</summary>
 internal sealed class BacklogRestartTrial : RestartTrial

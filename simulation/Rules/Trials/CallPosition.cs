@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>One call of an actor.</summary>
 /// <param name="Call">See <see cref="RequestTrial.Call"/>.</param>

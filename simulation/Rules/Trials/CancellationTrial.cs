@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>The client leaves during a call, so the request's token is cancelled. For example, a user closes the page.</summary>
 internal sealed class CancellationTrial : HeldCallTrial

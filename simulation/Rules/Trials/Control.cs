@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>
 /// An execution without a fault that follows a trial. It takes the place of a reference if the trial has changed the data or the time.

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>The one thing in which a <see cref="Control"/> differs from its trial.</summary>
 internal enum ControlKind

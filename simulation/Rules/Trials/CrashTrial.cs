@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>The host ends at once between two commits, and a new one starts. No catch or finally block runs.</summary>
 internal sealed class CrashTrial : HeldCallTrial

@@ -3,7 +3,7 @@
 // would never be complete, and would miss one that runs but always fails. Reporting each exception of a background task would blame the
 // many sound workers that catch it and try again.
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>The request without faults that follows a trial. It shows what the trial has left in memory or in a cache.</summary>
 internal enum FurtherRequest

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>
 /// A trial that holds one call back on its way to the server, and lets something happen meanwhile. Afterwards the guest releases the

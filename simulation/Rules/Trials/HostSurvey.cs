@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>What a host does while it is idle. The screening of another request need not watch the same host for as long.</summary>
 /// <param name="Settling">See <see cref="IdleHost.Settling"/>.</param>

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>What a <see cref="HeldCallTrial"/> can see and do while the guest holds its call. All methods block in virtual time.</summary>
 internal interface IHeldCall

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>What a run has learned about the background work of its host.</summary>
 /// <param name="Settling">How long that work needs to react to a request.</param>

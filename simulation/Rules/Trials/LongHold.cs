@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>For what a call stays held beyond the usual <see cref="RequestTrial.HoldTime"/>.</summary>
 internal enum LongHold

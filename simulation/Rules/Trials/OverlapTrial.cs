@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>
 /// A second request runs between two calls of the first. For example, both read 100 free seats before either writes 99. The second

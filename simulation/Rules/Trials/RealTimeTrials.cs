@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>The trials that need no simulator. The package SimGraph.Regression executes them, and the tool prints tests for them.</summary>
 internal static class RealTimeTrials

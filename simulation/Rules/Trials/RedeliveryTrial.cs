@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>A consumer receives its message twice, as it does when the broker misses an acknowledgement.</summary>
 internal sealed class RedeliveryTrial : TrialKind

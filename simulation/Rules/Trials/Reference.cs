@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>An execution without a fault, with which trials are compared. Screening executes these before any trial.</summary>
 internal sealed class Reference : TrialKind

@@ -1,8 +1,8 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>The request that gets trials, and what they are compared with. A job of the search says what a run does with it.</summary>
 internal sealed record RequestPlan

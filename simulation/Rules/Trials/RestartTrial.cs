@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>The host is stopped gracefully, and a new one starts, as in a deployment. A queue in memory may lose its items.</summary>
 internal class RestartTrial : HeldCallTrial

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 // A job scheduler sends dozens of distinct statements. Every fault at each of them would take hundreds of trials, each with a wait for its
 // slowest timer, and would test the package. The application can only notice that a job is not stored, is stored despite an error, or runs

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 // All shortcuts are on by default. SIMGRAPH_SHORTCUTS=None turns them off, and a list such as IdleServers,FewerHooks selects some. With
 // IdleServers, a server's own timers are up to 2 s late, and those of the application stay exact.

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>No call fails, but copies run at the same time, for the race detector. It has a run of its own for each route.</summary>
 internal sealed class SimultaneousTrial : TrialKind

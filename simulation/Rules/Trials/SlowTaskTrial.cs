@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 // Code is held where an async method resumes, or where it first uses a field or a captured variable. This is tried only for HTTP requests,
 // because the pipeline of ASP.NET Core shows which code they await, and for a GET only if that makes a call.

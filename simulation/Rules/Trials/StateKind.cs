@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>How a <see cref="TrialState"/> differs from the state that the test has left.</summary>
 internal enum StateKind

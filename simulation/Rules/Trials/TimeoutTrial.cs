@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>A call or its answer arrives after its caller has given up. For example, a payment succeeds after its timeout.</summary>
 internal sealed class TimeoutTrial : HeldCallTrial

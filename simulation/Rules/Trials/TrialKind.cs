@@ -1,8 +1,8 @@
 using System.Text.Json;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 // A trial executes a request once more, and disturbs it in one way. Each way is one class: it selects the calls at which it is worth
 // trying, says what it does in the words of a report, and acts on the guest. It judges nothing. The rules compare the result with the

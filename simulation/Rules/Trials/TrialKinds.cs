@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>All kinds of trials.</summary>
 internal static class TrialKinds

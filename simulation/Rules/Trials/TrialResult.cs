@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>What a trial has shown.</summary>
 /// <param name="Trial">The trial.</param>

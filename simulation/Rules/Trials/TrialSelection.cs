@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>What a <see cref="TrialKind"/> looks at in order to select its trials, and the means to aim them at calls.</summary>
 /// <param name="Usual">An execution of the request without a fault.</param>

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 // A state is a recipe, and holds no rows or keys. So a recording can keep it without secrets, and a replay reaches it again.
 /// <summary>A state that production has and the test lacks. Null stands for the state that the test has left.</summary>

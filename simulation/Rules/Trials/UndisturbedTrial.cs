@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Requests.Trials;
+namespace SimGraph.Rules.Trials;
 
 /// <summary>
 /// No call fails or overlaps. What is tried lies in the other parts of the trial: its state, or a partner that runs before or after the

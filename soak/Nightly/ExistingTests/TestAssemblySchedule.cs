@@ -3,8 +3,8 @@
 // runs decide. Margins and data races are reported, but not stored. A shard has its part of the seeds and the routes, but all tests.
 
 using System.Diagnostics;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Fixes;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Fixes;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Fixes;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Fixes;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;

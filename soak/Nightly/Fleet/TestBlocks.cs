@@ -2,7 +2,7 @@
 // states of only its own routes, and keeps their recordings. An unfinished block is left to other machines within 30 seconds after
 // --time.
 
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

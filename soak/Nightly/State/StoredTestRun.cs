@@ -1,8 +1,8 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Fixes;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Fixes;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;

@@ -2,9 +2,9 @@
 // The first 20 errors and warnings also show their run in the viewer, except for trials and data races.
 
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Stops.Evidence;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;

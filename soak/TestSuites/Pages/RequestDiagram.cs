@@ -1,9 +1,9 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Simulation.Viewer.Suites;
 using static SimGraph.Simulation.Viewer.Suites.SequenceStep;

@@ -1,11 +1,11 @@
 // A cell links to the finding that explains its failed trials, which may show another fault or route with the same cause. A cell has "?"
 // if a trial could not be judged, its failure was not confirmed, or another shard reports it. The last column says what was not compared.
 
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Viewer.Suites;
 
 namespace SimGraph.Soak.TestSuites.Pages;

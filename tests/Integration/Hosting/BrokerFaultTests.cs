@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,11 +1,11 @@
 using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;

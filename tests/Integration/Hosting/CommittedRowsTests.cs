@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 using Xunit;
 

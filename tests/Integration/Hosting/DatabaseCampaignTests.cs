@@ -1,7 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;

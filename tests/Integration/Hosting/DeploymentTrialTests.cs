@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Rules.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

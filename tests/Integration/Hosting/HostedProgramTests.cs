@@ -4,7 +4,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Causes;

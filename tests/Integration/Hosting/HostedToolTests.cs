@@ -4,7 +4,7 @@ using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;

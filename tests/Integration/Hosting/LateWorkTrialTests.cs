@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Requests;
 using SimGraph.Simulation.Reports;
 using Xunit;
 

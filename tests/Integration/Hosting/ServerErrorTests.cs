@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Rules.Routes;
 using SimGraph.Soak.TestSuites;
 using Xunit;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Rules.Requests;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

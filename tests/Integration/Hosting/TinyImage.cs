@@ -2,7 +2,7 @@ using System.Formats.Tar;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 using SimGraph.Soak.Processes;
 using Xunit;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -2,7 +2,7 @@
 // hooked library is in none, so that a new hook cannot escape the check.
 
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 HashSet<LibraryHook> untried = [.. HookGaps.All];
 int failures = 0;

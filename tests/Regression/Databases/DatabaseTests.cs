@@ -1,8 +1,8 @@
 using System.Transactions;
 using Microsoft.Data.Sqlite;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Databases;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 using Xunit;
 
 namespace SimGraph.Tests.Regression.Databases;

@@ -3,8 +3,8 @@ using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using MySqlConnector;
 using Npgsql;
-using SimGraph.Hosting.Requests.Calls;
 using SimGraph.Regression.Databases;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 using Xunit;
 

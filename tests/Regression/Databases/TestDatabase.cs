@@ -1,7 +1,7 @@
 using System.Data.Common;
 using Microsoft.EntityFrameworkCore;
-using SimGraph.Hosting.Requests.Rows;
 using SimGraph.Regression.Databases;
+using SimGraph.Rules.Rows;
 using Xunit;
 
 namespace SimGraph.Tests.Regression.Databases;

@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;

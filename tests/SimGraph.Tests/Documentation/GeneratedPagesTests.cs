@@ -1,6 +1,6 @@
 using System.CommandLine;
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Requests.Stops.Rules;
+using SimGraph.Rules.Requests;
+using SimGraph.Rules.Stops.Rules;
 using Xunit;
 
 namespace SimGraph.Tests.Documentation;
@@ -78,7 +78,7 @@ public sealed class GeneratedPagesTests
     /// <summary>The heading is the anchor to which SARIF files link. The class's summary is published from its example on.</summary>
     private static IEnumerable<string> SectionOf(RequestRule rule)
     {
-        string[] parts = SourceSummary.Of(rule, "Rules").Split(ExampleStart, 2);
+        string[] parts = SourceSummary.Of(rule, "Requests").Split(ExampleStart, 2);
         Assert.True(parts.Length == 2, $"The summary of {rule.GetType().Name} needs a sentence that begins with '{ExampleStart}'.");
 
         return

@@ -7,7 +7,7 @@ using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using Xunit;

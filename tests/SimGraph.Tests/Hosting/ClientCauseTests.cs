@@ -1,6 +1,6 @@
 using System.Data.Common;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,9 +1,9 @@
 using System.Text;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 

@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Outcomes;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Tests.Simulation;
 using Xunit;

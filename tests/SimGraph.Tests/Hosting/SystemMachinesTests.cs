@@ -1,7 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Guest.Systems;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix.Sockets;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Disk;

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Disk;
 using SimGraph.Tests.Simulation;
 using Xunit;

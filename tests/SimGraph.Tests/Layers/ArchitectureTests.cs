@@ -26,13 +26,13 @@ public sealed class ArchitectureTests
         ("SimGraph.Properties",
         ["SimGraph.Runtime", "SimGraph.Storage", "SimGraph.Cluster", "SimGraph.Replication", "SimGraph.Query", "SimGraph.Http",
         "SimGraph.Simulation"]),
-        ("SimGraph.Hosting.Linux", ["SimGraph.Runtime", "SimGraph.Simulation"]),
-        ("SimGraph.Hosting.Native", ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux"]),
-        ("SimGraph.Hosting.Requests", ["SimGraph.Runtime", "SimGraph.Simulation"]),
+        ("SimGraph.Posix", ["SimGraph.Runtime", "SimGraph.Simulation"]),
+        ("SimGraph.Hosting.Native", ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Posix"]),
+        ("SimGraph.Rules", ["SimGraph.Runtime", "SimGraph.Simulation"]),
         ("SimGraph.Hosting",
-        ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests"]),
-        ("SimGraph.Hosting.Testing",
-        ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests",
+        ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Posix", "SimGraph.Hosting.Native", "SimGraph.Rules"]),
+        ("SimGraph.Hosting.Suites",
+        ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Posix", "SimGraph.Hosting.Native", "SimGraph.Rules",
         "SimGraph.Hosting"]),
     ];
 
@@ -144,7 +144,7 @@ public sealed class ArchitectureTests
     [Fact]
     public void The_logic_of_requests_uses_no_process_thread_socket_or_file()
     {
-        using var module = ModuleDefinition.ReadModule(Assembly.Load("SimGraph.Hosting.Requests").Location);
+        using var module = ModuleDefinition.ReadModule(Assembly.Load("SimGraph.Rules").Location);
         string[] forbidden =
             ["System.Diagnostics.Process", "System.Threading.Thread", "System.Threading.Tasks", "System.Net.Sockets", "System.IO.File"];
 
@@ -171,11 +171,11 @@ public sealed class ArchitectureTests
 
     [Theory]
     [InlineData("simulation/Library/Core", "SimGraph.Simulation")]
-    [InlineData("simulation/Library/Posix", "SimGraph.Hosting.Linux")]
+    [InlineData("simulation/Library/Posix", "SimGraph.Posix")]
     [InlineData("simulation/LinuxHost/Native", "SimGraph.Hosting.Native")]
-    [InlineData("simulation/Rules", "SimGraph.Hosting.Requests")]
+    [InlineData("simulation/Rules", "SimGraph.Rules")]
     [InlineData("simulation/LinuxHost/Hosting", "SimGraph.Hosting")]
-    [InlineData("simulation/LinuxHost/Suites", "SimGraph.Hosting.Testing")]
+    [InlineData("simulation/LinuxHost/Suites", "SimGraph.Hosting.Suites")]
     [InlineData("soak", "simgraph")]
     [InlineData("tests/Tools", "simgraph-tools")]
     public void Folders_form_exactly_the_listed_cycles(string project, string assembly)
@@ -194,11 +194,11 @@ public sealed class ArchitectureTests
     }
 
     [Theory]
-    [InlineData("simulation/Library/Posix", "SimGraph.Hosting.Linux")]
+    [InlineData("simulation/Library/Posix", "SimGraph.Posix")]
     [InlineData("simulation/LinuxHost/Native", "SimGraph.Hosting.Native")]
-    [InlineData("simulation/Rules", "SimGraph.Hosting.Requests")]
+    [InlineData("simulation/Rules", "SimGraph.Rules")]
     [InlineData("simulation/LinuxHost/Hosting", "SimGraph.Hosting")]
-    [InlineData("simulation/LinuxHost/Suites", "SimGraph.Hosting.Testing")]
+    [InlineData("simulation/LinuxHost/Suites", "SimGraph.Hosting.Suites")]
     [InlineData("simulation/Regression", "SimGraph.Regression")]
     [InlineData("soak", "SimGraph.Soak")]
     [InlineData("tests/Tools", "SimGraph.Soak.Tools")]
@@ -212,7 +212,7 @@ public sealed class ArchitectureTests
 
     private static string? LayerOf(string import) => import.Split('.') switch
     {
-        ["SimGraph", "Hosting", "Testing", var layer, ..] => layer,
+        ["SimGraph", "Hosting", "Suites", var layer, ..] => layer,
         ["SimGraph", "Hosting", var layer, ..] => layer,
         _ => null,
     };

@@ -14,8 +14,8 @@ public sealed class UserErrorTests
 {
     private static readonly string[] Assemblies =
     [
-        "SimGraph.Simulation", "SimGraph.Hosting.Linux", "SimGraph.Hosting.Native", "SimGraph.Hosting.Requests", "SimGraph.Hosting",
-        "SimGraph.Hosting.Testing", "simgraph", "simgraph-tools",
+        "SimGraph.Simulation", "SimGraph.Posix", "SimGraph.Hosting.Native", "SimGraph.Rules", "SimGraph.Hosting",
+        "SimGraph.Hosting.Suites", "simgraph", "simgraph-tools",
     ];
 
     // These types decode a format, and their callers add the name of the file or of the peer. For anything else, throw UsageException.

@@ -1,7 +1,7 @@
 using System.Text;
 using SimGraph.Hosting.Model.Servers.Amqp;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Testing.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Hosting.Model.Servers.Amqp.AmqpMethod;

@@ -1,6 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Model.Servers.MySql;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 using Xunit;
 using static SimGraph.Tests.Messages.Conversation;

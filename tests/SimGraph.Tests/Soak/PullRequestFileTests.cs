@@ -1,8 +1,8 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Requests;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;

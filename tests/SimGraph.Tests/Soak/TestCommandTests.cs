@@ -1,8 +1,8 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;

@@ -38,8 +38,7 @@ internal static class CallSites
 
     /// <summary>Whether a type is the user's or that of a package: neither .NET nor the simulator.</summary>
     public static bool IsOwn(Type? type) => type?.FullName is { } name && !DotNetCode.Includes(type.Assembly)
-        && !name.StartsWith("SimGraph.Simulation.", StringComparison.Ordinal)
-        && !name.StartsWith("SimGraph.Hosting.", StringComparison.Ordinal);
+        && name.Split('.', 3) is not ["SimGraph", "Simulation" or "Posix" or "Rules" or "Hosting", _];
 
     // Recovers the source method's name from the compiler's names for async methods, lambdas and local functions, such as
     // Type+<MethodAsync>d__1 and <Method>b__2.

@@ -5,7 +5,7 @@ using System.IO.MemoryMappedFiles;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;

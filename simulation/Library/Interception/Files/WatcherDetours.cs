@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Files;

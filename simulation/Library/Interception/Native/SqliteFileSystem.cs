@@ -3,7 +3,7 @@
 
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 using SimGraph.Simulation.Interception.Files;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;

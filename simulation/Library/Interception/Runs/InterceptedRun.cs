@@ -6,12 +6,12 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Hosting.Model.Servers.MongoDb;
 using SimGraph.Hosting.Model.Servers.MySql;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
+using SimGraph.Posix;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;

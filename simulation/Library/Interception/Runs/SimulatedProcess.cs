@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 using SimGraph.Simulation.Interception.Files;
 using SimGraph.Simulation.Interception.Hosts;
 using SimGraph.Simulation.Kernel;

@@ -1,5 +1,5 @@
 using System.Net.Sockets;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel.Interception;
 using static SimGraph.Simulation.Interception.Sockets.SocketDetours;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.Simulation.Interception.Sockets;

@@ -3,10 +3,10 @@
 
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
-using LinuxAddress = SimGraph.Hosting.Linux.Sockets.SocketAddress;
+using LinuxAddress = SimGraph.Posix.Sockets.SocketAddress;
 
 namespace SimGraph.Simulation.Interception.Sockets;
 

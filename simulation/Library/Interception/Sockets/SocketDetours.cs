@@ -5,8 +5,8 @@ using System.Buffers.Binary;
 using System.Collections;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel.Interception;
 using static SimGraph.Simulation.Interception.Sockets.SimulatedSocket;
 

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>Finds the fault that has broken or delayed one end of a TCP connection.</summary>
 internal sealed class ConnectionCauses

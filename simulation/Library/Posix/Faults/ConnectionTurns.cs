@@ -7,7 +7,7 @@ using System.Text;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>
 /// Divides the bytes of a TCP connection into requests and answers without knowing its protocol. A request is all that the connecting side

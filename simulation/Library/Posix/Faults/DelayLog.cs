@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>The latest periods in which faults have held something back.</summary>
 internal sealed class DelayLog

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>Says that a fault has touched a call, a connection or a wait.</summary>
 /// <param name="Kind">The name under which the fault is counted.</param>

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>Follows what a program has waited for, from machine to machine, until it finds a fault.</summary>
 internal sealed class FaultSearch

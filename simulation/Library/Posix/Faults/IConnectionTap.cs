@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Network;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>Sees both directions of a TCP connection, as a proxy does.</summary>
 internal interface IConnectionTap

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>Counts what one machine has asked of another in a run. It does not affect the run.</summary>
 internal sealed class MachineTraffic(Machine client, Machine server)

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>What a program has experienced with one other machine.</summary>
 internal sealed class PeerCauses(Machine machine)

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>The errors and delays that faults have caused in one execution of a program.</summary>
 internal sealed class ProgramCauses(RunCauses run, Machine machine, ProgramCauses? previous)

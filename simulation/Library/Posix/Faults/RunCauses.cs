@@ -6,7 +6,7 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>Turns the faults of a run into marks on the connections and programs that they touch.</summary>
 internal sealed class RunCauses(World world)

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>The traffic between the machines of a run, and their ports. It uses lists, because hash codes belong to the programs.</summary>
 internal sealed class RunTraffic

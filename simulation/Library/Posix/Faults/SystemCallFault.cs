@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>
 /// Faults outside the disk and network models. DNS faults do not affect a machine's own name, which is in its hosts file.

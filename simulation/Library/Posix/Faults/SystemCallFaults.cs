@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Faults;
+namespace SimGraph.Posix.Faults;
 
 /// <summary>The active <see cref="SystemCallFault"/>s of a run. They outlast restarts.</summary>
 /// <param name="healed">Wakes blocked calls.</param>

@@ -5,7 +5,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>Standard output or standard error of a hosted program. Line-buffered, because a line may take several writes.</summary>
 internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool isError) : OpenFile

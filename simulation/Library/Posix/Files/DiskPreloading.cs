@@ -1,7 +1,7 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>Places files on a simulated disk as if they had been there before the run.</summary>
 internal static class DiskPreloading

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>
 /// Detects interleaved writes to one disk. Two processes share a disk only when a service is started twice. One may take over from the

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>The bits of an inotify mask.</summary>
 [Flags]

@@ -1,7 +1,7 @@
 using SimGraph.Simulation.Trace;
 using static System.FormattableString;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>Advisory locks with <c>flock</c> semantics: one exclusive owner, or any number of shared owners.</summary>
 internal sealed class FileLocks

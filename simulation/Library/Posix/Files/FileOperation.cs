@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>
 /// A file call whose arguments have been checked. Many calls end there, without a step of the scheduler. The others have work that waits

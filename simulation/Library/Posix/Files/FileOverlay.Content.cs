@@ -2,7 +2,7 @@ using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <content>Opens, reads, writes and flushes files.</content>
 internal sealed partial class FileOverlay

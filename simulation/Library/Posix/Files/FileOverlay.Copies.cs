@@ -4,7 +4,7 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <content>
 /// Copies a real file to the simulated disk before a program changes it. That takes no time and suffers no faults, as if the file had

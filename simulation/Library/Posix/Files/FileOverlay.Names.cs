@@ -1,7 +1,7 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <content>Creates, renames and removes names. The caller has applied its umask to each mode.</content>
 internal sealed partial class FileOverlay

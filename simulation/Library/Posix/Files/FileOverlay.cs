@@ -6,7 +6,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>
 /// What the file calls of .NET and native programs do. A place is a resolved path on the simulated disk (see <see cref="MachineFiles"/>).

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>An inotify instance: watched places, and the events that the program has yet to read.</summary>
 internal sealed class FileWatcher

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>A real folder that a program sees at a place that is the same on every developer's machine.</summary>
 /// <param name="Place">Where the program sees it, such as <c>app</c>.</param>

@@ -1,6 +1,6 @@
 using SimGraph.Runtime.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>Translates between real paths and those that a program sees.</summary>
 /// <param name="mounts">Each mount comes before those that contain it.</param>

@@ -1,7 +1,7 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>An open file or folder on the machine's simulated disk.</summary>
 /// <param name="path">The path on the simulated disk.</param>

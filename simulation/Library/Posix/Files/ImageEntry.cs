@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>A file, folder or symbolic link of a container image. Hard links are entries with the same number.</summary>
 /// <param name="Number">Positive and unique within the image.</param>

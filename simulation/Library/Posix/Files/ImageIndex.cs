@@ -4,7 +4,7 @@
 using System.Globalization;
 using SimGraph.Runtime.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>The files of an unpacked container image, after all its layers.</summary>
 /// <param name="folder">The real folder.</param>

@@ -3,7 +3,7 @@ using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>
 /// Joins the lines of an entry of the .NET console logger into one event, such as <c>fail: Category[0] message</c>. The frames of a logged

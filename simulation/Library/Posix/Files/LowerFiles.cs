@@ -3,7 +3,7 @@ using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>The read-only layer below the simulated disk: the real files that a program may see, at their simulated places.</summary>
 internal class LowerFiles(Machine machine, SharedKernel kernel)

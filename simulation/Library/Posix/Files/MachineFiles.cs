@@ -7,7 +7,7 @@ using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>Resolves paths on the simulated disk of a machine.</summary>
 internal static class MachineFiles

@@ -2,7 +2,7 @@
 
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>
 /// The memory that backs all views of one file. Stores make no system call, so they are detected by comparison, and become

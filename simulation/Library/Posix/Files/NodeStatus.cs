@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>The result of <c>stat</c>. A time that is null stands for the start of the run.</summary>
 /// <param name="Mode">The type and the permissions.</param>

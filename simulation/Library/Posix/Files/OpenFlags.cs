@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>The flags of <c>open</c> on Linux x64.</summary>
 internal static class OpenFlags

@@ -1,6 +1,6 @@
 using System.Buffers;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>
 /// A build writes its own folder into programs and manifests, and the runtime is in the user's cache. Programs print such paths, which

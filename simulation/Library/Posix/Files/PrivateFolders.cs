@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>
 /// Folders such as /tmp and the home folder, which start empty: their real content, such as the lock of a real server, differs between

@@ -1,7 +1,7 @@
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>Keeps all that programs see on a disk in one real file, which only the same build of the simulator reads.</summary>
 internal static class SavedDisk

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>An open file or folder that has a position, unlike a socket or a pipe.</summary>
 internal abstract class SeekableFile : OpenFile

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>Real memory that can be mapped at several addresses, so that overlapping views see each other's stores at once.</summary>
 internal sealed unsafe partial class SharedMemory

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Files;
+namespace SimGraph.Posix.Files;
 
 /// <summary>A real file, folder or link, or one of an image, which can be copied to the simulated disk.</summary>
 /// <param name="Status">Its attributes, as programs see them.</param>

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>A UDP packet.</summary>
 internal sealed record Datagram(uint Source, int SourcePort, uint Target, int TargetPort, byte[] Bytes)

@@ -6,7 +6,7 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>Carries the datagrams of a run over the links of the simulated network, with their latency, partitions and faults.</summary>
 internal sealed class DatagramNetwork(World world)

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>State common to all sockets: readiness, blocking mode and a pending error. Only the running thread accesses it.</summary>
 internal abstract class HostedSocket(MachineProgram process, bool isV6) : OpenFile

@@ -1,7 +1,7 @@
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>
 /// The keep-alive probes of a TCP connection. A probe that the peer answers has no visible effect, so the timer runs only while a probe

@@ -2,7 +2,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>
 /// The listening TCP sockets of a process. Sockets with different addresses may share a port, and so one listener of the simulated network.

@@ -3,7 +3,7 @@ using System.Net;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>Maps the simulator's machine names to the IPv4 addresses that hosted programs see. The first machine is 10.0.0.1.</summary>
 internal static class MachineAddresses

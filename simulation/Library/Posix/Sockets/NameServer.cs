@@ -1,9 +1,9 @@
 using System.Buffers.Binary;
 using System.Net;
 using System.Text;
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>Resolves the names of machines and services. Like Docker, it answers DNS queries on 127.0.0.11 of each machine.</summary>
 internal static class NameServer

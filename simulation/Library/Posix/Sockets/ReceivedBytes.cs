@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>A FIFO byte buffer of a socket.</summary>
 internal sealed class ReceivedBytes

@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>
 /// Reads and writes a Linux <c>sockaddr</c>: family and port, then an IPv4 address at byte 4 or an IPv6 address at byte 8. IPv6 sockets use

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>Socket events of the event port. The values match those of the framework.</summary>
 [Flags]

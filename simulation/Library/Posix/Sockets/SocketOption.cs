@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>Identifies a socket option by the framework's numbers for its level and name.</summary>
 internal readonly record struct SocketOption(int Level, int Name)

@@ -1,6 +1,6 @@
 // After 100 reads at the end of a stream, each further one takes 10 ms, so that timeouts can end a busy loop.
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>A socket that listens for connections, or carries a stream of bytes.</summary>
 internal abstract class StreamSocket(MachineProgram process, bool isV6) : HostedSocket(process, isV6)

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>The IP addresses of a connect. The simulated network itself knows only machines and ports.</summary>
 internal sealed record TcpRoute(Machine From, uint Source, uint Target, ConnectionTurns? Turns = null);

@@ -4,11 +4,11 @@
 // Sent bytes can be lost if the process ends while its socket has unread data or a linger time of 0. A listener on localhost refuses other
 // machines, and reports say so.
 
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>A TCP socket of a hosted program. Only the running thread accesses it.</summary>
 internal sealed partial class TcpSocket(MachineProgram process, bool isV6) : StreamSocket(process, isV6), IKernelSocket

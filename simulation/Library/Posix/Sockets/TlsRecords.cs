@@ -1,11 +1,11 @@
 // Buffers and threads lie between the TLS library and the socket, so neither knows the other. A send is therefore matched with the
 // plaintext by the ciphertext that it contains.
 
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>The records that a program has encrypted and not yet sent. Empty unless the trace or a tap needs them.</summary>
 internal sealed class TlsRecords(Machine machine)

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>A UDP socket. Sending never blocks; datagrams that do not fit into the receive buffer are dropped.</summary>
 internal sealed class UdpSocket : HostedSocket

@@ -1,7 +1,7 @@
 using System.Numerics;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
-namespace SimGraph.Hosting.Linux.Sockets;
+namespace SimGraph.Posix.Sockets;
 
 /// <summary>A Unix domain stream socket. It writes directly into its peer's buffer, so network faults do not affect it.</summary>
 internal sealed class UnixSocket(MachineProgram process) : StreamSocket(process, isV6: false)

@@ -3,7 +3,7 @@
 
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.TestRunner.Aspire;
 using SimGraph.TestRunner.MSTest;
 using SimGraph.TestRunner.NUnit;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
 namespace SimGraph.TestRunner;
 

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
 namespace SimGraph.WebRunner;
 

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Native.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Faults;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Native.Descriptors;

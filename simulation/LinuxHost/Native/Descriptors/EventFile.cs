@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Descriptors;
 

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Descriptors;
 

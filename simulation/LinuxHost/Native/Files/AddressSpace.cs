@@ -5,8 +5,8 @@
 // -v", and would leave alignment to the kernel. A list of all mappings would need a stop for each change. Programs that require particular
 // addresses, such as builds with ThreadSanitizer, are refused.
 
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Files;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Native.Files;
 

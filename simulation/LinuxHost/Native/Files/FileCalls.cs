@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Native.Files;
 

@@ -1,7 +1,7 @@
 // Large writable mappings are slow. Shared memory ends with the program.
 
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting.Native.Files;

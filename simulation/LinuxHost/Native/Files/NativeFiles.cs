@@ -1,10 +1,10 @@
 // Of the real /tmp, a program without an image sees only the entries that its path, arguments, variables or working folder name.
 
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Native.Descriptors;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Native.Files;

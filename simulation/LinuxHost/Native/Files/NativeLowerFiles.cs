@@ -1,8 +1,8 @@
 // Native programs do not see the real inode number of a real file, or its real place in a listing.
 
 using System.Text;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting.Native.Files;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Native.Descriptors;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Native.Files;
 

@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Files;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting.Native.Files;

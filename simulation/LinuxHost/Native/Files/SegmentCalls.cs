@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Native.Files;
 

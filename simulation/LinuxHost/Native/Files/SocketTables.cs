@@ -1,5 +1,5 @@
 using System.Buffers.Binary;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Files;
 

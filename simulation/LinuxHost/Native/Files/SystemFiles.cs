@@ -4,10 +4,10 @@
 using System.Collections.Frozen;
 using System.Runtime.Intrinsics.X86;
 using System.Text;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Native.Processes;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Files;
 

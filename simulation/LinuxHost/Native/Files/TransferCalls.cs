@@ -2,9 +2,9 @@
 // extended the file returns a short count, and the next one returns the error.
 
 using System.Buffers;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Native.Descriptors;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Native.Files;

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Processes;
 

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Native.Files;
 using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Native.Processes;

@@ -1,5 +1,5 @@
 using System.Text;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Processes;
 

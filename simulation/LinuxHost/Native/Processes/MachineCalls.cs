@@ -1,6 +1,6 @@
 using System.Text;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Processes;
 

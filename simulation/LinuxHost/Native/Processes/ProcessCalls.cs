@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native.Tracing;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Processes;
 

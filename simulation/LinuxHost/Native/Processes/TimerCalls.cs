@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 using static SimGraph.Hosting.Native.Processes.TimeCalls;
 
 namespace SimGraph.Hosting.Native.Processes;

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Native.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using static SimGraph.Hosting.Native.Credentials;
 
 namespace SimGraph.Hosting.Native.Processes;

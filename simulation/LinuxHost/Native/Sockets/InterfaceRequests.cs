@@ -1,6 +1,6 @@
 using System.Text;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Sockets;
 

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Sockets;
 

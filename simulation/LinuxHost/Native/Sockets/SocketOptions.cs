@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Native.Descriptors;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Native.Sockets;
 

@@ -2,7 +2,7 @@
 // then the shell waits for a pipe that only the simulator holds open, so it also ends if the simulator is killed at that moment.
 
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Tracing;
 

@@ -1,7 +1,7 @@
 // The filter itself answers the calls that always fail, so the call log does not have them. A container's filter would answer some of them
 // first, and a stop takes virtual time, so a run would otherwise depend on the container.
 
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Native.Tracing;
 

@@ -1,6 +1,6 @@
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Native.Tracing;
 

@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Guest.Running;
-using SimGraph.Hosting.Testing.Guest.Running;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Running;
+using SimGraph.Hosting.Suites.Model;
 
 // A run that only creates the data folder of a server has a plain plan.
 GuestLoop.Serve(static (request, parent) =>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>The creator of a database on <c>localhost</c> that its first login did not find. A run reports the highest.</summary>
 internal enum DatabaseOrigin

@@ -1,10 +1,10 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>What the search that made a finding has seen around it. A later check needs this to decide whether it is fixed.</summary>
 internal sealed record FindingContext

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>What one run of the search for requests does.</summary>
 internal sealed record GenerationJob

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>What a run of an <see cref="HttpSuite"/> has done.</summary>
 internal sealed record HttpReport

@@ -1,7 +1,7 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Generation;
+using SimGraph.Rules.Generation;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>The <c>.http</c> files that serve as the tests of a web project. Its own assembly takes the place of a test assembly.</summary>
 internal sealed record HttpSuite

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>A place at which a thread of a test loses its processor.</summary>
 /// <param name="Point">The number of the point: a hash of its thread or work item, and of its position there.</param>

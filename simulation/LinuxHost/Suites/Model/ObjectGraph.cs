@@ -3,9 +3,9 @@ using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>Copies and describes the data objects of a program by their fields, without executing its code or hashing them.</summary>
 /// <param name="noteGap">Is called for a graph that is too large or too deep.</param>

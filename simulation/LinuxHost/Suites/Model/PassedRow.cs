@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>A data row of a test that has passed.</summary>
 /// <param name="Name">As its framework displays it, with its arguments.</param>

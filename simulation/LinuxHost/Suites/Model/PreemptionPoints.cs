@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>The places at which one run of a test could have been preempted.</summary>
 /// <param name="Points">The <see cref="Interruption.Point"/> of each, in the order of the run.</param>

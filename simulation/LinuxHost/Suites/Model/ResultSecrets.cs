@@ -1,16 +1,16 @@
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Targets;
-using SimGraph.Hosting.Requests.Substitution;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Targets;
+using SimGraph.Rules.Substitution;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 // Every text is searched, so a new field of a result needs no code here. The exceptions are the names and requests that the driver looks
 // up or sends to later runs. Otherwise a password such as "Test123" would rename the test Test1234.

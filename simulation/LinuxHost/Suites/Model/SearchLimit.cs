@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>The real time and the CPU time that a search for requests may take. Each is null if the command has no such limit.</summary>
 internal sealed record SearchLimit(TimeSpan? Time, TimeSpan? CpuTime)

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>A project or a test assembly that cannot run on this machine.</summary>
 internal sealed record SkippedProject(string Name, string Reason)

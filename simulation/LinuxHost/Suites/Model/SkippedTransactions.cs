@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>Finds the middleware that surrounds a handler with a transaction in production, but not when a test calls it.</summary>
 internal static class SkippedTransactions

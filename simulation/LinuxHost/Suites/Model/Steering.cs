@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>Interrupts a thread before one access of a data race, so that the other access can overtake it.</summary>
 /// <param name="Place">The label of the access.</param>

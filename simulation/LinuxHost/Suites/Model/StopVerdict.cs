@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>Work that has outlived the stop of its owner.</summary>
 /// <param name="Title">Names the work and the stop.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>What a seed chooses for a run of tests, apart from its interruptions.</summary>
 [Flags]

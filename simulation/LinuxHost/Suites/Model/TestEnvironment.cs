@@ -1,11 +1,11 @@
 using System.Globalization;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Trials;
 using SimGraph.Hosting.Running;
 using SimGraph.Hosting.Threads;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Choices;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>The machine and the date that a seed chooses for a run of tests. Each of them is one that a real test run can meet.</summary>
 /// <param name="Scheduling">The pool and the timers. It has no stalls, because those are interruptions.</param>

@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>A test method of an assembly, with all rows of its data.</summary>
 /// <param name="Class">The full name of the class that the framework instantiates.</param>

@@ -1,11 +1,11 @@
 using System.Text.Json.Serialization;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>The plan of a hosted run whose workload is an assembly of tests.</summary>
 internal sealed record TestPlan : HostedPlan

@@ -2,12 +2,12 @@ using System.Text.Json.Serialization;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>One run of tests. Equal values give equal runs.</summary>
 /// <param name="Tests">The tests, in their order. With none, the run lists the tests of the assembly.</param>

@@ -1,15 +1,15 @@
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Substitution;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Substitution;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>What a <see cref="TestRun"/> has shown.</summary>
 internal sealed record TestRunResult : IWorkloadResult

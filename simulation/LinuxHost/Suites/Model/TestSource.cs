@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>How a test assembly was built, so that a replay can build it again.</summary>
 /// <param name="Path">The project, or the assembly if the user has passed that. It is relative to the folder of the plan.</param>

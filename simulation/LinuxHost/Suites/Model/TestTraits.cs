@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>Encodes the names, categories and other traits of a method's rows as one text, so that tests compare by value.</summary>
 internal static class TestTraits

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>What a test has used that can differ between two runs.</summary>
 [Flags]

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>How a run of tests has ended.</summary>
 internal enum TestVerdict

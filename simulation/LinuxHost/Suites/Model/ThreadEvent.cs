@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>Something that a thread or a work item did in a described run. It is kept outside the trace, and so outside the hash.</summary>
 /// <param name="Order">Its position among all such events of the run.</param>

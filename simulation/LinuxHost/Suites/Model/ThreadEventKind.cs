@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>What a <see cref="ThreadEvent"/> records.</summary>
 internal enum ThreadEventKind

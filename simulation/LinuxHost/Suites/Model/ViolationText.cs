@@ -3,7 +3,7 @@ using SimGraph.Hosting.Model.Violations;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Testing.Model;
+namespace SimGraph.Hosting.Suites.Model;
 
 /// <summary>
 /// Writes a violation for a test report: with the user's frames only, and without the test's machine or the options of <c>host</c>.

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Comparison;
+using SimGraph.Rules.Comparison;
 
-namespace SimGraph.Hosting.Requests.Doubts.Experiments;
+namespace SimGraph.Rules.Doubts.Experiments;
 
 /// <summary>
 /// A way to try the condition of a doubt. The run that confirms a finding carries it out. If it fails, the doubt is refuted: the finding

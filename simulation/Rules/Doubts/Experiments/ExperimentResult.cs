@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Doubts.Experiments;
+namespace SimGraph.Rules.Doubts.Experiments;
 
 /// <summary>What a trial shows about the condition of a doubt.</summary>
 /// <param name="Helps">Null if the trial has not tried the condition.</param>

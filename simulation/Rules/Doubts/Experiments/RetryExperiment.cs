@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Effects;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Effects;
 
-namespace SimGraph.Hosting.Requests.Doubts.Experiments;
+namespace SimGraph.Rules.Doubts.Experiments;
 
 /// <summary>See <see cref="Experiment.Retry"/>. It helps if it completes the effect, and repeating the request is harmless.</summary>
 internal sealed class RetryExperiment : Experiment

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Doubts.Experiments;
+namespace SimGraph.Rules.Doubts.Experiments;
 
 /// <summary>See <see cref="Experiment.Wait"/>. If the wait repairs the data, the judge drops the finding.</summary>
 internal sealed class WaitExperiment : Experiment

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Jobs;
+namespace SimGraph.Rules.Search.Jobs;
 
 /// <summary>What a batch has done for a request. The first screening of that request alone decides whether it counts.</summary>
 /// <param name="Cleared">The trials that have passed.</param>

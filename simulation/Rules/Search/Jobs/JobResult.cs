@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
 
-namespace SimGraph.Hosting.Requests.Search.Jobs;
+namespace SimGraph.Rules.Search.Jobs;
 
 /// <summary>How the run of a job has ended.</summary>
 /// <param name="Report">Null if its process has died.</param>

@@ -1,12 +1,12 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Jobs;
+namespace SimGraph.Rules.Search.Jobs;
 
 /// <summary>What one run does with the requests of its tests. Each type of job has its own type of <see cref="JobReport"/>.</summary>
 [JsonConverter(typeof(SearchJobJson))]

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Jobs;
+namespace SimGraph.Rules.Search.Jobs;
 
 /// <summary>A recording has a job as one flat object: the members of its plan, and for a confirmation also its own.</summary>
 internal sealed class SearchJobJson : JsonConverter<SearchJob>

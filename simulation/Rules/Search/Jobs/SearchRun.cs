@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
 
-namespace SimGraph.Hosting.Requests.Search.Jobs;
+namespace SimGraph.Rules.Search.Jobs;
 
 /// <summary>A run that the search asks for: these tests start a new application, and the job is executed there.</summary>
 /// <param name="tests">The names of the tests, in their order.</param>

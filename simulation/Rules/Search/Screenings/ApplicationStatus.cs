@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Requests.Search.Screenings;
+namespace SimGraph.Rules.Search.Screenings;
 
 /// <summary>The condition of an <see cref="IApplication"/> between two trials.</summary>
 internal sealed record ApplicationStatus

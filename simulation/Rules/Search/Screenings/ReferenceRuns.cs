@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Screenings;
+namespace SimGraph.Rules.Search.Screenings;
 
 /// <summary>Executes the references of a screening: the request alone, and in sequence with its copy.</summary>
 internal sealed class ReferenceRuns(IApplication application, RestoredTrials trials)

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Screenings;
+namespace SimGraph.Rules.Search.Screenings;
 
 /// <summary>Executes the references and trials of a screening one after the other, and restores the rows after each.</summary>
 internal sealed class RestoredTrials(IApplication application, RequestPlan plan)

@@ -1,13 +1,13 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Screenings;
+namespace SimGraph.Rules.Search.Screenings;
 
 // A run that starts servers, a schema and a host costs as much as dozens of requests. So one run holds the test's request, tries each fault
 // on a copy, and restores the rows in between. Caches and locks are not restored, so each suspect is confirmed in a run of its own. A

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Screenings;
+namespace SimGraph.Rules.Search.Screenings;
 
 // Within one run, the trials that leave the process as it was come first. Those that seek other states follow, then those with new
 // hosts, and last those that let time pass, which cannot be undone. A trial of a later pass stays in the queue, and is

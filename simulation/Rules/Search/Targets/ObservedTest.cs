@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
 
-namespace SimGraph.Hosting.Requests.Search.Targets;
+namespace SimGraph.Rules.Search.Targets;
 
 /// <summary>A test, with what its run without faults has shown.</summary>
 internal sealed record ObservedTest(string Name, ObserveReport Report)

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Search.Targets;
+namespace SimGraph.Rules.Search.Targets;
 
 /// <summary>The requests of other routes with which a request overlaps, and the gaps for those that are left out.</summary>
 internal sealed class PartnerChoice

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Search.Targets;
+namespace SimGraph.Rules.Search.Targets;
 
 /// <summary>Finds the partners that are related to a request by their content: another on its route, and later ones with its key.</summary>
 internal static class RelatedRequests

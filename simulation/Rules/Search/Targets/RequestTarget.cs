@@ -1,11 +1,11 @@
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Requests.Search.Targets;
+namespace SimGraph.Rules.Search.Targets;
 
 /// <summary>A successful request of a passing test.</summary>
 internal sealed record RequestTarget(ObservedTest Test, ObservedRequest Request)

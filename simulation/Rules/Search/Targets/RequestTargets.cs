@@ -1,11 +1,11 @@
 using System.Net;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Requests.Search.Targets;
+namespace SimGraph.Rules.Search.Targets;
 
 // A suite may send the same request hundreds of times, and each search costs several runs. Two requests of a route count as the same if
 // they make the same calls, whatever their values. So an order with a coupon, which also updates the table of coupons, gets a search of its

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Requests.Search.Targets;
+namespace SimGraph.Rules.Search.Targets;
 
 /// <summary>Recognizes the calls with which a test only prepares or checks its data.</summary>
 internal static class TestData

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Doubts;
+namespace SimGraph.Rules.Stops.Doubts;
 
 /// <summary>
 /// The stop waits for a network peer, and takes a token or a timeout that the test has not set. Real callers may always set it.

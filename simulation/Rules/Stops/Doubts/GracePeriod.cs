@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Doubts;
+namespace SimGraph.Rules.Stops.Doubts;
 
 /// <summary>
 /// The work ends within 50 ms after the stop has given up. The stop may be meant to wait, and then to end the work by force.

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Doubts;
+namespace SimGraph.Rules.Stops.Doubts;
 
 /// <summary>
 /// The exit of a process releases what no code of the application uses any more, such as an idle socket. The warning is minor, except with

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Doubts;
+namespace SimGraph.Rules.Stops.Doubts;
 
 /// <summary>The stop reports its timeout, and the test may provoke that on purpose, as in <c>Assert.False(pool.Stop(limit))</c>.</summary>
 internal sealed class ReportedTimeout : StopDoubt

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Doubts;
+namespace SimGraph.Rules.Stops.Doubts;
 
 /// <summary>The stop has ended only some tasks of one method. Its argument may select which ones, as in <c>Stop(job)</c>.</summary>
 internal sealed class SelectedPart : StopDoubt

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Doubts;
+namespace SimGraph.Rules.Stops.Doubts;
 
 // As with requests, a broken rule is an error unless a correct design could look the same. A doubt names such a design, and its condition
 // tells the user what to check. A rule lists the doubts that can apply to it. That is the only registration.

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Doubts;
+namespace SimGraph.Rules.Stops.Doubts;
 
 /// <summary>
 /// The stop has given up on work that awaits a <c>TaskCompletionSource</c>. The test may keep that task from ending on purpose, to check

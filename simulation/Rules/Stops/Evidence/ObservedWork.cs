@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Stops.Evidence;
+namespace SimGraph.Rules.Stops.Evidence;
 
 /// <summary>A task, a thread, a timer or a resource, as a finding shows it.</summary>
 /// <param name="Name">Such as <c>Poller.PollAsync</c>, "a timer of Heartbeat" or "the socket of port 80".</param>

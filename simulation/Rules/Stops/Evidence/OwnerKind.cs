@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Stops.Evidence;
+namespace SimGraph.Rules.Stops.Evidence;
 
 /// <summary>What has started some work, and should have ended it.</summary>
 internal enum OwnerKind

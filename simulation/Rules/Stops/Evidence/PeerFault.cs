@@ -1,6 +1,6 @@
 using System.Text.Json.Serialization;
 
-namespace SimGraph.Hosting.Requests.Stops.Evidence;
+namespace SimGraph.Rules.Stops.Evidence;
 
 /// <summary>What happens to the other ends of an object's connections shortly before its stop. Recordings store the names.</summary>
 [JsonConverter(typeof(JsonStringEnumConverter<PeerFault>))]

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Stops.Evidence;
+namespace SimGraph.Rules.Stops.Evidence;
 
 /// <summary>One stop of an owner, and the work that has outlasted it. It has facts, but no rank.</summary>
 /// <param name="Owner">What is stopped.</param>

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Stops.Evidence;
+namespace SimGraph.Rules.Stops.Evidence;
 
 /// <summary>How the call of a stop has ended.</summary>
 internal enum StopOutcome

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Stops.Evidence;
+namespace SimGraph.Rules.Stops.Evidence;
 
 /// <summary>A line in the story of work that outlives a stop.</summary>
 internal sealed record StopStep(TimeSpan At, string Text, string? Place)

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Stops.Evidence;
+namespace SimGraph.Rules.Stops.Evidence;
 
 /// <summary>What some work does at the moment at which it is judged.</summary>
 internal enum WorkState

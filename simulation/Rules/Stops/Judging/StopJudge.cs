@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Stops.Rules;
+using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Rules.Stops.Rules;
 
-namespace SimGraph.Hosting.Requests.Stops.Judging;
+namespace SimGraph.Rules.Stops.Judging;
 
 // "No work outlives its stop" is checked in four places: at the stop of an object or a host, at the end of a test, at the exit of a
 // service, and at the restart in a trial. Each place only collects StopEvidence. This class alone decides what is a finding, how it ranks

@@ -1,10 +1,10 @@
 using System.Globalization;
-using SimGraph.Hosting.Requests.Stops.Doubts;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Stops.Rules;
+using SimGraph.Rules.Stops.Doubts;
+using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Rules.Stops.Rules;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Requests.Stops.Judging;
+namespace SimGraph.Rules.Stops.Judging;
 
 /// <summary>A breach of a rule with its rank: an error, or a warning with the doubt that has lowered it.</summary>
 internal sealed record StopRuling(StopEvidence Stop, StopRule Rule, StopBreach Breach, StopDoubt? Doubt)

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Stops.Doubts;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Doubts;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>
 /// Work is left at the end of a test or of <c>Main</c>. If its owner was stopped, it first gets five virtual minutes after the test. For

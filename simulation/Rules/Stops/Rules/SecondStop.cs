@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Stops.Doubts;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Doubts;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>
 /// One of two overlapping calls fails or hangs. For example, two calls of <c>DisposeAsync</c> both find a stream, and the second one finds

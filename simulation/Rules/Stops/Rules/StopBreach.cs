@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>What a rule has found. It has no rank yet.</summary>
 /// <param name="Title">Names the work and the stop.</param>

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Stops.Doubts;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Doubts;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>
 /// The stop has not ended after five virtual minutes, or when its test is ended as a hang. For example, it awaits a loop that reconnects

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Stops.Doubts;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Doubts;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>One claim that holds for the stop of every correct owner. <see cref="StopRules"/> lists all of them.</summary>
 internal abstract class StopRule

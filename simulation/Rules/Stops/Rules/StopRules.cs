@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>All rules for stops. If a stop breaks several, the first error counts, or else the first warning.</summary>
 internal static class StopRules

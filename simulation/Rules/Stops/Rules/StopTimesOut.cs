@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Stops.Doubts;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Doubts;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>
 /// The stop ends only because its own wait (of at least 0.5 s) or its caller's token (of at least 4.5 s) times out. For example, it joins a

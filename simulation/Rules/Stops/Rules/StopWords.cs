@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Requests.Stops.Rules;
+namespace SimGraph.Rules.Stops.Rules;
 
 /// <summary>The parts of titles and repairs that several rules share.</summary>
 internal static class StopWords

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using Xunit;

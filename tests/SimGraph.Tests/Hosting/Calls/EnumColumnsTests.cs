@@ -1,6 +1,6 @@
 using System.ComponentModel.DataAnnotations.Schema;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Testing.Guest.Rows;
+using SimGraph.Hosting.Suites.Guest.Rows;
+using SimGraph.Rules.Rows;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Calls;

@@ -1,7 +1,7 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Simulation.Exploration.Shrinking;
 using Xunit;
 using static SimGraph.Tests.Hosting.Compose.ComposeFolder;

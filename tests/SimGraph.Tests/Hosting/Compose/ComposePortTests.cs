@@ -1,6 +1,6 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Systems.Compose;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Guest.Systems;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 using Xunit;
 using static SimGraph.Tests.Hosting.Compose.ComposeFolder;
 

@@ -1,8 +1,8 @@
 using System.Formats.Tar;
 using System.Text;
 using SimGraph.Hosting.Driver.Images;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Images;
+using SimGraph.Posix.Files;
 using Xunit;
 using static SimGraph.Tests.Hosting.Images.TestImage;
 

@@ -2,7 +2,7 @@ using SimGraph.Hosting;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Simulation.Exploration.Shrinking;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using SimGraph.Hosting;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Images;
+using SimGraph.Posix.Files;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Images;

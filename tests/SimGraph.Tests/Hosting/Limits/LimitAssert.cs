@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;

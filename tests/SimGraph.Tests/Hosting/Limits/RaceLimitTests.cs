@@ -7,8 +7,8 @@ using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Testing.Guest.Faults;
+using SimGraph.Hosting.Suites.Guest.Faults;
+using SimGraph.Rules.Coverage;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Limits;

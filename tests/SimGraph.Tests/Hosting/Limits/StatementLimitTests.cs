@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Model.Servers.MySql;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 

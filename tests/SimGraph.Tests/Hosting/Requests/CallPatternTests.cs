@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Testing.Guest.Faults;
+using SimGraph.Hosting.Suites.Guest.Faults;
+using SimGraph.Rules.Calls;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Requests;

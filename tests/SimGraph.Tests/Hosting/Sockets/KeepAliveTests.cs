@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 using SimGraph.Tests.Simulation.Network;

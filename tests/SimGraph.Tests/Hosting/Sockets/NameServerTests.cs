@@ -1,7 +1,7 @@
 using System.Text;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Faults;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Network;
 using SimGraph.Tests.Simulation.Network;
 using Xunit;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
 using SimGraph.Soak;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Soak.TestSuites.Pages;

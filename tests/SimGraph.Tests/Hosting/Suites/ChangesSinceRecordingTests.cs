@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Driver.Fixes;
+using SimGraph.Hosting.Suites.Driver.Fixes;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

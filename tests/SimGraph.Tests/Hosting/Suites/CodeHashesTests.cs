@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Testing.Driver.Results;
+using SimGraph.Hosting.Suites.Driver.Results;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,11 +1,11 @@
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Targets;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Series;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Targets;
+using SimGraph.Rules.Trials;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

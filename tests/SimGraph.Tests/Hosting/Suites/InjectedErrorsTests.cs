@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 using Xunit.Sdk;

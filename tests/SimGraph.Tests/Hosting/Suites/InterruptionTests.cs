@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Guest.Session.Schedules;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Session.Schedules;
+using SimGraph.Hosting.Suites.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Driver.Applications;
+using SimGraph.Hosting.Suites.Driver.Applications;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.Routes;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Testing.Driver.Results;
+using SimGraph.Hosting.Suites.Driver.Results;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Trace;
 using Xunit;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Builds;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

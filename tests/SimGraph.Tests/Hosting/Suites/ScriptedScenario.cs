@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Tests.Hosting.Suites;

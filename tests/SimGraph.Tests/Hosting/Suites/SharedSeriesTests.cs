@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
 using Xunit;
 using static SimGraph.Tests.Hosting.Suites.ScriptedSuite;
 

@@ -1,9 +1,9 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Findings;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Series;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;
 using Xunit;

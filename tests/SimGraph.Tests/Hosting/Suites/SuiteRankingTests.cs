@@ -1,7 +1,7 @@
 using System.Net.Sockets;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
 using SimGraph.Soak.TestSuites;

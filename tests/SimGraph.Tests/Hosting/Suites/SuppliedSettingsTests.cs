@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Testing.Driver.Applications;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Applications;
+using SimGraph.Hosting.Suites.Model;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

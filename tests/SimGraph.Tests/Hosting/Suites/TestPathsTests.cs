@@ -1,6 +1,6 @@
 using System.Text;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Tests.Simulation;
 using Xunit;

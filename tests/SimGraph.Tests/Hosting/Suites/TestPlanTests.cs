@@ -1,9 +1,9 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Exploration.Shrinking;
 using Xunit;
 

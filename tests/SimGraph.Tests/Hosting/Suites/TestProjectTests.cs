@@ -1,6 +1,6 @@
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Builds;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

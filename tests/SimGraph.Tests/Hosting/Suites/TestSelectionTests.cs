@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

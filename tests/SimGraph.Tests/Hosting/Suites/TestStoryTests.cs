@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Guest.Session.Schedules;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Guest.Session.Schedules;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Viewer.Suites;
 using SimGraph.Soak.Results;

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Outcomes;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Suites;

@@ -1,7 +1,7 @@
 using System.CommandLine;
 using System.Xml.Linq;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;

@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Runtime.Loader;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel;
 using Microsoft.VisualStudio.TestPlatform.ObjectModel.Adapter;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
 namespace SimGraph.TestRunner.MSTest;
 

@@ -4,8 +4,8 @@ using NUnit.Framework;
 using NUnit.Framework.Api;
 using NUnit.Framework.Interfaces;
 using NUnit.Framework.Internal;
-using SimGraph.Hosting.Testing.Model;
-using TestMethod = SimGraph.Hosting.Testing.Model.TestMethod;
+using SimGraph.Hosting.Suites.Model;
+using TestMethod = SimGraph.Hosting.Suites.Model.TestMethod;
 
 namespace SimGraph.TestRunner.NUnit;
 

@@ -1,5 +1,5 @@
 using NUnit.Framework.Interfaces;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
 namespace SimGraph.TestRunner.NUnit;
 

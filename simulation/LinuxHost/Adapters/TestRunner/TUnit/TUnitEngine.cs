@@ -1,5 +1,5 @@
 using Microsoft.Testing.Platform.Builder;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using TUnit.Core;
 using TUnit.Engine.Extensions;
 

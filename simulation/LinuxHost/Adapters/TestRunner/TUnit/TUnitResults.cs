@@ -1,6 +1,6 @@
 using Microsoft.Testing.Platform.Extensions;
 using Microsoft.Testing.Platform.Extensions.Messages;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using TUnit.Engine.Exceptions;
 
 namespace SimGraph.TestRunner.TUnit;

@@ -2,7 +2,7 @@
 
 using System.Globalization;
 using System.Reflection;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using Xunit.Abstractions;
 
 namespace SimGraph.TestRunner.XunitV2;

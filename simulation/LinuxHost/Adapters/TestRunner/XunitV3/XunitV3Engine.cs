@@ -1,5 +1,5 @@
 using System.Reflection;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using Xunit;
 using Xunit.Sdk;
 using Xunit.v3;

@@ -1,6 +1,6 @@
 using System.Reflection;
 using Microsoft.Extensions.Options;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 using SimGraph.TestRunner.Web;
 
 namespace SimGraph.WebRunner.Metadata;

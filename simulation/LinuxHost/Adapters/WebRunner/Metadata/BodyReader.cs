@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Text.Json;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
 namespace SimGraph.WebRunner.Metadata;
 

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 using static SimGraph.WebRunner.ModelRows;
 
 namespace SimGraph.WebRunner.Metadata;

@@ -1,7 +1,7 @@
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
 namespace SimGraph.WebRunner.Metadata;
 

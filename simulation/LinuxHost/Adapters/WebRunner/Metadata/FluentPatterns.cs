@@ -1,5 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 using static SimGraph.WebRunner.Metadata.Reflected;
 
 namespace SimGraph.WebRunner.Metadata;

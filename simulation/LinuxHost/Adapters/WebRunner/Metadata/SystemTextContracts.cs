@@ -2,7 +2,7 @@ using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
 namespace SimGraph.WebRunner.Metadata;
 

@@ -1,7 +1,7 @@
 using System.ComponentModel.DataAnnotations;
 using System.Globalization;
 using Microsoft.AspNetCore.Http;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
 namespace SimGraph.WebRunner.Metadata;
 

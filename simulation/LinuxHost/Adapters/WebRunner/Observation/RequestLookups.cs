@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.AspNetCore.Mvc.ModelBinding;
 using Microsoft.Net.Http.Headers;
-using SimGraph.Hosting.Requests.Endpoints;
+using SimGraph.Rules.Endpoints;
 
 namespace SimGraph.WebRunner.Observation;
 

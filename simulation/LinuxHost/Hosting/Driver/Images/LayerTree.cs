@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Driver.Images;
 

@@ -1,8 +1,8 @@
 // Devices, named pipes and extended attributes are left out.
 
 using System.Formats.Tar;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Driver.Images;
 

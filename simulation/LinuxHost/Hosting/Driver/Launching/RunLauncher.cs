@@ -8,7 +8,7 @@ using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native.Tracing;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;
 

@@ -8,8 +8,8 @@
 //
 // With --machine, faults occur at random times, and in swarm also at events, such as between a write and its flush.
 
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Description;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 

@@ -18,7 +18,7 @@ using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;
-using static SimGraph.Hosting.Linux.Faults.ConnectionTurns;
+using static SimGraph.Posix.Faults.ConnectionTurns;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Hosting.Driver.Scenarios;

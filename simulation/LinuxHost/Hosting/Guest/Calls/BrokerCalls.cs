@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Servers.Amqp;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Network;
 
 // AMQP has no turns: both ends send at any time, on many channels. No fault changes the length of the stream or the numbers of messages.

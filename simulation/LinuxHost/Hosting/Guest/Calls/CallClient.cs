@@ -1,9 +1,9 @@
 // This folder runs on the threads of programs. Whatever loads assemblies, hashes text or rents buffers runs in Caller.Unsimulated, so that
 // a new process and a warm one execute the same run.
 
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Posix;
+using SimGraph.Posix.Faults;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Calls;

@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Calls;

@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Network;
 
 namespace SimGraph.Hosting.Guest.Calls;

@@ -1,6 +1,6 @@
 using System.Text;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Posix.Faults;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 

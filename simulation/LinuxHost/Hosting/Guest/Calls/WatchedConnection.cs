@@ -2,12 +2,12 @@
 // for AMQP, BrokerCalls does.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Posix.Faults;
+using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 

@@ -2,9 +2,9 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Systems;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 

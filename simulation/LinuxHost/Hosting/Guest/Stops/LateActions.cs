@@ -5,8 +5,8 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Stops.Evidence;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Stops;

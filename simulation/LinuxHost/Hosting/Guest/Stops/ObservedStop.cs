@@ -4,8 +4,8 @@ using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

@@ -2,7 +2,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

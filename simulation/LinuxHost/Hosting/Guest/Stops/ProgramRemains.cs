@@ -4,12 +4,12 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Stops.Judging;
+using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Rules.Stops.Judging;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Stops;

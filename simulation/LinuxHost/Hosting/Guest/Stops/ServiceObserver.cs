@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Stops.Rules;
+using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Stops.Rules;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

@@ -7,7 +7,7 @@ using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

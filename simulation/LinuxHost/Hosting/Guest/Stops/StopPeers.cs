@@ -2,9 +2,9 @@
 // services do.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Faults;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

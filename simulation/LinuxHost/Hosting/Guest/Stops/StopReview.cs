@@ -7,8 +7,8 @@
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Faults;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Stops.Judging;
+using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Rules.Stops.Judging;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Stops;

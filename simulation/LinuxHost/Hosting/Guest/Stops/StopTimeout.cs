@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

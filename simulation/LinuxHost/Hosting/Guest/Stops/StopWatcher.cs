@@ -12,13 +12,13 @@
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

@@ -2,10 +2,10 @@ using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Posix;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;

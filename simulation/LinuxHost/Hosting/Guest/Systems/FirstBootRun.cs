@@ -1,8 +1,8 @@
 using System.Text;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Native;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;

@@ -4,9 +4,9 @@
 
 using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
+using SimGraph.Posix;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 

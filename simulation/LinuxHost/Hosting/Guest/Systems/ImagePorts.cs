@@ -1,7 +1,7 @@
 // An entry script initialises its data with a temporary server, which passes most health checks, but accepts no other machine. And a health
 // command may cost as much as a boot. So the health of an image is not checked before its ports are open.
 
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Systems;
 

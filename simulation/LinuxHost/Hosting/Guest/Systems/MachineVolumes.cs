@@ -4,13 +4,13 @@ using SimGraph.Hosting.Guest.Runtime.Threads;
 
 using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
-using static SimGraph.Hosting.Linux.Files.MachineFiles;
+using static SimGraph.Posix.Files.MachineFiles;
 
 namespace SimGraph.Hosting.Guest.Systems;
 

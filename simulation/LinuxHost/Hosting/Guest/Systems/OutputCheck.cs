@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;

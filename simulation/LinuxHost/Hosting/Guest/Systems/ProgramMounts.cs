@@ -2,9 +2,9 @@
 // the solution, so their whole source tree appears there.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Guest.Systems;
 

@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Native;
+using SimGraph.Posix;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;

@@ -1,7 +1,7 @@
 using System.Text;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Native.Files;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Guest.Systems;

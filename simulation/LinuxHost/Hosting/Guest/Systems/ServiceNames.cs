@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;

@@ -1,5 +1,5 @@
 using System.IO.Hashing;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Model.Cache;
 

@@ -1,7 +1,7 @@
 // Without a writable home folder, the cache is in simgraph-home-* in the temporary folder.
 
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Model.Cache;
 

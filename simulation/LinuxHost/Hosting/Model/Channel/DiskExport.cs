@@ -1,5 +1,5 @@
 using Microsoft.Win32.SafeHandles;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Model.Channel;

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Model.Coverage;
 

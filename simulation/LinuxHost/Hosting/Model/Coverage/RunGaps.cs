@@ -1,7 +1,7 @@
 // A gap that belongs to no route travels as a counter of its run, whose name is the gap. Counters already add up over runs, processes,
 // assemblies and the turns of a soak session, and reach every report, so no result needs a member for them.
 
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Model.Faults;

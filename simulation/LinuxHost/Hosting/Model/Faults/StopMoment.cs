@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Model.Faults;
 

@@ -8,7 +8,7 @@ using System.Diagnostics;
 using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Model.Hooks;
 

@@ -3,7 +3,7 @@
 //
 // An image named rabbitmq receives a value of ERL_AFLAGS, which the user's own value replaces.
 
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Model.Images;
 

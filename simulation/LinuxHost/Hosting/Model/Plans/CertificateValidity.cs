@@ -4,8 +4,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Model.Plans;

@@ -1,8 +1,8 @@
 using System.Text;
 using SimGraph.Hosting.Faults;
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 

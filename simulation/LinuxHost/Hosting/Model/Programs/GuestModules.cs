@@ -6,5 +6,5 @@ namespace SimGraph.Hosting.Model.Programs;
 internal static class GuestModules
 {
     /// <summary>Whether it is one of the assemblies that have an entry point for runs.</summary>
-    public static bool Contains(Module? module) => module?.ScopeName is "SimGraph.Hosting.dll" or "SimGraph.Hosting.Testing.dll";
+    public static bool Contains(Module? module) => module?.ScopeName is "SimGraph.Hosting.dll" or "SimGraph.Hosting.Suites.dll";
 }

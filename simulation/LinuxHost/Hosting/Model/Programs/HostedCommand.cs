@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Images;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Model.Programs;
 

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Model.Programs;

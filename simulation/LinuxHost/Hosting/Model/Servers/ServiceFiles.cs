@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Model.Servers;
 

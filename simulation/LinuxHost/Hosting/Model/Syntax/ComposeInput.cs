@@ -1,6 +1,6 @@
 // A Compose file may have 1 MiB, and all input may have 16 MiB once its aliases and variables are expanded.
 
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.TextFiles;
 
 namespace SimGraph.Hosting.Model.Syntax;

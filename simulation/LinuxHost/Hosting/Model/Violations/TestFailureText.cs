@@ -12,8 +12,8 @@ internal static class TestFailureText
 
     private static readonly string[] Libraries =
     [
-        "System.", "Microsoft.", "Interop.", "InvokeStub_", "lambda_method", "SimGraph.Hosting.", "SimGraph.Simulation.",
-        "SimGraph.TestRunner.", "SimGraph.WebRunner.", "SimGraph.SqlServerStandIn.", .. Assertions.Libraries,
+        "System.", "Microsoft.", "Interop.", "InvokeStub_", "lambda_method", "SimGraph.Hosting.", "SimGraph.Simulation.", "SimGraph.Posix.",
+        "SimGraph.Rules.", "SimGraph.TestRunner.", "SimGraph.WebRunner.", "SimGraph.SqlServerStandIn.", .. Assertions.Libraries,
     ];
 
     /// <summary>Reads the real symbol files, so the thread of a program must leave the simulation for this call.</summary>

@@ -1,8 +1,8 @@
 using System.Security.Cryptography;
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Testing.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Builds;
+using SimGraph.Rules.Generation;
 
-namespace SimGraph.Hosting.Testing.Driver.Applications;
+namespace SimGraph.Hosting.Suites.Driver.Applications;
 
 // A file beside the folder lists a checksum of each generated file. Only a file that still has its checksum is replaced or removed, and
 // only such a file is no test of the user. So nothing that a person has written or edited is lost, whatever --artifacts says.

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Applications;
+namespace SimGraph.Hosting.Suites.Driver.Applications;
 
 // SimGraph supplies a missing connection string when the application reads it, but cannot know then whether it is needed. For example,
 // ConnectionStrings:AppConfig may switch an optional cloud service on. So if the application does not start, or never opens the supplied

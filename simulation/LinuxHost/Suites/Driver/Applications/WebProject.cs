@@ -2,12 +2,12 @@ using SimGraph;
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
-using SimGraph.Hosting.Testing.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Series;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Applications;
+namespace SimGraph.Hosting.Suites.Driver.Applications;
 
 // A repository may describe its servers in a Compose file, in an AppHost, or only by its connection strings, and any of these may be
 // outdated. So they are tried in this order until a writing route is reached, and the one that reaches the most routes is used.

@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Driver.Builds;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>A test assembly that is ready to run.</summary>
 /// <param name="Source">The full path of its project, or its own if it was passed directly.</param>

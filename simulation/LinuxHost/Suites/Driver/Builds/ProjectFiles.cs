@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>Finds what the repository of a web project says about the schema of its database.</summary>
 /// <param name="folder">The folder of the project.</param>

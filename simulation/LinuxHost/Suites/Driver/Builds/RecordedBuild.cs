@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>Builds the tests of a recording again. The build is incremental, because only MSBuild knows all sources of a project.</summary>
 internal static class RecordedBuild

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 // An assembly has the names of the methods that it calls in UTF-8, and its strings in UTF-16, each followed by the byte 0 or 1.
 // SimGraph.Regression compiles this file too, so that a test creates the schema as the simulator does.

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>Divides the SQL files of a repository into those that set up a new database, and those that are left out.</summary>
 internal sealed partial class ScriptSelection

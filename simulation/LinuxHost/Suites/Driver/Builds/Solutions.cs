@@ -5,7 +5,7 @@ using Microsoft.VisualStudio.SolutionPersistence.Model;
 using Microsoft.VisualStudio.SolutionPersistence.Serializer;
 using SimGraph.Hosting.Driver.Builds;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>Lists the projects of solutions, solution filters and folders.</summary>
 internal static class Solutions

@@ -1,9 +1,9 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Requests.Substitution;
+using SimGraph.Rules.Substitution;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>Finds the code that catches a <c>SqlException</c>, or tests for its type or its text.</summary>
 internal static class SqlExceptionUses

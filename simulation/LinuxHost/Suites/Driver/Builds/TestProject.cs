@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Driver.Builds;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>Chooses the framework and the configuration of a project that may have tests, and builds only those.</summary>
 /// <param name="path">The full path of the project.</param>

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Builds;
+namespace SimGraph.Hosting.Suites.Driver.Builds;
 
 /// <summary>Finds and builds the test projects of a solution, a folder or a project.</summary>
 /// <param name="options">How to build them.</param>

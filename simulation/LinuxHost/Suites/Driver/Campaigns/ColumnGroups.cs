@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 // Five routes that lose updates of stock.count are one problem for a reader. But a baseline, a soak session and a route's row in JUnit must
 // tell them apart, or an accepted route would hide a new one. So each cause stays a finding with its own signature and recording, and only

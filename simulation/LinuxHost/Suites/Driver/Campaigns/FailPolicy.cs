@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>Which findings fail the command. By default, all errors do.</summary>
 internal sealed record FailPolicy

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>How much a test was explored under faults.</summary>
 /// <param name="Aimed">The number of faults that are aimed at its distinct calls.</param>

@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 // The first failing run of a test has many thread switches and stalls, of which one or two matter. Shrinking removes the others, and what
 // remains decides the rank: a failure that needs a stall is only a warning. The time is limited, so the findings at the top of the report

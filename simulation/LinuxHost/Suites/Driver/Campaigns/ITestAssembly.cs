@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>Executes runs of the tests of one assembly. Several threads may call it at once.</summary>
 internal interface ITestAssembly

@@ -1,8 +1,8 @@
 using Mono.Cecil;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>Names the documented differences of the simulator that a test meets, from its failure and the methods that it calls.</summary>
 internal static class KnownDifferences

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Findings;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Findings;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>Links each line of a request's story to the event that has sent its call.</summary>
 internal static class LinkedStory

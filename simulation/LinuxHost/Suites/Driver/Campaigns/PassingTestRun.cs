@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>A run that differs from a failing one in one way, and passes.</summary>
 /// <param name="Result">Its described result.</param>

@@ -1,11 +1,11 @@
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>A recording omits the content of the requests that overlap its own. This runs the tests that send them, and adds it.</summary>
 internal static class RecordedPartners

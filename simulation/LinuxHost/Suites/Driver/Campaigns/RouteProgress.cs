@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>How far the search of an assembly has come.</summary>
 /// <param name="Routes">The routes that get faults.</param>

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>How much of an application has met faults. A method that tests call directly counts as a route.</summary>
 internal sealed record RouteTotals

@@ -1,13 +1,13 @@
 using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
-using SimGraph.Hosting.Testing.Driver.Regressions;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Series;
+using SimGraph.Hosting.Suites.Driver.Regressions;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 // A campaign is all that `simgraph test` does with one assembly:
 //

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>
 /// Divides the time limit of a command among its assemblies and their stages. Each part is taken from what is left when it begins, so an

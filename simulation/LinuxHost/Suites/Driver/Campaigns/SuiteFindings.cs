@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Series;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 // One defect shows in many series. A test that fails alone also fails in every combination with others, and one static field can disturb
 // ten tests. So a failure is reported in its simplest setting, and dropped from the others: alone before together, and without faults

@@ -1,9 +1,9 @@
 using System.Text.Json;
 using SimGraph.Hosting.Model.Cache;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>Keeps what is known about tests and routes between commands. A missing or damaged entry is an empty one.</summary>
 internal sealed class SuiteMemory(string folder)

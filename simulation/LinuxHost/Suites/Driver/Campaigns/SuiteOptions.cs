@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Series;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Series;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>What a <see cref="SuiteCampaign"/> explores, and for how long.</summary>
 internal sealed record SuiteOptions

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>How far a <see cref="SuiteCampaign"/> has come.</summary>
 /// <param name="Tests">The number of selected tests.</param>

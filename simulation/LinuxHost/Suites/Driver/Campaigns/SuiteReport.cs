@@ -1,11 +1,11 @@
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>The result of exploring test assemblies.</summary>
 /// <param name="Tests">Every test that has run.</param>

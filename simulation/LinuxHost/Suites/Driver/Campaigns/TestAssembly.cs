@@ -5,15 +5,15 @@ using SimGraph.Hosting.Driver.Systems.Aspire;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Driver.Results;
-using SimGraph.Hosting.Testing.Driver.Scenarios;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Driver.Results;
+using SimGraph.Hosting.Suites.Driver.Scenarios;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>The hosted scenario of a built test assembly. It owns the warm processes.</summary>
 internal sealed class TestAssembly : ITestAssembly, IDisposable

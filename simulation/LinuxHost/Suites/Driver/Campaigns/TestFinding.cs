@@ -1,16 +1,16 @@
 using SimGraph.Hosting.Driver.Builds;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Rules;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Driver.Regressions;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Regressions;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Requests;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 // What has failed is in the result of one run, and for a request in its RequestFinding. This record adds what only the campaign knows:
 // how often the failure occurs, its smallest run, its recording, and whether the baseline accepts it.

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>What earlier campaigns have shown about a test. It decides only when the test runs, and how often.</summary>
 internal sealed record TestMemory

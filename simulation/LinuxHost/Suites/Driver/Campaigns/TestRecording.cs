@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Driver.Regressions;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Driver.Regressions;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -11,7 +11,7 @@ using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>Turns a finding into the form from which reports and pages of all runs are computed.</summary>
 internal static class TestRecording

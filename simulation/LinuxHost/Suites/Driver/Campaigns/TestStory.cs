@@ -1,11 +1,11 @@
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Reports.Stories;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 // A run has thousands of events, and a report has room for fifteen. The story keeps the failure and the switches and stalls that it
 // needs. Then it adds the nearest accesses to the fields that the threads share, such as the read and the write of a lost update.

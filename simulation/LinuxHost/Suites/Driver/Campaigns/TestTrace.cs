@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>Merges the trace of a described run with the events of its threads. Each thread takes the place of a machine.</summary>
 internal sealed class TestTrace

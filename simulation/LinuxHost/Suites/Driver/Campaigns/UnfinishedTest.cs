@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns;
 
 /// <summary>A test that has no result when the campaign ends.</summary>
 /// <param name="Assembly">The file name of the test assembly, without its extension.</param>

@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Failures;
+namespace SimGraph.Hosting.Suites.Driver.Failures;
 
 /// <summary>Judges simultaneous copies only by races and deadlocks. Overlaps judge their answers and effects.</summary>
 internal static class SimultaneousResults

@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 
-namespace SimGraph.Hosting.Testing.Driver.Failures;
+namespace SimGraph.Hosting.Suites.Driver.Failures;
 
 /// <summary>Reduces a failing run of tests to the tests, faults, interruptions and choices that it needs. It runs only once.</summary>
 internal sealed class TestPasses : IShrinkPasses

@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Testing.Driver.Failures;
+namespace SimGraph.Hosting.Suites.Driver.Failures;
 
 /// <summary>Makes the verdict of tests the violation of their run.</summary>
 internal static class TestResults

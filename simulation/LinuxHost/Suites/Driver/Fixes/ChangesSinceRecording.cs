@@ -2,7 +2,7 @@ using SimGraph.Hosting.Driver.Builds;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 
-namespace SimGraph.Hosting.Testing.Driver.Fixes;
+namespace SimGraph.Hosting.Suites.Driver.Fixes;
 
 /// <summary>What differs from the command that made a recording. It decides how much new runs say about a repair.</summary>
 /// <param name="modules">The parts of the build that differ.</param>

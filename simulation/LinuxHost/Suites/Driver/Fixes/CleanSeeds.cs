@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Fixes;
+namespace SimGraph.Hosting.Suites.Driver.Fixes;
 
 /// <summary>How many seeds must pass before a failure that depends on chance counts as fixed.</summary>
 /// <param name="failures">How often it has occurred.</param>

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Testing.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Fixes;
+namespace SimGraph.Hosting.Suites.Driver.Fixes;
 
 /// <summary>The answer to "is it fixed?".</summary>
 /// <param name="State">The answer.</param>

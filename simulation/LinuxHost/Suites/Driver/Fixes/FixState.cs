@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Fixes;
+namespace SimGraph.Hosting.Suites.Driver.Fixes;
 
 /// <summary>Whether a known failure is gone.</summary>
 internal enum FixState

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Testing.Driver.Campaigns;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Campaigns;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Routes;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Fixes;
+namespace SimGraph.Hosting.Suites.Driver.Fixes;
 
 /// <summary>A finding of tests, as a recording or the state of soak sessions remembers it.</summary>
 /// <param name="Name">The cause of a request's finding; otherwise the test with the signature.</param>

@@ -6,7 +6,7 @@ using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Fixes;
+namespace SimGraph.Hosting.Suites.Driver.Fixes;
 
 /// <summary>Decides whether the failure of a hosted system is fixed, after its recorded run has passed.</summary>
 internal sealed class SystemFixCheck(HostedScenario recorded, RunArtifact artifact)

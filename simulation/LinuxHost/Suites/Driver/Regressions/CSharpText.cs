@@ -3,7 +3,7 @@ using Mono.Cecil;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Driver.Regressions;
+namespace SimGraph.Hosting.Suites.Driver.Regressions;
 
 /// <summary>Writes the attributes and parameters of a compiled test as C# that needs no <c>using</c>.</summary>
 /// <param name="innerNames">See <see cref="CompiledTests.InnerNames"/>.</param>

@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Regressions;
+namespace SimGraph.Hosting.Suites.Driver.Regressions;
 
 /// <summary>Reads the declarations of tests from their assembly, because a recording has only their names.</summary>
 internal sealed class CompiledTests : IDisposable

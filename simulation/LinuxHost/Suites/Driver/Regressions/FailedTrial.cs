@@ -1,12 +1,12 @@
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Driver.Regressions;
+namespace SimGraph.Hosting.Suites.Driver.Regressions;
 
 /// <summary>A trial that has broken a rule.</summary>
 /// <param name="Tests">The names of the tests of its run. The last one sends the request.</param>

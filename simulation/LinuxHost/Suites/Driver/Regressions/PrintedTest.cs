@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Regressions;
+namespace SimGraph.Hosting.Suites.Driver.Regressions;
 
 /// <summary>The test that shows a finding without the simulator, or the reason why there is none.</summary>
 internal sealed record PrintedTest

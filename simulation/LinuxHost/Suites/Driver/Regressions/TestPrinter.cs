@@ -1,13 +1,13 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Findings;
-using SimGraph.Hosting.Requests.Judging;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Findings;
+using SimGraph.Rules.Judging;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Driver.Regressions;
+namespace SimGraph.Hosting.Suites.Driver.Regressions;
 
 // RealTimeView decides whether the package can show a trial. This class selects such a trial for a finding, and writes the call of the
 // package: around the user's own test (see CompiledTests), or for an .http file.

@@ -2,7 +2,7 @@ using Mono.Cecil;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Driver.Regressions;
+namespace SimGraph.Hosting.Suites.Driver.Regressions;
 
 // The new method repeats the attributes and parameters of the test that it wraps. So it needs no knowledge of test frameworks, it gets the
 // same set-up, and a theory gets its arguments from the same source, whether that is [InlineData], a member or a generator.

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 /// <summary>Removes the versions from the full names of assemblies, because many pipelines give each build its own.</summary>
 internal static partial class AssemblyVersions

@@ -3,7 +3,7 @@ using Mono.Cecil.Cil;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 /// <summary>The user's own assemblies, and which of their methods may call which. It reads only the bodies that it reaches.</summary>
 internal sealed class CallGraph : IDisposable

@@ -5,11 +5,11 @@ using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Choices;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 // The body of a method matters only to the runs that execute it. A declaration matters to all, because frameworks find controllers,
 // handlers and columns by reflection. Three kinds of methods count with their bodies instead, so that adding one changes no other run:

@@ -1,12 +1,12 @@
 using System.Collections;
 using System.Collections.Concurrent;
 using Mono.Cecil;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix.Files;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 /// <summary>Hashes what runs of one test assembly depend on, as it is during this command. Thread-safe.</summary>
 internal sealed class CurrentInputs

@@ -3,7 +3,7 @@ using Mono.Cecil;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Programs;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 /// <summary>Puts what reflection can see of a declaration into a text, without tokens and other positions.</summary>
 internal static class DeclarationText

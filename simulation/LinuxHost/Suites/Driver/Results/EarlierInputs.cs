@@ -1,10 +1,10 @@
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 // The inputs that all runs share are part of the name of each result. After one of them has changed, no result is found that could tell
 // which. So each route has a small file that points to the digests of those inputs, as they were in the last command that has tried it.

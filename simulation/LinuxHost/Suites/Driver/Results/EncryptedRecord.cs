@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Hosting.Model.Channel;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 /// <summary>A record of <see cref="RecordCodec"/>, compressed and encrypted with AES-GCM: its length, nonce, tag and content.</summary>
 internal static class EncryptedRecord

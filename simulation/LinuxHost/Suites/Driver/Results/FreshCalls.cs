@@ -1,11 +1,11 @@
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Cache;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 // Every command runs each test once without faults, unless it reuses a search. If a request then makes other calls than when its results
 // were stored, something has changed, even if no known input has. Values are left out, because keys and times depend on the tests that

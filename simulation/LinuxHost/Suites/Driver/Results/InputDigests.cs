@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 // A whole hash would let a reader of the cache confirm a guessed password. A digest of 16 bits fits very many values, and still shows
 // nearly every change. It only explains why a result was not reused, and never decides that.

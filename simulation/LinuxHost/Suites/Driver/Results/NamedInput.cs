@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Model.Cache;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 /// <summary>Something that a run depends on.</summary>
 /// <param name="Name">What the summary calls it, such as <c>the variable CI_JOB_ID</c>. Several inputs may share a name.</param>

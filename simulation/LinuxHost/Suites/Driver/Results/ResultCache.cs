@@ -3,11 +3,11 @@ using System.Text;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Results;
+namespace SimGraph.Hosting.Suites.Driver.Results;
 
 // A run is deterministic, so it has the same result if nothing that it has used has changed. The search above this class knows nothing of
 // it: it asks for the same runs as ever, and judges their results again.

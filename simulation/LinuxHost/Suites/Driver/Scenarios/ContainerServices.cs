@@ -9,7 +9,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
 
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>Turns the containers that tests start into services. Thread-safe.</summary>
 internal sealed class ContainerServices(RequestedImages images, PresetServices presets)

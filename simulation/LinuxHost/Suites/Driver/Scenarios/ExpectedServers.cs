@@ -5,11 +5,11 @@
 // refusal first would double the first runs of every suite that needs one. So a test that passes either way gets the server.
 
 using System.Collections.Concurrent;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>Finds what a test expects on the ports of <c>localhost</c>. Thread-safe.</summary>
 internal sealed class ExpectedServers

@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>What a test finds on a port of <c>localhost</c>.</summary>
 internal enum PortSetup

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Servers;
 
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>Decides once for each name what runs when tests start a container: an image, or the installed server of a preset.</summary>
 /// <param name="recorded">In a replay, the <see cref="Digests"/> of the recording; otherwise null.</param>

@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>Keeps a test from being blamed for a difference between an installed server and its image.</summary>
 internal static class StandInVerdict

@@ -1,12 +1,12 @@
 using System.Collections.Concurrent;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Requests.Substitution;
-using SimGraph.Hosting.Testing.Driver.Builds;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Builds;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Substitution;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>Completes the result of a run in which PostgreSQL has stood in for SQL Server. Thread-safe.</summary>
 internal sealed class SubstitutionReview

@@ -5,12 +5,12 @@
 using System.Collections.Concurrent;
 using System.Text;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>Finds the tests that fail because they do not see real paths.</summary>
 internal sealed class TestPaths

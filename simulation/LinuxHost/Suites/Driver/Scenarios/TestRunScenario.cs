@@ -6,15 +6,15 @@ using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Driver.Results;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Driver.Results;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Scenarios;
+namespace SimGraph.Hosting.Suites.Driver.Scenarios;
 
 /// <summary>The scenario that runs the tests of an assembly, and prepares the servers and containers that they ask for.</summary>
 internal sealed class TestRunScenario : HostedScenario, IPlannedScenario

@@ -1,18 +1,18 @@
 using SimGraph;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Screenings;
-using SimGraph.Hosting.Testing.Guest.Faults;
+using SimGraph.Hosting.Suites.Guest.Faults;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Screenings;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Guest.Applications;
+namespace SimGraph.Hosting.Suites.Guest.Applications;
 
 // Parsing and searching run unsimulated, like all logic of the simulator, so that their caches cannot change the run. Each method here
 // returns to the program for as long as it talks to the application.

@@ -5,19 +5,19 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Requests.Endpoints;
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.HttpFiles;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Guest.Calls;
-using SimGraph.Hosting.Testing.Guest.Faults;
-using SimGraph.Hosting.Testing.Guest.Session;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Faults;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Endpoints;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.HttpFiles;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search;
+using SimGraph.Rules.Search.Jobs;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Applications;
+namespace SimGraph.Hosting.Suites.Guest.Applications;
 
 // This class stands where a test framework does for a test assembly. Its fixture is the application, which SimGraph.WebRunner starts with
 // a WebApplicationFactory, and each test sends the requests of one file. So the rest of the simulator sees an ordinary integration test.

@@ -2,7 +2,7 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>The fault of a trial, which waits for its call. See <see cref="CallWatch.Arm"/>.</summary>
 internal sealed class ArmedFault

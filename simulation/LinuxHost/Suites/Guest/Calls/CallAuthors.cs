@@ -1,7 +1,7 @@
 using System.Reflection;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>Reads the <see cref="CallAuthor"/> from a stack.</summary>
 internal static class CallAuthors

@@ -3,9 +3,9 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 using SimGraph.Simulation.Trace;
 
 // A client that shares its connections sends from a loop, which has neither the stack nor the async-local values of the caller. But the
@@ -13,7 +13,7 @@ using SimGraph.Simulation.Trace;
 // woken other work.
 
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>Finds the work and the source lines that a call comes from.</summary>
 internal sealed class CallOrigins

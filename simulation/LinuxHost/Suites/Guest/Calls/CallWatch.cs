@@ -3,15 +3,15 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Model.Faults;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>Logs the calls of a test process to databases, brokers and HTTP servers, each with the work that has made it.</summary>
 internal sealed class CallWatch : ICallWatch

@@ -2,10 +2,10 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>Notes that a request has called a fake or a mock, whose effect no trial can see.</summary>
 internal sealed class FakeCalls(CallWatch watch)

@@ -1,7 +1,7 @@
 using System.Collections;
 using static SimGraph.Hosting.Guest.Runtime.Processes.ProgramObjects;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>What the model of EF Core says about an entity type. Create it on a thread of the program.</summary>
 internal sealed class MemoryEntity

@@ -6,11 +6,11 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>
 /// Observes the queries and saves of EF Core's InMemory provider. A save fails as a whole, as in a real database. A transaction is not

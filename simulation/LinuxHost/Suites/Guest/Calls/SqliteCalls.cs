@@ -4,14 +4,14 @@ using System.Text.RegularExpressions;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Posix;
+using SimGraph.Posix.Faults;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace.Messages;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>Observes the statements of SQLite. Nothing can be lost on the way to a library, but its database can be locked.</summary>
 internal sealed partial class SqliteCalls(CallWatch watch)

@@ -1,9 +1,9 @@
 using System.Text;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
-namespace SimGraph.Hosting.Testing.Guest.Calls;
+namespace SimGraph.Hosting.Suites.Guest.Calls;
 
 /// <summary>Observes the HTTP calls that a handler of the tests answers without a connection.</summary>
 internal sealed class StubCalls(CallWatch watch)

@@ -1,13 +1,13 @@
 using System.Globalization;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Guest.Systems;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Native;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Kernel;
 using static SimGraph.Hosting.Model.Images.EngineJson;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 #pragma warning disable CA1507 // The API defines these names, whatever the properties are called.
 

@@ -6,7 +6,7 @@ using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>A further process in a running container, as of <c>docker exec</c>.</summary>
 /// <param name="container">The container.</param>

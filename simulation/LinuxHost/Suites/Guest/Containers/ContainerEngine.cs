@@ -5,18 +5,18 @@ using System.Net;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Guest.Systems;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Serves the Docker Engine API to the tests of a run.</summary>
 internal sealed class ContainerEngine

@@ -2,17 +2,17 @@ using System.Formats.Tar;
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native;
 using SimGraph.Hosting.Native.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 using SimGraph.Simulation.Disk;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Copies files into a container and out of it.</summary>
 internal sealed class ContainerFiles

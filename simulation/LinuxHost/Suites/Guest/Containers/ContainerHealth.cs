@@ -4,7 +4,7 @@ using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Repeats the health check of a container until its process ends.</summary>
 internal sealed class ContainerHealth(Container container, HealthCheck check, Machine host, TimeProvider clock)

@@ -2,16 +2,16 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using SimGraph.Hosting.Guest.Systems;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
+using SimGraph.Posix;
 using SimGraph.Runtime.Tasks;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Starts and stops containers, each as a service with a machine of its own.</summary>
 /// <param name="objects">The containers.</param>

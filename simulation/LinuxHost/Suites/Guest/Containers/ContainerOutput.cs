@@ -1,10 +1,10 @@
 using System.Buffers.Binary;
 using System.Text;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Images;
+using SimGraph.Posix;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>The latest output of a container, or of a command in it.</summary>
 /// <param name="host">The machine whose clock dates the output.</param>

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Answers the calls below <c>/containers</c> and <c>/exec</c>.</summary>
 internal sealed class ContainerRoutes(EngineObjects objects, ContainerMachines machines, TaskScope tasks)

@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 using SimGraph.Runtime.Network;
 using static System.FormattableString;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>One HTTP request to the engine and its answer, after which the connection is closed.</summary>
 internal sealed class EngineCall(IConnection connection, CancellationToken cancellationToken)

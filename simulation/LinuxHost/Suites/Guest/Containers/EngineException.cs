@@ -2,7 +2,7 @@
 
 using System.Net;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>An error answer of the Engine API.</summary>
 internal sealed class EngineException(HttpStatusCode status, string message) : Exception(message)

@@ -2,7 +2,7 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Images;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>The filters of the lists of the Engine API.</summary>
 internal static class EngineFilters

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Model.Images;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>The containers, networks and volumes of a run.</summary>
 /// <param name="host">The machine of the tests.</param>

@@ -2,7 +2,7 @@ using System.Net;
 using System.Text.Json.Nodes;
 using static SimGraph.Hosting.Model.Images.EngineJson;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Answers the calls about the engine, images, networks and volumes.</summary>
 internal sealed class EngineRoutes(EngineObjects objects, ContainerRoutes containers)

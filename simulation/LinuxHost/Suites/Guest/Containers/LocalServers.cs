@@ -4,18 +4,18 @@
 // refused. Users and databases are created inside the client's send, so one cached data folder serves all names, and no proxy is needed.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Testing.Guest.Rows;
-using SimGraph.Hosting.Testing.Guest.Session;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Rows;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Starts the servers that tests expect on <c>localhost</c>, at their first connection.</summary>
 internal sealed class LocalServers(HostedProcess tests, PublishedServers servers, OutsideCalls outside)

@@ -3,7 +3,7 @@ using SimGraph.Hosting.Guest.Systems;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Description;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Starts servers for tests that do not call the container engine. Each has ports on the <c>localhost</c> of the tests.</summary>
 /// <param name="tests">The process of the tests.</param>

@@ -4,7 +4,7 @@ using SimGraph.Hosting.Native;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Containers;
+namespace SimGraph.Hosting.Suites.Guest.Containers;
 
 /// <summary>Waits for a server that has been started during a test.</summary>
 internal static class ServerReadiness

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Reflection;
 using System.Reflection.Emit;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Tells whether a method expects an exception, or only catches everything.</summary>
 internal static class CatchClauses

@@ -3,7 +3,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Keeps a test's <c>HttpClient</c> from giving up while its request is screened, which takes minutes of virtual time.</summary>
 internal sealed class ClientTimeout

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Observes the time after the trial of a run, in which leases expire and retries become due. It blocks its thread.</summary>
 internal sealed class Convergence(ObservedProcess process, HeldRequest held, RequestCopies copies)

@@ -1,10 +1,10 @@
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Screenings;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Screenings;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Executes trials on copies of a held request. Its methods block the calling thread of the test process.</summary>
 internal sealed class CopyTrials(ObservedProcess process, HeldRequest held, RequestCopies copies)

@@ -4,12 +4,12 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
 using SimGraph.Hosting.Guest.Stops;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Guest.Hosts;
+using SimGraph.Hosting.Suites.Guest.Hosts;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Rules.Trials;
 
 // A new host is expensive, so equivalent moments get one trial: a crash comes before the first write after each commit. A control run comes
 // first, in which a restart without pending work must leave the rows unchanged. Only the run that confirms a finding waits for a virtual
@@ -17,7 +17,7 @@ using SimGraph.Hosting.Testing.Guest.Hosts;
 // queries.
 
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>The hosts that serve the copies of a request. Its methods block the calling thread.</summary>
 internal sealed class Deployment(ObservedProcess process, GapLog gaps, ApplicationHost original)

@@ -2,10 +2,10 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
 
 // Many tests call a mediator or a service without HTTP. The rewriter surrounds such calls in test assemblies, so this works with any
 // container and mediator, and sees the arguments before the service changes them. Proxies for the services would need interfaces, and would
@@ -13,7 +13,7 @@ using SimGraph.Hosting.Requests.Routes;
 // A copy is the same call in a new scope, with copied arguments. If it has another result or other writes, the call gets single faults in
 // the test's own scope instead. The test does not continue after such a trial, so its assertions cannot reveal an ignored failure.
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>
 /// Treats a method that a test calls on an object of its own as a request. That begins with its first call to a server. It has ended

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Changes machines between two steps, which the thread of a program cannot do itself.</summary>
 internal sealed class ForMachines(Machine[] machines, Action<Machine> action) : ScheduledEvent

@@ -1,11 +1,11 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Comparison;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Comparison;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>
 /// Sends the <see cref="FurtherRequest"/> of a trial. A worker may pause after a failure, and a stale entry may expire, so the request is

@@ -3,10 +3,10 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>A call that a test makes to a service of its application.</summary>
 /// <param name="Service">The service.</param>

@@ -5,11 +5,11 @@ using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Testing.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Treats a test's call of a mediator, or of another service that it has resolved, as a request.</summary>
 internal sealed class HandlerRequests

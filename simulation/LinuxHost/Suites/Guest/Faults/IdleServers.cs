@@ -1,10 +1,10 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 // Redis wakes ten times a second, and PostgreSQL has several such timers. In a long wait, their system calls cost more than the trials. So
 // a database or cache that has no work pauses until the next contact, and then each of its timers that is due fires once. The application

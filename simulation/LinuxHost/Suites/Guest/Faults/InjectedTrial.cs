@@ -1,15 +1,15 @@
 using SimGraph.Hosting.Guest.Calls;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Guest.Calls;
-using SimGraph.Hosting.Testing.Guest.Hosts;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Hosts;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>
 /// Executes one trial: it starts the first actor, lets the trial's kind act while the call is held, observes the outcome, and repeats a

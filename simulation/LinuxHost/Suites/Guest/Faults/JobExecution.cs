@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Connects a <see cref="SearchJob"/> with the ways in which requests arrive, and adds its report to the run's result.</summary>
 internal sealed class JobExecution

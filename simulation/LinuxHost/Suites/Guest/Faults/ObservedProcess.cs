@@ -1,13 +1,13 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Testing.Guest.Calls;
-using SimGraph.Hosting.Testing.Guest.Hosts;
-using SimGraph.Hosting.Testing.Guest.Rows;
-using SimGraph.Hosting.Testing.Guest.Session;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Hosts;
+using SimGraph.Hosting.Suites.Guest.Rows;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>The process of the tests, with the observers that show and disturb what its requests do. It knows no trial or result.</summary>
 internal sealed class ObservedProcess

@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Guest.Hosts;
+using SimGraph.Hosting.Suites.Guest.Hosts;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Sends copies of a held request, and observes their outcomes. Its methods block the calling thread.</summary>
 internal sealed class RequestCopies(ObservedProcess process, HeldRequest held, RequestCopies.Sender send, CancellationToken hostStopping)

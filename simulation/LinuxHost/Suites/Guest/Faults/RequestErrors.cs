@@ -6,10 +6,10 @@ using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>
 /// Finds the exception that has failed a request. Applications turn exceptions into answers in many ways, so it takes the last one of the

@@ -1,13 +1,13 @@
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Guest.Calls;
-using SimGraph.Hosting.Testing.Guest.Session;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Numbers the requests of the tests, and keeps those that have ended.</summary>
 internal sealed class RequestList

@@ -2,7 +2,7 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>A service that a test has taken from a provider.</summary>
 internal sealed record ResolvedService(object Provider, Type Type, object Instance)

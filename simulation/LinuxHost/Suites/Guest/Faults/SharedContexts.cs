@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Testing.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Rules.Outcomes;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Notices that two requests use one context of EF Core. Its tracked entities would carry one trial into the next.</summary>
 internal sealed class SharedContexts(CallWatch calls)

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Races;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>The memory that copies of a request use. What two of them have used, a further copy will probably use too.</summary>
 internal sealed class SharedLocations(Action<CoverageGap> noteGap)

@@ -1,14 +1,14 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Screenings;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Guest.Hosts;
+using SimGraph.Hosting.Suites.Guest.Hosts;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Screenings;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 // Screening runs unsimulated, like all logic of the simulator, so that its caches cannot change the run. Each method here returns to the
 // program for as long as it talks to the application.

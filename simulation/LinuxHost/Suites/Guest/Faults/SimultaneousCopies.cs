@@ -1,15 +1,15 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Races;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
 // The pools and caches of a web framework order two requests by accident, which hides their races from the detector. So the copies advance
 // in step: the first to reach a write waits there for the other. Timers and other background work wait in the same way for a further copy.
 
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Sends copies of a request at the same time, for the race detector. It blocks the calling thread.</summary>
 internal sealed class SimultaneousCopies(ObservedProcess process, Func<int, Task<WebAnswer>> send) : IRaceGuide

@@ -1,11 +1,11 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Effects;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Effects;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Brings the application into a <see cref="TrialState"/>. Its methods block, and return false if they fail.</summary>
 internal sealed class StateSetup(ObservedProcess process, HeldRequest held, RequestCopies copies)

@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Planning;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Planning;
+using SimGraph.Rules.Rows;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 
 // Many bugs need other data than a test has, such as the last item in stock. A state is a recipe, such as "after four repetitions", so a
@@ -10,7 +10,7 @@ using SimGraph.Simulation.Faults;
 // rows, because a test without the simulator can repeat them.
 
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>Reaches the state of one trial, and sends the request there without a fault. It blocks the calling thread.</summary>
 internal sealed class StateTrial(ObservedProcess process, HeldRequest held, RequestCopies copies, RequestTrial trial)

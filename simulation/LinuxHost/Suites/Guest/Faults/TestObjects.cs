@@ -2,7 +2,7 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Programs;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 /// <summary>The data of tests, fakes and mocks. They give all requests the same object, where production may give each its own.</summary>
 internal sealed class TestObjects(OwnCode own, IReadOnlyList<object> created)

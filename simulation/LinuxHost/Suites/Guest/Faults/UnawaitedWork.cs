@@ -2,10 +2,10 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Trials;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Trials;
 
-namespace SimGraph.Hosting.Testing.Guest.Faults;
+namespace SimGraph.Hosting.Suites.Guest.Faults;
 
 // Code belongs to an HTTP request if ASP.NET Core calls or awaits it. All other code of the application that runs beside the request is
 // unawaited, whether a task, a thread, a timer or a queue has started it. It is noticed where an async method resumes, and at its first

@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Requests.Stops.Evidence;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Testing.Guest.Hosts;
+namespace SimGraph.Hosting.Suites.Guest.Hosts;
 
 /// <summary>One host of the application in the process of the tests.</summary>
 internal sealed class ApplicationHost(HostLife life)

@@ -7,12 +7,12 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Stops;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Testing.Guest.Calls;
-using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Stops.Evidence;
 
-namespace SimGraph.Hosting.Testing.Guest.Hosts;
+namespace SimGraph.Hosting.Suites.Guest.Hosts;
 
 /// <summary>Knows the host of all work, and keeps the code of an ended host from running.</summary>
 /// <param name="calls">The calls of the process.</param>

@@ -3,10 +3,10 @@ using System.Globalization;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Testing.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Testing.Guest.Hosts;
+namespace SimGraph.Hosting.Suites.Guest.Hosts;
 
 /// <summary>Counts the connections, transactions and locks that the process has not returned.</summary>
 internal sealed class HeldResources(CallWatch calls)

@@ -3,10 +3,10 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Guest.Calls;
-using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Calls;
+using SimGraph.Hosting.Suites.Guest.Session;
 
-namespace SimGraph.Hosting.Testing.Guest.Hosts;
+namespace SimGraph.Hosting.Suites.Guest.Hosts;
 
 /// <summary>Finds a static field whose state a new host would inherit, because all hosts of a test share one process.</summary>
 internal sealed class StaticState(CallWatch calls, Func<Type, bool> isOfApplication)

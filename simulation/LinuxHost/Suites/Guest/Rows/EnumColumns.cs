@@ -3,10 +3,10 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using Mono.Cecil;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 // OnModelCreating is not read, so a column that is renamed there keeps its numbers, and a converter to other numbers is not applied.
 

@@ -1,12 +1,12 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Rows;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Network;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>The simulator's own connection to a simulated server. Like a health check, it comes from the server's machine.</summary>
 internal sealed class LoopbackLink(HostedProcess process, Machine server, int port) : IServerLink

@@ -1,10 +1,10 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
-using SimGraph.Hosting.Testing.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>A server whose rows a thread of the test process reads.</summary>
 internal sealed class LoopbackServer(HostedProcess process, Machine machine, int port, IReadOnlyDictionary<string, string> variables)

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>Lists the tables of a SQLite database.</summary>
 internal static class SqliteCatalog

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>Edits a table of SQLite, in which each value has a type of its own.</summary>
 internal sealed class SqliteEditor(SqliteSession session, TableLayout layout) : RowEditor(layout)

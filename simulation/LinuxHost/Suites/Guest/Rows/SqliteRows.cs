@@ -1,8 +1,8 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>The committed rows of a SQLite database.</summary>
 internal sealed class SqliteRows(SqliteSession session, SqliteWrites written, RowGaps gaps) : IMarkedDatabase

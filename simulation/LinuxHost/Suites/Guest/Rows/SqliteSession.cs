@@ -2,9 +2,9 @@ using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>
 /// Executes the simulator's statements in the process's own SQLite. A file gets a connection of its own. A database in memory can be

@@ -4,9 +4,9 @@
 using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>A table of SQLite. Each of its rows is a list of literals, which begins with the row identifier or 0.</summary>
 internal sealed class SqliteTable(SqliteSession session, TableLayout layout, bool hasRowId) : IMarkedTable<SqliteTable>

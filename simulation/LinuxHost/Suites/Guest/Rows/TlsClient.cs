@@ -3,9 +3,9 @@
 
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
-namespace SimGraph.Hosting.Testing.Guest.Rows;
+namespace SimGraph.Hosting.Suites.Guest.Rows;
 
 /// <summary>The client of a TLS connection to a simulated server, between two buffers in memory. It checks no certificate.</summary>
 internal sealed unsafe class TlsClient

@@ -5,23 +5,23 @@ using SimGraph.Hosting.Guest.Runtime.Reuse;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
 using SimGraph.Hosting.Guest.Systems;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Guest.Applications;
-using SimGraph.Hosting.Testing.Guest.Containers;
-using SimGraph.Hosting.Testing.Guest.Faults;
-using SimGraph.Hosting.Testing.Guest.Session;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
-using SimGraph.Hosting.Testing.Guest.Session.Schedules;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Applications;
+using SimGraph.Hosting.Suites.Guest.Containers;
+using SimGraph.Hosting.Suites.Guest.Faults;
+using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Guest.Session.Schedules;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Running;
+namespace SimGraph.Hosting.Suites.Guest.Running;
 
 /// <summary>Turns a hosted run into a run of tests: the workload gets a session, and the system gets a container engine.</summary>
 /// <param name="plan">The plan of the run.</param>

@@ -2,12 +2,12 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Substitution;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Substitution;
 using Exchange = System.Func<object, object?, object?>;
 
-namespace SimGraph.Hosting.Testing.Guest.Session;
+namespace SimGraph.Hosting.Suites.Guest.Session;
 
 // SQL Server cannot run in the simulator, so EF Core gets PostgreSQL in its place. Four parts do that:
 //

@@ -5,11 +5,11 @@ using SimGraph.Hosting.Guest.Stops;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Testing.Guest.Session.Observations;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Session.Observations;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Session;
+namespace SimGraph.Hosting.Suites.Guest.Session;
 
 /// <summary>Follows one <see cref="TestRun"/> inside the child process, and builds its result.</summary>
 internal sealed class TestSession : IStopHarness

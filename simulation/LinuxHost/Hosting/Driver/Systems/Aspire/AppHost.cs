@@ -17,7 +17,7 @@ using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Syntax;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Systems.Aspire;

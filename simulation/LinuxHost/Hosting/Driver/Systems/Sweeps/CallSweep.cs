@@ -3,7 +3,7 @@
 
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Driver.Systems.Sweeps;

@@ -3,7 +3,7 @@
 
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;

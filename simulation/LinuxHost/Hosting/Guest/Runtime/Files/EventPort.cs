@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Guest.Runtime.Files;
 

@@ -6,7 +6,7 @@ using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Files;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;

@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 

@@ -3,8 +3,8 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Files;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Patching;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 

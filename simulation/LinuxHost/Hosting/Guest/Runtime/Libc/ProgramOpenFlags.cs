@@ -1,5 +1,5 @@
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Guest.Runtime.Libc;
 

@@ -1,8 +1,8 @@
 // Blocking disk calls of hosted programs. The machine's kernel executes each call as a separate task while the program's thread waits.
 
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Posix.Faults;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 

@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Native;
+using SimGraph.Posix;
 using SimGraph.Runtime;
 using SimGraph.Simulation.Kernel;
 

@@ -3,8 +3,8 @@ using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Reflection.Emit;
 using System.Runtime.Loader;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Patching;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 

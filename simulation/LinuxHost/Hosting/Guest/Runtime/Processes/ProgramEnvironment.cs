@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Disk;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;

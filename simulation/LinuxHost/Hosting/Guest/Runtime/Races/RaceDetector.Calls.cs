@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 

@@ -13,7 +13,7 @@
 
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;

@@ -1,5 +1,5 @@
 using System.Runtime.CompilerServices;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 

@@ -5,7 +5,7 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 

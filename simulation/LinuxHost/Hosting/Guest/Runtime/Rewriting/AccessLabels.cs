@@ -2,7 +2,7 @@
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 

@@ -2,7 +2,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;

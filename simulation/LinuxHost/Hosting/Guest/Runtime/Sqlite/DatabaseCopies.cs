@@ -1,8 +1,8 @@
 // A real database file of up to 256 MiB is copied to the machine's disk when SQLite first opens it, with its -wal or -journal file.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Sqlite;

@@ -4,8 +4,8 @@ using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Libc;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.SystemCalls;
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Runtime.Sqlite;
 

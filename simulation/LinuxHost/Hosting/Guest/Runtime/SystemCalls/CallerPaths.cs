@@ -1,8 +1,8 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

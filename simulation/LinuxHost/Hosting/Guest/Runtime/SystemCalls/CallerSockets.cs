@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 using SimGraph.Simulation.Disk;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;

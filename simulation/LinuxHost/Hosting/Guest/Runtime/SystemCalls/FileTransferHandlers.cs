@@ -1,9 +1,9 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Linux.Files;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix;
+using SimGraph.Posix.Faults;
+using SimGraph.Posix.Files;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

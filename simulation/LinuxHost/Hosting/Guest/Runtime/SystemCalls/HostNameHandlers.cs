@@ -3,8 +3,8 @@ using System.Net;
 using System.Runtime.InteropServices;
 using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Faults;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

@@ -2,8 +2,8 @@ using System.Buffers.Binary;
 using System.Net.NetworkInformation;
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Sockets;
 using SimGraph.Hosting.Patching;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

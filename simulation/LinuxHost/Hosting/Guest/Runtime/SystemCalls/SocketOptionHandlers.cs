@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Sockets;
+using SimGraph.Posix.Sockets;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux;
+using SimGraph.Posix;
 
 namespace SimGraph.Hosting.Guest.Runtime.SystemCalls;
 

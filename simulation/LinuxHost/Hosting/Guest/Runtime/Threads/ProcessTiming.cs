@@ -6,8 +6,8 @@
 // In the profiles swarm and brutal, a ready thread may wait for up to 100 or 250 ms, respectively. The profile performance has 10
 // processors, and none of these variations.
 
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Threads;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

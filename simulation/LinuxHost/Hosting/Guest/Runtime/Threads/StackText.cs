@@ -13,8 +13,8 @@ internal static class StackText
     // The frames through which the simulator calls Main.
     private static readonly string[] CallsOfMain =
     [
-        " SimGraph.Hosting.", " System.RuntimeMethodHandle.InvokeMethod(", " System.Reflection.MethodBaseInvoker.",
-        " System.Reflection.RuntimeMethodInfo.Invoke(", " InvokeStub_", " System.SimulatorHook.",
+        " SimGraph.Hosting.", " SimGraph.Posix.", " SimGraph.Rules.", " System.RuntimeMethodHandle.InvokeMethod(",
+        " System.Reflection.MethodBaseInvoker.", " System.Reflection.RuntimeMethodInfo.Invoke(", " InvokeStub_", " System.SimulatorHook.",
     ];
 
     /// <summary>The text of an exception without the frames of the simulator.</summary>

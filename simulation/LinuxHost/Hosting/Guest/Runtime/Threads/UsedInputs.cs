@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Posix.Files;
 using SimGraph.Simulation.Choices;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 

@@ -2,8 +2,8 @@ using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Faults;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Guest.Systems.Faults;

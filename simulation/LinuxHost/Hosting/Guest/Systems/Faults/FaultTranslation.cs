@@ -1,9 +1,9 @@
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Native;
+using SimGraph.Posix;
+using SimGraph.Posix.Files;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 

@@ -1,10 +1,10 @@
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Guest.Calls;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Posix;
+using SimGraph.Posix.Faults;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 

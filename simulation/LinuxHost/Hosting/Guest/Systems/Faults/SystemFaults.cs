@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Guest.Calls;
-using SimGraph.Hosting.Linux.Faults;
 using SimGraph.Hosting.Model.Faults;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;

@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Text;
 using System.Text.Json;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 using static System.FormattableString;
 

@@ -1,7 +1,7 @@
 // A single server has no change streams, and the command dbHash waits for open transactions. So each comparison reads all documents, and
 // decodes only those whose bytes differ.
 
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.MongoDb;
 

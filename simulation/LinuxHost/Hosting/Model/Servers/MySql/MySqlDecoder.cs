@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Trace.Messages;
 using static SimGraph.Hosting.Model.Servers.MySql.MySqlPackets;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 

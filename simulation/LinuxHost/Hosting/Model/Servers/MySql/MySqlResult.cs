@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using SimGraph.Simulation.Trace.Messages;
 using static SimGraph.Hosting.Model.Servers.MySql.MySqlPackets;
 

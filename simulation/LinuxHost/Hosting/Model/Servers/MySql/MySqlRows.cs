@@ -1,8 +1,8 @@
 // InnoDB does not show the versions of rows. So the mark is a copy, and a digest of each block of rows shows what must be read again.
 
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;

@@ -1,5 +1,5 @@
 using System.Text;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 using static SimGraph.Hosting.Model.Servers.MySql.MySqlPackets;
 

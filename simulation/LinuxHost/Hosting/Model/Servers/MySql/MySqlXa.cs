@@ -3,7 +3,7 @@
 
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 

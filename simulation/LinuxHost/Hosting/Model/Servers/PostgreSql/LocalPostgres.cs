@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

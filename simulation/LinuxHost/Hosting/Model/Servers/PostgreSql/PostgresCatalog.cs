@@ -1,5 +1,5 @@
 using System.Globalization;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

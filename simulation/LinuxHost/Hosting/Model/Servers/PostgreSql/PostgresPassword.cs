@@ -1,7 +1,7 @@
 using System.Buffers.Binary;
 using System.Security.Cryptography;
 using System.Text;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

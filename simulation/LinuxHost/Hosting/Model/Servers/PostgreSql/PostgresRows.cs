@@ -3,8 +3,8 @@
 // also copied, in case a request truncates them or needs the sessions to end.
 
 using System.Globalization;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;
 

@@ -1,6 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;

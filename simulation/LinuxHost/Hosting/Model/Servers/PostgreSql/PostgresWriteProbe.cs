@@ -3,7 +3,7 @@
 
 using System.Buffers.Binary;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Requests.Calls;
+using SimGraph.Rules.Calls;
 using static SimGraph.Hosting.Model.Servers.PostgreSql.PostgresFrames;
 
 namespace SimGraph.Hosting.Model.Servers.PostgreSql;

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.Redis;
 

@@ -1,6 +1,6 @@
 using System.Text;
 using System.Text.Unicode;
-using SimGraph.Hosting.Requests.Rows;
+using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 using Columns = System.Collections.Generic.Dictionary<string, string?>;
 

@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
 
 /// <summary>Parses a filter of <c>dotnet test</c> into a predicate on the properties of a test case.</summary>
 internal sealed class FilterExpression

@@ -3,10 +3,10 @@ using System.Xml;
 using System.Xml.Linq;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.TextFiles;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
 
 /// <summary>The values of a <c>.runsettings</c> file by their paths, such as <c>MSTest.Parallelize.Scope</c>.</summary>
 internal sealed partial class RunSettings

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Selection;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Selection;
 
 /// <summary>A part of a test's name, or else an expression. Names in F# can look like expressions, also like malformed ones.</summary>
 internal sealed class TestFilter

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>Runs several tests together, which all pass alone.</summary>
 /// <param name="runsMax">The length of the series.</param>

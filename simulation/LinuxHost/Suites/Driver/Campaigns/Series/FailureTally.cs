@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>The runs in which one test has failed in one way.</summary>
 /// <param name="Run">The first of them that is not unusual, or else the one with the smallest margin, or the first.</param>

@@ -2,12 +2,12 @@ using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Trace;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>
 /// Injects faults between the services of a passing test. The first run lists the calls. Then each fault of a sweep gets a run,

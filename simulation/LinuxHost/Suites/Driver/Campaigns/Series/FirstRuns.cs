@@ -2,9 +2,9 @@
 // others, is set aside, and tried again near the end. The next command begins with the flaky tests, and then with those that were not
 // reached; SuiteMemory keeps them in ~/.cache/simgraph/tests. With --faults, spare time goes to flaky tests.
 
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>The tests that wait for their quiet run.</summary>
 internal sealed class FirstRuns

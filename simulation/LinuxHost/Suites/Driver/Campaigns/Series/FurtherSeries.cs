@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 // Each kind of series has a share of the time, so that a few slow tests cannot use it all.
 /// <summary>Plans the series that follow the first runs of the tests and the trials of routes.</summary>

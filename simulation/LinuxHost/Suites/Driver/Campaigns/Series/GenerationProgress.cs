@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Generation;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Targets;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Generation;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Targets;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 // The search for requests takes several runs if it pauses for a suspected error, if a trial damages its host, or if a request ends its
 // process. Each run begins anew. Its result replaces the earlier ones, but their files and first passes are kept.

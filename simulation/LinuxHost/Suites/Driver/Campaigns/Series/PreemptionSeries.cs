@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Strategies;
 using static System.FormattableString;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 // This is the search of dfs (see DepthFirstSearch) for the threads of a test. A schedule is the quiet run with a list
 // of preemptions. Each run lists the points at which another thread may be ready, and the next bound adds one preemption at each point

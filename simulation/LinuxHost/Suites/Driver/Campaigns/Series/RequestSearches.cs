@@ -1,18 +1,18 @@
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Requests.Calls;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Targets;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Driver.Regressions;
-using SimGraph.Hosting.Testing.Driver.Results;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Regressions;
+using SimGraph.Hosting.Suites.Driver.Results;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Targets;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 // This class connects a TrialSearch with a campaign. It hands over the requests of the tests, starts a series for each turn that
 // RunOrder gives, and turns the causes into findings. It decides no order itself.

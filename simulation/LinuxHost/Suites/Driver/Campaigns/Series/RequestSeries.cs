@@ -1,8 +1,8 @@
-using SimGraph.Hosting.Requests.Search;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Search;
+using SimGraph.Rules.Search.Jobs;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>Passes one run of a <see cref="TrialSearch"/> to the campaign, and its result back.</summary>
 internal sealed class RequestSeries(SearchRun asked, Func<string, TestMethod> testNamed, GeneratedTests? generated) : RunSeries(runsMax: 1)

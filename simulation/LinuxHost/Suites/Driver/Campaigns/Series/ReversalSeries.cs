@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>Repeats the runs in which another series has seen data races, and lets each access overtake the other.</summary>
 internal sealed class ReversalSeries : RunSeries

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>
 /// A numbered series of runs with one purpose. Results count in the order of their numbers, and those after the series' end are dropped,

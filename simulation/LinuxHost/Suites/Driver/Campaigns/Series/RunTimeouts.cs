@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>Decides how long a run may take before it is set aside.</summary>
 /// <param name="options">The limits.</param>

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 // All tests have the same seeds, so the campaign samples the runs that it repeats by their position instead.
 /// <summary>The run of a series, as the <see cref="Explorer"/> takes it.</summary>

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>The next run of a series. A worker executes it, and the campaign's own thread can stop it.</summary>
 internal sealed class SeriesRun(RunSeries series, SeriesShare? share, TimeProvider clock) : IDisposable

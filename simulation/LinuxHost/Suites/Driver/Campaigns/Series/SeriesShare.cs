@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>The series of one kind, which get a fixed share of the time however many series the other kinds have.</summary>
 internal sealed class SeriesShare(double share, IEnumerable<RunSeries> all)

@@ -1,10 +1,10 @@
 using System.Runtime.ExceptionServices;
-using SimGraph.Hosting.Testing.Driver.Failures;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Driver.Failures;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 // The Explorer asks for one run at a time, and reports each result. This class decides which series gets that run. First, every test runs
 // once without disturbances, which shows its cost, its requests and the static fields that it uses. The later stages are planned from that:

@@ -1,14 +1,14 @@
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Requests.Outcomes;
-using SimGraph.Hosting.Requests.Routes;
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Requests.Search.Targets;
-using SimGraph.Hosting.Requests.Trials;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Outcomes;
+using SimGraph.Rules.Routes;
+using SimGraph.Rules.Search.Jobs;
+using SimGraph.Rules.Search.Targets;
+using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 // An overlap holds one call to a server, and so finds the races in a database. It cannot find those in memory, such as two requests that
 // add to the Dictionary of a singleton. For these, the copies run freely under the race detector. A suspected race is reported only if a

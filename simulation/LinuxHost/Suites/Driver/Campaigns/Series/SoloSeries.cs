@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Requests.Search.Jobs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Search.Jobs;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>Runs one test alone: first with the quiet seed, and then with others if the test can vary.</summary>
 internal sealed class SoloSeries(TestMethod test, SuiteOptions options, TestMemory memory)

@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>Measures the stages of a campaign against its limits of time and CPU time. It begins with the first runs.</summary>
 internal sealed class StageClock(SuiteOptions options, TimeProvider clock)

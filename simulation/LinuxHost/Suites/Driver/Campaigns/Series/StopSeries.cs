@@ -1,9 +1,9 @@
 // Limits: a loop is stopped only in its first two rounds. If another object calls the stop of an object, only that outer object is stopped
 // early. Only a stop that returns a task is tried before a callback.
 
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Driver.Campaigns.Series;
+namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
 /// <summary>Repeats the quiet run of a test, and stops each of its objects at each wait of that object's work.</summary>
 internal sealed class StopSeries(SoloSeries origin) : RunSeries(origin.Quiet!.StopMoments.Count)

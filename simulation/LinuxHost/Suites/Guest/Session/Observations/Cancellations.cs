@@ -1,6 +1,6 @@
 using System.ComponentModel;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Recognizes the exceptions with which .NET ends an operation that the program has cancelled, also by closing.</summary>
 internal static class Cancellations

@@ -8,10 +8,10 @@ using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Requests.Coverage;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Finds a task that has failed in the user's code, and whose exception nothing has observed.</summary>
 internal sealed class FailedTasks(OwnCode own)

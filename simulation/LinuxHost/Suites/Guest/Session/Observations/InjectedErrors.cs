@@ -1,11 +1,11 @@
 // Frameworks report a failure as text, so the exception itself is found by its type and message.
 
 using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix.Faults;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Recognizes a test that fails only because the error of an injected fault has reached it.</summary>
 internal static class InjectedErrors

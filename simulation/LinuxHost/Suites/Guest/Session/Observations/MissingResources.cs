@@ -1,4 +1,4 @@
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>The resources of an AppHost that do not run. One explains a failure only if the tests have tried to use it.</summary>
 internal sealed class MissingResources

@@ -2,7 +2,7 @@ using System.Collections;
 using System.Reflection;
 using SimGraph.Hosting.Model.Programs;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Decides whether a test may have changed an object. It calls no code of the program, and answers yes when in doubt.</summary>
 internal sealed class ObjectSnapshot

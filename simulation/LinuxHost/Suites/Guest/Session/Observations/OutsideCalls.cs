@@ -3,11 +3,11 @@
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Stops;
-using SimGraph.Hosting.Linux;
-using SimGraph.Hosting.Linux.Sockets;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Posix;
+using SimGraph.Posix.Sockets;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Explains the failure of a test by what it has tried to reach outside the run.</summary>
 /// <param name="isPublished">Whether a port of <c>localhost</c> leads to a service.</param>

@@ -5,9 +5,9 @@ using System.Reflection;
 using System.Text.RegularExpressions;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Violations;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>
 /// Adds the server's exception to a test that has failed on status 500. The test itself says only "Expected: OK, Actual:

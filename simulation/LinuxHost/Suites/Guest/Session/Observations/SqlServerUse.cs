@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Recognizes a test that needs SQL Server, for which neither a Compose file nor an image is a known remedy.</summary>
 internal static class SqlServerUse

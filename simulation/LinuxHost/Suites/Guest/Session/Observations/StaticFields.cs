@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Patching;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>The static fields of the user's assemblies that a run has touched.</summary>
 internal sealed class StaticFields

@@ -1,10 +1,10 @@
 using SimGraph.Hosting.Guest.Stops;
-using SimGraph.Hosting.Requests.Stops.Evidence;
-using SimGraph.Hosting.Requests.Stops.Judging;
-using SimGraph.Hosting.Requests.Stops.Rules;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Stops.Evidence;
+using SimGraph.Rules.Stops.Judging;
+using SimGraph.Rules.Stops.Rules;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Puts the findings about stops into the result of a test.</summary>
 internal static class StopResults

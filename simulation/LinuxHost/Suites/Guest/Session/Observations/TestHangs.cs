@@ -5,7 +5,7 @@ using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Ends a run in which a test, or the set-up or tear-down around it, does not end.</summary>
 internal sealed class TestHangs

@@ -5,12 +5,12 @@ using SimGraph.Hosting.Guest.Stops;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Guest.Session.Schedules;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Guest.Session.Schedules;
+using SimGraph.Hosting.Suites.Model;
 
 // The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Observations;
+namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 
 /// <summary>Watches what the tests of a run use and leak, and adds that to the result.</summary>
 internal sealed class TestObserver : IProcessObserver

@@ -1,9 +1,9 @@
 using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Patching;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
+namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;
 
 /// <summary>Records what the threads do around the interruptions of a described run, and explains each in one line.</summary>
 /// <param name="now">See <see cref="ThreadTimeline"/>.</param>

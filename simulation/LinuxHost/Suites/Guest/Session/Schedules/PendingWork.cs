@@ -1,10 +1,10 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
+namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;
 
 // A test that asserts too early fails without any interruption. The work may have ended by the time that the framework reports the failure,
 // so it is noted whenever an exception is created.

@@ -2,10 +2,10 @@ using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
+namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;
 
 /// <summary>An access to shared state, in the words of <see cref="AccessLabels"/>.</summary>
 /// <param name="Strand">The thread or work item.</param>

@@ -1,9 +1,9 @@
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Strategies;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
+namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;
 
 /// <summary>
 /// Answers the choices of a run of tests. Ready work runs oldest first until the tests begin, and then by a strategy that the seed draws.

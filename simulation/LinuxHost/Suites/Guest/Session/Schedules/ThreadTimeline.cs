@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Testing.Model;
+using SimGraph.Hosting.Suites.Model;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
+namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;
 
 /// <summary>Collects the events of threads in a described run. Of a long run, it keeps the end and what surrounds interruptions.</summary>
 /// <param name="now">Returns the number of trace events so far, the virtual time, and the scheduler's step.</param>

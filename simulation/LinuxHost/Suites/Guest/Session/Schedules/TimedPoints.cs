@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 
-namespace SimGraph.Hosting.Testing.Guest.Session.Schedules;
+namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;
 
 /// <summary>
 /// Collects the points at which a delay can matter to a test that uses time. Between two waits or uses of time, an early stall delays all

@@ -1,8 +1,8 @@
 using System.Collections.Immutable;
 using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
-using SimGraph.Hosting.Linux.Files;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Posix.Files;
 
 namespace SimGraph.Hosting.Driver.Systems.Compose.Images;
 

@@ -7,8 +7,8 @@
 // programs.
 
 using System.Diagnostics;
-using SimGraph.Hosting.Linux.Faults;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Posix.Faults;
+using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 

@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 

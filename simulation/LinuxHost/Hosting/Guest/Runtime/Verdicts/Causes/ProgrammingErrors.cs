@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Linux;
 using SimGraph.Hosting.Model.Programs;
-using SimGraph.Hosting.Requests.Outcomes;
+using SimGraph.Posix;
+using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 

@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using SimGraph.Hosting.Linux.Faults;
+using SimGraph.Posix.Faults;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 
