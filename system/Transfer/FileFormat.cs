@@ -3,7 +3,7 @@ namespace SimGraph.Transfer;
 /// <summary>The file formats for import and export.</summary>
 internal enum FileFormat
 {
-    /// <summary>JSON lines, see docs/formats.md.</summary>
+    /// <summary>JSON lines, see docs/database/archive-formats.md.</summary>
     JsonLines,
 
     /// <summary>A table of nodes or of edges.</summary>

@@ -3,7 +3,9 @@ using SimGraph.Replication.Wire;
 
 namespace SimGraph.Replication.Folder;
 
-/// <summary>Content of the file <c>identity</c>, which names the owner of a folder. The format is in docs/formats.md.</summary>
+/// <summary>
+/// Content of the file <c>identity</c>, which names the owner of a folder. The format is in docs/database/storage-formats.md.
+/// </summary>
 /// <param name="ClusterId">Name of the cluster.</param>
 /// <param name="Node">The node; 0 for a read replica.</param>
 /// <param name="Incarnation">Identifies the folder; drawn when this file was first written.</param>

@@ -1,4 +1,4 @@
-// Implements the audit log format that docs/formats.md specifies.
+// Implements the audit log format that docs/database/archive-formats.md specifies.
 
 using System.Buffers;
 using System.Globalization;

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Audit;
 
-/// <summary>Parses log lines strictly: the members, their order and their values must match docs/formats.md.</summary>
+/// <summary>Parses log lines strictly: the members, their order and their values must match docs/database/archive-formats.md.</summary>
 internal static class AuditLineParser
 {
     /// <summary>Parses a line, given without its newline. Returns null if it is valid, otherwise the reason why it is not.</summary>

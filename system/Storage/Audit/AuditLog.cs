@@ -3,8 +3,8 @@
 //
 // Structure: AuditQueue (callers' side) -> AuditWriter (one task, group commit) -> ActiveAuditFile. AuditMaintenance (one task) compresses
 // and removes closed files. AuditRecoverer handles recovery; AuditScanner serves queries, exports and the integrity check. The format is
-// specified in docs/formats.md. The chain is the linked timestamping of Haber and Stornetta (1991): a hash that is stored elsewhere reveals
-// any change to the lines before it.
+// specified in docs/database/archive-formats.md. The chain is the linked timestamping of Haber and Stornetta (1991): a hash that is stored
+// elsewhere reveals any change to the lines before it.
 //
 // Faults: see AuditRecoverer (crash, torn tail, bit rot), AuditWriter (failing or full disk) and AuditFolder (names). Clocks determine when
 // files rotate and expire, never the order of events.

@@ -4,7 +4,7 @@ namespace SimGraph.Storage.Log;
 
 /// <summary>
 /// States that the log was durable up to an offset of a segment. Bad or missing bytes before that offset are damage, not a torn write.
-/// The format is specified in docs/database/storage-formats.md.
+/// The format is specified in docs/formats.md.
 /// </summary>
 /// <param name="Sequence">Number of the segment; 0 if nothing is known.</param>
 /// <param name="Offset">End of the durable records in that segment.</param>

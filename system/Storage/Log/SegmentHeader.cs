@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Log;
 
-/// <summary>The first bytes of a segment. The format is specified in docs/formats.md.</summary>
+/// <summary>The first bytes of a segment. The format is specified in docs/database/storage-formats.md.</summary>
 /// <param name="Version">Format version.</param>
 /// <param name="HeadBytes">Length of the head: this header plus the copies of the state and start that follow it.</param>
 /// <param name="Sequence">Number of the segment, as in its name.</param>

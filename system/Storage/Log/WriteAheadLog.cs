@@ -1,9 +1,9 @@
 // The write-ahead log of one machine: the consensus state, the log's start and its entries, each durable before it is acknowledged.
 //
 // Structure: AppendQueue (callers' side) -> LogFlusher (one task) -> SegmentWriter. Recovery is LogRecoverer -> SegmentReader -> LogReplay.
-// The format is specified in docs/formats.md. The log uses group commit: one write and one fsync for all appends queued since the last
-// flush. Suffix truncation is append-only: a new entry supersedes the one with the same index, so a crash cannot lose entries that should
-// be kept.
+// The format is specified in docs/database/storage-formats.md. The log uses group commit: one write and one fsync for all appends queued
+// since the last flush. Suffix truncation is append-only: a new entry supersedes the one with the same index, so a crash cannot lose
+// entries that should be kept.
 //
 // Faults: see LogRecoverer (crash, torn tail, bit rot) and LogFlusher (failing disk). A full disk is a failing disk.
 

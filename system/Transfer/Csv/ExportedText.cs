@@ -8,7 +8,7 @@ using SimGraph.Transfer.Cells;
 
 namespace SimGraph.Transfer.Csv;
 
-/// <summary>Escapes texts in exported CSV files; see docs/formats.md.</summary>
+/// <summary>Escapes texts in exported CSV files; see docs/database/archive-formats.md.</summary>
 internal static partial class ExportedText
 {
     private const string CommonSpace = "simgraph";

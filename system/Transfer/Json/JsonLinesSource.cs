@@ -3,7 +3,7 @@ using SimGraph.Transfer.Importing;
 
 namespace SimGraph.Transfer.Json;
 
-/// <summary>Reads the JSON lines of an exported graph, see docs/formats.md.</summary>
+/// <summary>Reads the JSON lines of an exported graph, see docs/database/archive-formats.md.</summary>
 internal sealed class JsonLinesSource(ImportFile file) : ImportSource(file)
 {
     protected override IEnumerable<IndexDefinition> ReadIndexes()

@@ -5,7 +5,7 @@ using SimGraph.Transfer.Exporting;
 
 namespace SimGraph.Transfer.Json;
 
-/// <summary>Writes JSON lines, see docs/formats.md.</summary>
+/// <summary>Writes JSON lines, see docs/database/archive-formats.md.</summary>
 internal sealed class JsonLinesWriter(Stream target) : GraphFileWriter
 {
     private const int BufferBytes = 64 * 1024;

@@ -4,7 +4,7 @@ using SimGraph.Storage.Log;
 
 namespace SimGraph.Replication.Backup.Files;
 
-/// <summary>The header of a backup file; the format is in docs/formats.md.</summary>
+/// <summary>The header of a backup file; the format is in docs/database/archive-formats.md.</summary>
 /// <param name="Kind">The kind of content that follows.</param>
 /// <param name="Backup">The id of the backup that the file belongs to.</param>
 /// <param name="Position">The base state's position, or that of the entry before the first.</param>

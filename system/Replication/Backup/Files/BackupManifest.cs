@@ -1,5 +1,6 @@
 // The manifest is written last, and turns a set of files into a backup. It lists every other file with its length and hash; unlisted files
-// are ignored. The format is in docs/formats.md. The decoder rejects anything that deviates from it or could not be restored.
+// are ignored. The format is in docs/database/archive-formats.md. The decoder rejects anything that deviates from it or could not be
+// restored.
 
 using SimGraph.Replication.Wire;
 using SimGraph.Storage.Log;

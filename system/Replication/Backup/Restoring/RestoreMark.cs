@@ -1,6 +1,6 @@
 // Records that a restore created a node's folder: for which cluster, from which backup, and whether it completed. Written first and again
 // last, so that no node ever runs on a partial restore, or under the name of the old cluster, whose members would mistake it for one of
-// their own. The format is in docs/formats.md.
+// their own. The format is in docs/database/archive-formats.md.
 
 using SimGraph.Replication.Node;
 using SimGraph.Replication.Wire;

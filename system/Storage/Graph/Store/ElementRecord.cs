@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Encodes and strictly decodes the stored values of nodes, edges and counters; see docs/formats.md.</summary>
+/// <summary>Encodes and strictly decodes the stored values of nodes, edges and counters; see docs/database/storage-formats.md.</summary>
 internal static class ElementRecord
 {
     public const int HashBytes = 16;

@@ -1,6 +1,7 @@
-// The property graph in the key spaces of an LSM tree (docs/formats.md): a deterministic function of the applied commands. The store owns
-// no task and writes nothing itself. It turns a command into changes in a batch; the owner adds its own keys (sessions, applied position)
-// and applies the batch to the tree under the index of the log entry, so the graph and the position advance together.
+// The property graph in the key spaces of an LSM tree (docs/database/storage-formats.md): a deterministic function of the applied
+// commands. The store owns no task and writes nothing itself. It turns a command into changes in a batch; the owner adds its own keys
+// (sessions, applied position) and applies the batch to the tree under the index of the log entry, so the graph and the position advance
+// together.
 //
 // A refused command or a failed read leaves the batch unchanged. One owner prepares and applies commands, one at a time. Queries may run
 // concurrently, each on one state: the tree's latest state when the query begins, or a snapshot.
@@ -28,7 +29,7 @@ public sealed class GraphStore
     private bool _isPrepared;
 
     /// <summary>Creates a store over a tree. Call <see cref="LoadAsync"/> before using it.</summary>
-    /// <param name="tree">An open tree. Its graph key spaces (docs/formats.md) belong to this store.</param>
+    /// <param name="tree">An open tree. Its graph key spaces (docs/database/storage-formats.md) belong to this store.</param>
     /// <param name="probes">Receives the store's probes.</param>
     public GraphStore(LsmTree tree, IProbes probes)
         : this(tree, probes, CommandLimits.Default)
@@ -235,7 +236,9 @@ public sealed class GraphStore
         return await new GraphVerifier(_tree, snapshot).VerifyAsync(cancellation);
     }
 
-    /// <summary>Writes the graph as JSON lines (docs/formats.md), which <see cref="GraphImport"/> reads. Does not block writes.</summary>
+    /// <summary>
+    /// Writes the graph as JSON lines (docs/database/archive-formats.md), which <see cref="GraphImport"/> reads. Does not block writes.
+    /// </summary>
     /// <param name="target">Receives the lines; the stream is neither flushed nor closed.</param>
     /// <param name="at">The state to export; null for the latest.</param>
     /// <param name="cancellation">Cancels the export.</param>

@@ -1,6 +1,6 @@
 namespace SimGraph.Storage.Graph;
 
-/// <summary>First byte of a key in the tree. Values are part of the storage format, see docs/formats.md.</summary>
+/// <summary>First byte of a key in the tree. Values are part of the storage format, see docs/database/storage-formats.md.</summary>
 internal enum KeySpace : byte
 {
     LabelCounter = (byte)'C',

@@ -1,5 +1,5 @@
-// Encodes property values as bytes that sort in PropertyOrder; see docs/formats.md. Only numbers are ever decoded, to merge their two
-// ranges; other values are read from the element. Within a kind, no encoding is a prefix of another, so an id can follow.
+// Encodes property values as bytes that sort in PropertyOrder; see docs/database/storage-formats.md. Only numbers are ever decoded, to
+// merge their two ranges; other values are read from the element. Within a kind, no encoding is a prefix of another, so an id can follow.
 
 using System.Buffers.Binary;
 

@@ -9,8 +9,8 @@ using SimGraph.Runtime;
 namespace SimGraph.Storage.Graph;
 
 /// <summary>
-/// Builds a key, or a key and its value, in the layout of docs/formats.md. Not thread-safe. Returned spans and memory are valid until the
-/// next <see cref="Begin"/>.
+/// Builds a key, or a key and its value, in the layout of docs/database/storage-formats.md. Not thread-safe. Returned spans and memory are
+/// valid until the next <see cref="Begin"/>.
 /// </summary>
 internal sealed class PairBuffer(int capacity = PairBuffer.BytesMin) : IBufferWriter<byte>
 {

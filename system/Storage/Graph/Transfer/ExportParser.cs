@@ -4,7 +4,9 @@ using SimGraph.Storage.Budgets;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Parses and checks the JSON lines of one exported graph, see docs/formats.md. Every import of that format uses it.</summary>
+/// <summary>
+/// Parses and checks the JSON lines of one exported graph, see docs/database/archive-formats.md. Every import of that format uses it.
+/// </summary>
 /// <param name="unknownMember">Receives the name of each JSON member that the format does not have.</param>
 internal sealed class ExportParser(Action<string>? unknownMember = null)
 {

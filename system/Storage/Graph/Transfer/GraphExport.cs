@@ -1,5 +1,5 @@
-// Writes one state of a graph as JSON lines (docs/formats.md). It scans the definitions, the nodes and the edges over one snapshot, so
-// writes can continue during the export. Memory use: one element and one buffer.
+// Writes one state of a graph as JSON lines (docs/database/archive-formats.md). It scans the definitions, the nodes and the edges over one
+// snapshot, so writes can continue during the export. Memory use: one element and one buffer.
 
 using System.Buffers;
 using System.Text.Json;

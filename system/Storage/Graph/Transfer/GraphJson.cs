@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Lossless JSON encoding of nodes, edges and property values; see docs/formats.md.</summary>
+/// <summary>Lossless JSON encoding of nodes, edges and property values; see docs/database/archive-formats.md.</summary>
 public static class GraphJson
 {
     /// <summary>Writes the members of a node into an open object.</summary>

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace SimGraph.Storage.Graph;
 
-/// <summary>Lossless JSON encoding of property values; see docs/formats.md.</summary>
+/// <summary>Lossless JSON encoding of property values; see docs/database/archive-formats.md.</summary>
 internal static class PropertyJson
 {
     private const string TimeFormat = "yyyy-MM-dd'T'HH:mm:ss.fffffff'Z'";

@@ -1,5 +1,6 @@
-// The encoded batch (docs/formats.md), as stored in a log entry. The encoding is canonical: equivalent batches have the same bytes, because
-// changes are in key order, touching ranges are merged, and every number has one encoding. The decoder accepts nothing else.
+// The encoded batch (docs/database/storage-formats.md), as stored in a log entry. The encoding is canonical: equivalent batches have the
+// same bytes, because changes are in key order, touching ranges are merged, and every number has one encoding. The decoder accepts nothing
+// else.
 
 namespace SimGraph.Storage.Lsm;
 

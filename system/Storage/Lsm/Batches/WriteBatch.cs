@@ -4,7 +4,7 @@
 // range tombstone hides only versions with a lower sequence, and all changes of a batch have the same sequence.
 //
 // Structure: keys and values are stored contiguously in one array, and a hash table finds the change of a key. The changes are sorted once,
-// on demand, which costs nothing if they were added in key order. Format of the encoded batch: docs/formats.md.
+// on demand, which costs nothing if they were added in key order. Format of the encoded batch: docs/database/storage-formats.md.
 // Concurrency: one owner, one call at a time.
 
 using System.IO.Hashing;

@@ -3,7 +3,8 @@ using System.Buffers.Binary;
 namespace SimGraph.Storage.Lsm.Tables;
 
 /// <summary>
-/// The last bytes of a table: its identity, and the lengths of the preceding blocks. The format is specified in docs/formats.md.
+/// The last bytes of a table: its identity, and the lengths of the preceding blocks. The format is specified in
+/// docs/database/storage-formats.md.
 /// </summary>
 internal readonly record struct TableFooter(
     uint Version, ulong Number, long FileBytes, uint RangeTombstoneBytes, uint FilterBytes, uint IndexBytes, uint PropertiesBytes)

@@ -1,5 +1,5 @@
-// The manifest's encoding (docs/formats.md). Decoding is strict: input that the encoder would not write is refused, and every length is
-// checked against the remaining bytes before it is used.
+// The manifest's encoding (docs/database/storage-formats.md). Decoding is strict: input that the encoder would not write is refused, and
+// every length is checked against the remaining bytes before it is used.
 
 using System.Buffers.Binary;
 using SimGraph.Storage.Lsm.Tables;

@@ -7,7 +7,9 @@ using SimGraph.Storage.Graph;
 
 namespace SimGraph.Tests.Storage.Graph;
 
-/// <summary>The expected key-value pairs of a graph according to docs/formats.md, derived directly from the model.</summary>
+/// <summary>
+/// The expected key-value pairs of a graph according to docs/database/storage-formats.md, derived directly from the model.
+/// </summary>
 internal sealed class StoreContent
 {
     private readonly SortedDictionary<byte[], byte[]> _pairs = new(
