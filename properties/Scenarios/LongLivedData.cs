@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Reflection;
-using SimGraph.Properties.Http;
+using SimGraph.Properties.Cluster.Workloads.Http;
 using SimGraph.Runtime.Probes;
 using SimGraph.Simulation.Kernel;
 

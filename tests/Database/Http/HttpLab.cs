@@ -2,7 +2,7 @@ using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Changes;
 using SimGraph.Properties;
-using SimGraph.Properties.Http;
+using SimGraph.Properties.Cluster.Workloads.Http;
 using SimGraph.Query;
 using SimGraph.Replication.Access;
 using SimGraph.Replication.Node;

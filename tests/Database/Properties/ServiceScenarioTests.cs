@@ -1,4 +1,5 @@
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Workloads.Http;
 using SimGraph.Properties.Fanout;
 using SimGraph.Properties.Http;
 using SimGraph.Simulation.Exploration;

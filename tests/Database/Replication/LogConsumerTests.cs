@@ -3,8 +3,8 @@
 using System.Collections.Immutable;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Properties;
-using SimGraph.Properties.Backup;
-using SimGraph.Properties.Fanout;
+using SimGraph.Properties.Cluster.Workloads.Backup;
+using SimGraph.Properties.Cluster.Workloads.Replicas;
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Node;

@@ -1,5 +1,6 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Workloads.Backup;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Properties.Backup;

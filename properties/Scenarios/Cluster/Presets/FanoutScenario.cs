@@ -1,5 +1,6 @@
 using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Workloads.Replicas;
 using SimGraph.Simulation.Exploration;
 
 namespace SimGraph.Properties.Fanout;

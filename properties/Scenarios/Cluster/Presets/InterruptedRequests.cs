@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Workloads.Http;
 using SimGraph.Properties.Http;
 using SimGraph.Simulation.Faults;
 using static SimGraph.Simulation.Faults.MachineFaultKind;

@@ -1,12 +1,12 @@
 using System.Collections.Immutable;
-using SimGraph.Properties.Backup;
 using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Properties.Cluster.Workloads.Backup;
 using SimGraph.Properties.Cluster.Workloads.Clients;
 using SimGraph.Properties.Cluster.Workloads.Damage;
 using SimGraph.Properties.Cluster.Workloads.GraphCommands;
+using SimGraph.Properties.Cluster.Workloads.Http;
 using SimGraph.Properties.Cluster.Workloads.Operator;
-using SimGraph.Properties.Fanout;
-using SimGraph.Properties.Http;
+using SimGraph.Properties.Cluster.Workloads.Replicas;
 using SimGraph.Replication;
 using SimGraph.Simulation.Network;
 

@@ -1,7 +1,7 @@
 // The machine that takes backups. It retries after any failure, and every acknowledged backup must be present at every later boot. If a
 // backup cannot be continued, its folder is left as it is and a new one is started.
 
-using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Backup;
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.Backup.Files;
 using SimGraph.Runtime;
@@ -11,7 +11,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
-namespace SimGraph.Properties.Backup;
+namespace SimGraph.Properties.Cluster.Workloads.Backup;
 
 /// <summary>Takes backups repeatedly.</summary>
 internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan, ClusterUnderTest cluster, Func<TimeSpan?> healedAt)

@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Workloads.Backup;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Simulation.Disk;
 using SimGraph.Storage.Lsm;

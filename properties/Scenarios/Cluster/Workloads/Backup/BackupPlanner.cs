@@ -1,9 +1,9 @@
+using SimGraph.Properties.Backup;
 using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Properties.Backup;
+namespace SimGraph.Properties.Cluster.Workloads.Backup;
 
 /// <summary>Draws the plan of the backup machine, which has its own faults.</summary>
 internal sealed class BackupPlanner(ClusterPlanner planner)

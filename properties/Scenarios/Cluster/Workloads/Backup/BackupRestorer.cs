@@ -4,6 +4,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using SimGraph.Cluster.Consensus;
+using SimGraph.Properties.Backup;
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Replication.Backup;
@@ -18,7 +19,7 @@ using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 using SimGraph.Storage.Lsm;
 
-namespace SimGraph.Properties.Backup;
+namespace SimGraph.Properties.Cluster.Workloads.Backup;
 
 internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPlan plan, CommitChecker commits, ClusterPlan cluster)
 {

@@ -2,14 +2,13 @@
 // crashes at arbitrary moments. Once everything has healed, the backup must reach the newest entry. A new cluster with the same name must
 // not continue it. Each backup is then restored to several indexes and compared with the members' state at those indexes.
 
-using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Backup;
 using SimGraph.Properties.Cluster.Checkers;
-using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Backup;
+namespace SimGraph.Properties.Cluster.Workloads.Backup;
 
 internal sealed class BackupWorkload : Workload
 {

@@ -10,7 +10,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
 
-namespace SimGraph.Properties.Backup;
+namespace SimGraph.Properties.Cluster.Workloads.Backup;
 
 /// <summary>
 /// Runs a cluster of one node that could compact its log several times between two requests of a backup, and checks that the backup keeps

@@ -13,7 +13,7 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Lsm;
 
-namespace SimGraph.Properties.Backup;
+namespace SimGraph.Properties.Cluster.Workloads.Backup;
 
 /// <summary>Runs a cluster of one node, and checks that no backup of the first cluster is continued from it.</summary>
 internal sealed class RefoundedCluster(World world, BackupKeeper keeper, string clusterId)

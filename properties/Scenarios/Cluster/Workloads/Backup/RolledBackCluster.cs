@@ -17,7 +17,7 @@ using SimGraph.Storage;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 
-namespace SimGraph.Properties.Backup;
+namespace SimGraph.Properties.Cluster.Workloads.Backup;
 
 /// <summary>Checks that a backup always stays whole, and is continued exactly if its last state is in the history of the cluster.</summary>
 internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: null)

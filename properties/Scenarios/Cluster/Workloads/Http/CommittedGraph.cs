@@ -1,8 +1,7 @@
 using System.Collections.Immutable;
-using SimGraph.Properties.Cluster;
 using SimGraph.Storage.Graph;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// A model of the elements that clients may see at each log index, built from the committed commands. It omits import records

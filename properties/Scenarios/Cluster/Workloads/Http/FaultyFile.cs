@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>An import that must be refused without leaving any element.</summary>
 /// <param name="Request">The request. A valid line precedes the faulty one, to check that the entire file is refused.</param>

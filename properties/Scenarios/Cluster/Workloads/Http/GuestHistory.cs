@@ -1,6 +1,4 @@
-using SimGraph.Properties.Cluster;
-
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>What the token file of one member has granted to the guest's token, over all processes of that member.</summary>
 internal sealed class GuestHistory(ClusterUnderTest cluster)

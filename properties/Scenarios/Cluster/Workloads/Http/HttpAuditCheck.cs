@@ -1,11 +1,10 @@
 using System.Text.Json;
-using SimGraph.Properties.Cluster;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Audit;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Checks that every applied increment is in a member's audit log, whatever has failed, answered or not.</summary>
 internal sealed class HttpAuditCheck(World world, AuditOptions options, bool needsTokens)

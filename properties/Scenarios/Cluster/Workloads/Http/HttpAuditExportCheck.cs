@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Reads some lines of a member's audit log, and then expects the matching ones in another format and with a filter.</summary>
 internal static class HttpAuditExportCheck

@@ -1,10 +1,11 @@
 using System.Text;
+using SimGraph.Properties.Http;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Sends requests to members, each on a new connection. It may read slowly or disconnect early.</summary>
 internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)

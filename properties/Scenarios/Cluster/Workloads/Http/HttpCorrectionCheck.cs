@@ -5,7 +5,7 @@
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Checks imports that are corrected, or repeated after a delete. Survives reboots of its client.</summary>
 internal sealed class HttpCorrectionCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)

@@ -1,8 +1,7 @@
-using SimGraph.Properties.Cluster;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// A counter that a single client increments by one at a time. The responses that it received bound the values that any reader may see.

@@ -6,7 +6,7 @@ using System.Globalization;
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Creates and deletes hubs, and searches for their vectors. Survives reboots of its client.</summary>
 internal sealed class HttpDeleteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)

@@ -6,7 +6,7 @@ using System.Text.Json;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Checks file round trips and files that must be refused. Survives reboots of its client.</summary>
 internal sealed class HttpFileCheck

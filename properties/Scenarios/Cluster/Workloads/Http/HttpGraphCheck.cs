@@ -3,7 +3,7 @@ using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 using State = SimGraph.Properties.Http.CommittedGraph.State;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// Counts, lists and exports the entire graph while other requests change it. Each response must equal a state that was current during the

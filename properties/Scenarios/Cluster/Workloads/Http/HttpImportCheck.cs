@@ -2,10 +2,11 @@
 // contains an element twice, and from the acknowledged index onwards, exports and searches match the model exactly.
 
 using System.Text.Json;
+using SimGraph.Properties.Http;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Imports a graph and compares exports and searches with it. Survives reboots of its client.</summary>
 internal sealed class HttpImportCheck(

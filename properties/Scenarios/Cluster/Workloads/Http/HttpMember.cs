@@ -1,8 +1,7 @@
 using SimGraph.Http;
 using SimGraph.Http.Access;
 using SimGraph.Http.Changes;
-using SimGraph.Properties.Cluster;
-using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Properties.Http;
 using SimGraph.Query;
 using SimGraph.Replication.Access;
 using SimGraph.Replication.Node;
@@ -12,7 +11,7 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Audit;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>The HTTP service of one member, over all its processes.</summary>
 internal sealed class HttpMember(

@@ -5,7 +5,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Budgets;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// Stands in for the large requests of other clients, which would be too slow to simulate. From time to time it takes nearly all memory of

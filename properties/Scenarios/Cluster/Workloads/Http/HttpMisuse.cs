@@ -2,7 +2,7 @@
 
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Sends unusual requests and checks the responses.</summary>
 /// <param name="world">Receives violations.</param>

@@ -1,10 +1,10 @@
-using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Http;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Polls the members as a load balancer does. While a member cannot serve, its health must name the cause.</summary>
 internal sealed class HttpMonitor(Machine machine, HttpPlan plan, IReadOnlyList<HttpMember> members) : IMachineProgram

@@ -1,10 +1,10 @@
-using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Presets;
+using SimGraph.Properties.Http;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Draws HTTP services and their clients, and the faults that aim at them.</summary>
 internal sealed class HttpPlanner(ClusterPlanner planner)

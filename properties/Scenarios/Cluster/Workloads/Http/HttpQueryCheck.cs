@@ -2,7 +2,7 @@ using System.Text.Json;
 using System.Xml.Linq;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Compares queries, upserts, and exports as CSV and GraphML with the model of a graph that has been imported.</summary>
 internal sealed class HttpQueryCheck(World world, ImportedGraph graph, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)

@@ -9,7 +9,7 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>The program of a read replica that serves HTTP.</summary>
 internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, HttpOptions http, string tokens)

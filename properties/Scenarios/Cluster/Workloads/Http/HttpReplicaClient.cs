@@ -3,6 +3,7 @@
 
 using System.Globalization;
 using System.Text.Json;
+using SimGraph.Properties.Http;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
@@ -10,7 +11,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>A client that writes to the members and checks how a read replica shows its writes.</summary>
 internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Random, NetworkAddress> chooseMember, HttpReplica replica)

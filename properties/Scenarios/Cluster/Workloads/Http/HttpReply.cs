@@ -1,6 +1,6 @@
 using System.Text.Json;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>A response as far as the client received it.</summary>
 /// <param name="WasSent">False when the request certainly did not arrive.</param>

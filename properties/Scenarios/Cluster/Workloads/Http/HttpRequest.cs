@@ -1,7 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>A request that a client sends.</summary>
 /// <param name="Method">The method, such as GET.</param>

@@ -5,7 +5,7 @@ using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// Disconnects in the middle of changes that take several commands, and then imports a file that needs their results. Once the import is

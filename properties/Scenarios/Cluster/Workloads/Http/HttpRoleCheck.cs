@@ -4,7 +4,7 @@
 using System.Collections.Immutable;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Checks that routes enforce their roles.</summary>
 /// <param name="world">Receives violations.</param>

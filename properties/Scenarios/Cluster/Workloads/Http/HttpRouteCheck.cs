@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// Takes two nodes and an edge through the routes that no other workload uses. Each request may go to a different member and must see all

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Checks every client's responses: a stream that the server ends normally is complete, or its last line is an error.</summary>
 internal static class HttpStreamCheck

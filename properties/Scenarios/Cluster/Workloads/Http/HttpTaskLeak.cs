@@ -4,7 +4,7 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// Leaks tasks in a member for a while, on top of its real load, and checks the alert. The checks count samples rather than time, so pauses

@@ -3,7 +3,7 @@ using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// A member's token file, which an operator keeps editing. A content is in force once two consecutive reads have returned it, and the

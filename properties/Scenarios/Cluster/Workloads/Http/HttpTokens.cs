@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 using System.Text;
 using SimGraph.Replication.Access;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>The tokens of a run's clients: each client has one of every role.</summary>
 internal static class HttpTokens

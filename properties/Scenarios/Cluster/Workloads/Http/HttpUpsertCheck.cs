@@ -2,7 +2,7 @@ using System.Text.Json;
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Upserts one node twice while a change stream is open. The stream must describe each upsert as its response does.</summary>
 /// <param name="world">Receives violations.</param>

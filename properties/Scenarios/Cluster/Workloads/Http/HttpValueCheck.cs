@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 using System.Text;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Writes a value in one of the forms of docs/database/http.md, and reads it back.</summary>
 internal sealed class HttpValueCheck(World world, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)

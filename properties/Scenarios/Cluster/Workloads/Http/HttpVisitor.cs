@@ -2,14 +2,14 @@
 // `outcome-unknown` or incomplete, and was not applied otherwise. Its counter shows whether that was true.
 
 using System.Text.Json;
-using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Http;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>The program of a client's machine.</summary>
 internal sealed class HttpVisitor(

@@ -2,10 +2,9 @@
 // healed. In some runs the members are stopped in the middle of requests.
 
 using SimGraph.Http;
-using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
-using SimGraph.Properties.Cluster.Workloads;
-using SimGraph.Properties.Fanout;
+using SimGraph.Properties.Cluster.Workloads.Replicas;
+using SimGraph.Properties.Http;
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
@@ -14,7 +13,7 @@ using SimGraph.Runtime.Tasks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Audit;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 internal sealed class HttpWorkload : Workload
 {

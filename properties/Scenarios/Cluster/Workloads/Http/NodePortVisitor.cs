@@ -2,7 +2,7 @@
 // have none that a credential did not permit, and none without its audit line.
 
 using SimGraph.Cluster.Consensus;
-using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Http;
 using SimGraph.Replication.Access;
 using SimGraph.Replication.Backup;
 using SimGraph.Replication.Backup.Taking;
@@ -15,7 +15,7 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Graph;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>A client that bypasses HTTP: it uses the nodes' own ports, with a token of each role, a wrong credential, or none.</summary>
 internal sealed class NodePortVisitor : IMachineProgram

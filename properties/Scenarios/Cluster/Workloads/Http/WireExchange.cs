@@ -5,7 +5,7 @@ using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Probes;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>A request received over a simulated connection. The end of the connection means that the client has disconnected.</summary>
 #pragma warning disable CA1001 // The source holds no timer and no handle.

@@ -6,7 +6,7 @@ using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
 
-namespace SimGraph.Properties.Http;
+namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>
 /// Carries requests between simulated connections and a node's HTTP service, as Kestrel does for real connections, with one request per

@@ -1,9 +1,8 @@
-using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Simulation.Kernel;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>A read replica must apply the members' history: at each index, the same term and the same digest of the state.</summary>
 internal sealed class FanoutChecker(World world, CommitChecker commits)

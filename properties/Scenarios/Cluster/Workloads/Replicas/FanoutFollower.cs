@@ -10,7 +10,7 @@ using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>The program of a read replica's machine, with a reader that queries the replica continuously.</summary>
 internal sealed class FanoutFollower(

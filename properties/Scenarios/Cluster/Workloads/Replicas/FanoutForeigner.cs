@@ -11,7 +11,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Log;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 internal sealed class FanoutForeigner(Machine machine)
 {

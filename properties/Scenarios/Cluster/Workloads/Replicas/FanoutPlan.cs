@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Workloads.Replicas;
 using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Network;

@@ -1,9 +1,8 @@
-using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Plan;
-using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Properties.Fanout;
 using SimGraph.Simulation.Faults;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>Draws read replicas and their writers, and the faults that aim at them.</summary>
 internal sealed class FanoutPlanner(ClusterPlanner planner)

@@ -1,4 +1,4 @@
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>The probes that a campaign of a few hundred runs with faults must reach to be meaningful.</summary>
 internal static class FanoutProbes

@@ -1,4 +1,4 @@
-using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Fanout;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Runtime;
@@ -8,7 +8,7 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 using SimGraph.Storage.Graph;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>Increments its counters concurrently through one client: an ordinary TCP client, or one that forwards over ZeroMQ.</summary>
 internal sealed class FanoutWriter(

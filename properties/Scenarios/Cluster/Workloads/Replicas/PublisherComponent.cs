@@ -1,5 +1,3 @@
-using SimGraph.Properties.Cluster;
-using SimGraph.Properties.Cluster.Workloads;
 using SimGraph.Replication.Fanout.Following;
 using SimGraph.Replication.Fanout.Forwarding;
 using SimGraph.Replication.Fanout.Publishing;
@@ -7,7 +5,7 @@ using SimGraph.Replication.Node;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>Publishes the entries of a member, on the same ports on every machine.</summary>
 internal sealed class PublisherComponent(IPlatform platform, PublisherOptions options) : MemberComponent

@@ -20,7 +20,7 @@ using SimGraph.Storage;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>Checks that a read replica holds the graph of one cluster, and is ready only if that is the cluster that it follows.</summary>
 internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver

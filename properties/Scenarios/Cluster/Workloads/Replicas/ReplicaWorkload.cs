@@ -2,9 +2,8 @@
 // replica must reach the newest entry with the members' digest, and be healthy again.
 
 using System.Collections.Immutable;
-using SimGraph.Properties.Cluster;
 using SimGraph.Properties.Cluster.Checkers;
-using SimGraph.Properties.Cluster.Workloads;
+using SimGraph.Properties.Fanout;
 using SimGraph.Replication;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Following;
@@ -18,7 +17,7 @@ using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Phases;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 internal sealed class ReplicaWorkload : Workload
 {

@@ -2,7 +2,7 @@ using SimGraph.Replication.Fanout.Following;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
 
-namespace SimGraph.Properties.Fanout;
+namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>
 /// Tracks a writer that increments its own counter sequentially. The responses that it received bound the values that any reader may see.
