@@ -22,7 +22,7 @@ public sealed class FailoverBench
         ClusterPlan plan = new ClusterPlanner(new PlanChoices(choices), request.Profile).Draw(drawn => drawn with
         {
             Nodes = load.Nodes,
-            Clients = load.Clients,
+            Clients = drawn.Clients with { Count = load.Clients },
             HeartbeatInterval = TimeSpan.FromSeconds(1),
             ElectionTimeout = TimeSpan.FromSeconds(5),
             FlushEntries = 10_000,

@@ -18,14 +18,17 @@ public sealed class ClusterBench : IClusterBench
         ClusterPlan plan = new ClusterPlanner(new PlanChoices(choices), request.Profile).Draw(drawn => drawn with
         {
             Nodes = 3,
-            Clients = load.Clients,
+            Clients = drawn.Clients with
+            {
+                Count = load.Clients,
+                ReadPercent = 0,
+                ThinkTimeMax = load.WritesPerVirtualSecond is { } rate ? TimeSpan.FromSeconds(2.0 * load.Clients / rate) : TimeSpan.Zero,
+                OperationLimit = TimeSpan.FromSeconds(30),
+            },
             SafetyTime = load.VirtualTime,
             HeartbeatInterval = TimeSpan.FromSeconds(1),
             ElectionTimeout = TimeSpan.FromSeconds(5),
             FlushEntries = 10_000,
-            ReadPercent = 0,
-            ThinkTimeMax = load.WritesPerVirtualSecond is { } rate ? TimeSpan.FromSeconds(2.0 * load.Clients / rate) : TimeSpan.Zero,
-            OperationLimit = TimeSpan.FromSeconds(30),
             LateJoinAt = TimeSpan.Zero,
         });
         return new ClusterScenario().Run(options with { Choices = choices }, plan);

@@ -61,10 +61,8 @@ public sealed class ClusterLeaseTests
 
     private static RunResult Run(ulong seed, int driftPartsPerMillion) => Run(seed, new ClusterPlan
     {
-        Clients = 8,
+        Clients = new() { Count = 8, ThinkTimeMax = TimeSpan.FromMilliseconds(400), ReadPercent = 95 },
         SafetyTime = TimeSpan.FromSeconds(12),
-        ThinkTimeMax = TimeSpan.FromMilliseconds(400),
-        ReadPercent = 95,
         Faults =
         [
             new(TimeSpan.FromSeconds(3), MachineFaultKind.ClockDrift, FaultTarget.Leader, 0, TimeSpan.Zero, driftPartsPerMillion),
@@ -78,11 +76,8 @@ public sealed class ClusterLeaseTests
     /// </summary>
     private static RunResult RunSuspended(ulong seed, bool clocksStop) => Run(seed, new ClusterPlan
     {
-        Clients = 40,
+        Clients = new() { Count = 40, ThinkTimeMax = TimeSpan.FromMilliseconds(800), RequestLimitPercent = 100, ReadPercent = 90 },
         SafetyTime = TimeSpan.FromSeconds(20),
-        ThinkTimeMax = TimeSpan.FromMilliseconds(800),
-        RequestLimitPercent = 100,
-        ReadPercent = 90,
         ClocksStopWhileSuspended = clocksStop,
         Faults =
             [.. Enumerable.Range(1, 9).Select(static time => new PlannedFault(
@@ -91,5 +86,8 @@ public sealed class ClusterLeaseTests
 
     private static RunResult Run(ulong seed, ClusterPlan plan) => new ClusterScenario().Run(
         new WorldOptions { Seed = seed },
-        plan with { Nodes = 3, Counters = 1, LeaseReadPercent = 100, LeaseDriftBoundPartsPerMillion = 100_000 }).Result;
+        plan with
+        {
+            Nodes = 3, Clients = plan.Clients with { Counters = 1, LeaseReadPercent = 100 }, LeaseDriftBoundPartsPerMillion = 100_000,
+        }).Result;
 }

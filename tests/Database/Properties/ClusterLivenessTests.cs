@@ -10,7 +10,8 @@ namespace SimGraph.Tests.Properties;
 /// <summary>Whole nodes make progress under the weakest conditions that Raft allows.</summary>
 public sealed class ClusterLivenessTests
 {
-    private static readonly ClusterPlan Short = new() { Clients = 1, OperationsMax = 4, SafetyTime = TimeSpan.FromSeconds(4) };
+    private static readonly ClusterPlan Short =
+        new() { Clients = new() { Count = 1, OperationsMax = 4 }, SafetyTime = TimeSpan.FromSeconds(4) };
 
     [Theory]
     [InlineData(0)]

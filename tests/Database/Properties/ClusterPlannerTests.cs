@@ -17,15 +17,16 @@ public sealed class ClusterPlannerTests
     public void Cheap_shapes_are_frequent_and_every_shape_is_possible()
     {
         Assert.Equal(Enumerable.Range(1, 7), _plans.Select(static plan => plan.Nodes).Distinct().Order());
-        Assert.Equal(Enumerable.Range(1, 5), _plans.Select(static plan => plan.Clients).Distinct().Order());
-        Assert.InRange(_plans.Average(static plan => plan.Clients), 2.5, 3);
-        Assert.InRange(_plans.Count(static plan => plan.ThinkTimeMax == TimeSpan.Zero), 20, 100);
+        Assert.Equal(Enumerable.Range(1, 5), _plans.Select(static plan => plan.Clients.Count).Distinct().Order());
+        Assert.InRange(_plans.Average(static plan => plan.Clients.Count), 2.5, 3);
+        Assert.InRange(_plans.Count(static plan => plan.Clients.ThinkTimeMax == TimeSpan.Zero), 20, 100);
     }
 
     [Fact]
     public void Plans_draw_every_option_and_every_change()
     {
-        Assert.Empty(Enum.GetValues<ChangeKind>().Except(_plans.SelectMany(static plan => plan.Changes).Select(static line => line.Kind)));
+        Assert.Empty(Enum.GetValues<ChangeKind>()
+            .Except(_plans.SelectMany(static plan => plan.Operator.Changes).Select(static line => line.Kind)));
         Assert.Empty(ClusterOptionRanges.Draw(static (_, _) => 1).Select(static option => option.Name)
             .Except(_plans.SelectMany(static plan => plan.Options).Select(static option => option.Name)));
     }
@@ -36,7 +37,7 @@ public sealed class ClusterPlannerTests
         Func<ClusterPlan, bool>[] sources =
         [
             static plan => plan.Faults.Count > 0, static plan => plan.Triggers.Count > 0, static plan => plan.Maneuvers.Count > 0,
-            static plan => plan.Changes.Count + plan.Damage.Count > 0, static plan => plan.Disk.StallPartsPerMillion > 0,
+            static plan => plan.Operator.Changes.Count + plan.Damage.Count > 0, static plan => plan.Disk.StallPartsPerMillion > 0,
             static plan => plan.Network.Faults.ResetPartsPerMillion > 0,
         ];
 

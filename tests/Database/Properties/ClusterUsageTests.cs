@@ -14,8 +14,7 @@ public sealed class ClusterUsageTests
 {
     private static readonly ClusterPlan Short = new()
     {
-        Clients = 2,
-        OperationsMax = 4,
+        Clients = new() { Count = 2, OperationsMax = 4 },
         SafetyTime = TimeSpan.FromSeconds(2),
     };
 
@@ -27,11 +26,14 @@ public sealed class ClusterUsageTests
         {
             Nodes = 5,
             SafetyTime = TimeSpan.FromSeconds(8),
-            Changes =
-            [
-                new(at, ChangeKind.Leave, 0), new(at, ChangeKind.MoveToNewDisk, 421), new(at, ChangeKind.Transfer, 0) { IsFollowUp = true },
-                new(at, ChangeKind.Return, 0), new(at, ChangeKind.Move, 0),
-            ],
+            Operator = new()
+            {
+                Changes =
+                [
+                    new(at, ChangeKind.Leave, 0), new(at, ChangeKind.MoveToNewDisk, 421),
+                    new(at, ChangeKind.Transfer, 0) { IsFollowUp = true }, new(at, ChangeKind.Return, 0), new(at, ChangeKind.Move, 0),
+                ],
+            },
         });
 
         Assert.Equal(1, result.Counters["operator.replaced-the-disk"]);
@@ -44,8 +46,7 @@ public sealed class ClusterUsageTests
     {
         RunResult result = Run(Short with
         {
-            SharesConnections = true,
-            ClientsPerProcess = 2,
+            Clients = Short.Clients with { SharesConnections = true, PerProcess = 2 },
             Outage = new PlannedOutage(new LastingFaults { Kinds = [MachineFaultKind.Pause] }, FaultTarget.Leader, 0, Operations: 4),
         });
 

@@ -16,8 +16,7 @@ public sealed class HungDiskTests
     {
         var plan = new ClusterPlan
         {
-            Clients = 5,
-            ThinkTimeMax = TimeSpan.FromMilliseconds(20),
+            Clients = new() { Count = 5, ThinkTimeMax = TimeSpan.FromMilliseconds(20) },
             SafetyTime = TimeSpan.FromSeconds(5),
             Faults =
             [

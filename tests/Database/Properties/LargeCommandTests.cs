@@ -19,9 +19,7 @@ public sealed class LargeCommandTests
     {
         var plan = new ClusterPlan
         {
-            Clients = 4,
-            ThinkTimeMax = TimeSpan.FromMilliseconds(100),
-            ReadPercent = 20,
+            Clients = new() { Count = 4, ThinkTimeMax = TimeSpan.FromMilliseconds(100), ReadPercent = 20 },
             FlushEntries = 1000,
             Sizes = new SizePlan(LargePercent: 100, LargeBytes: 20_000, LogCommands: 1),
             Faults = [new(TimeSpan.FromSeconds(2), MachineFaultKind.Crash, FaultTarget.Follower, 0, TimeSpan.FromSeconds(secondsDead), 0)],

@@ -17,7 +17,7 @@ public sealed class PlanUpgradeTests
     {
         ClusterPlan plan = ReadOld("fanout");
 
-        Assert.Equal((3, 1, 20, 8_308), (plan.Nodes, plan.Clients, plan.FlushEntries, plan.SafetyTime.TotalMilliseconds));
+        Assert.Equal((3, 1, 20, 8_308), (plan.Nodes, plan.Clients.Count, plan.FlushEntries, plan.SafetyTime.TotalMilliseconds));
         Assert.Equal([3, 5, 2, 2, 6, 3, 0, 0, 1, 1, 0], plan.Faults.Select(static fault => fault.Ordinal));
         Assert.All(plan.Faults, static fault => Assert.Equal(FaultTarget.AnyMachine, fault.Target));
         Assert.Equal([MachineFaultKind.Crash, MachineFaultKind.Pause], plan.Replicas!.Outage!.Kinds);
@@ -50,6 +50,23 @@ public sealed class PlanUpgradeTests
         Assert.Equal([0, 3, 4, 5, 6, 7], plan.Faults.Skip(10).Take(31).Select(static fault => fault.Ordinal).Distinct().Order());
         Assert.Equal([0, 8], plan.Faults.TakeLast(14).Select(static fault => fault.Ordinal).Distinct().Order());
         Assert.True(plan.EndsUnderLoad);
+    }
+
+    [Theory]
+    [InlineData("00:00:00", null)]
+    [InlineData("00:00:02", 2.0)]
+    public void The_flat_settings_of_workloads_move_to_their_records(string pause, double? seconds)
+    {
+        ClusterPlan plan = Read("cluster", $$"""
+            {
+                "Clients": 4, "ClientsPerProcess": 2, "ClientConnectionAgeLimit": "00:00:03", "ReadPercent": 7, "PollsMembers": true,
+                "Changes": [{ "At": "00:00:01", "Kind": "Grow", "Ordinal": 0 }], "GraphCommandPauseMax": "{{pause}}"
+            }
+            """);
+
+        Assert.Equal(new() { Count = 4, PerProcess = 2, ConnectionAgeLimit = TimeSpan.FromSeconds(3), ReadPercent = 7 }, plan.Clients);
+        Assert.True(plan.Operator is { PollsMembers: true, Changes: [{ Kind: ChangeKind.Grow }] });
+        Assert.Equal(seconds, plan.GraphCommands?.PauseMax.TotalSeconds);
     }
 
     [Theory, Slow]

@@ -48,7 +48,7 @@ public sealed class FileDamageTests
 
     private static RunResult Run(ulong seed, params PlannedDamage[] damage)
     {
-        var plan = new ClusterPlan { Clients = 2, SafetyTime = TimeSpan.FromSeconds(7), Damage = damage };
+        var plan = new ClusterPlan { Clients = new() { Count = 2 }, SafetyTime = TimeSpan.FromSeconds(7), Damage = damage };
         return new ClusterScenario().Run(new ScenarioRequest { Seed = seed }, plan).Result;
     }
 }

@@ -36,9 +36,8 @@ public sealed class LogManeuverTests
         var plan = new ClusterPlan
         {
             Nodes = nodes,
-            Clients = 5,
+            Clients = new() { Count = 5, ThinkTimeMax = TimeSpan.FromMilliseconds(100) },
             SafetyTime = TimeSpan.FromSeconds(12),
-            ThinkTimeMax = TimeSpan.FromMilliseconds(100),
             AppendBytesMax = 1,
             Maneuvers =
                 [.. Enumerable.Range(1, 4).Select(turn => new PlannedManeuver(TimeSpan.FromSeconds(turn), kind, TimeSpan.FromSeconds(2)))],

@@ -96,10 +96,8 @@ public sealed class PlanTests
     {
         var plan = new ClusterPlan
         {
-            Clients = 1,
-            OperationsMax = 4,
+            Clients = new() { Count = 1, OperationsMax = 4, ThinkTimeMax = TimeSpan.Zero },
             SafetyTime = TimeSpan.FromMilliseconds(1500),
-            ThinkTimeMax = TimeSpan.Zero,
             ClockOffsetMax = new TimeSpan(12_345),
             ChancePoints = true,
             Disk = DiskFaultOptions.None with { StallPartsPerMillion = 1_000, PowerLoss = PowerLossPolicy.Chosen },

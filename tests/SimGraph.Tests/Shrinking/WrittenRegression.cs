@@ -19,10 +19,7 @@ public sealed class WrittenRegression
         var plan = new ClusterPlan
         {
             Acknowledgements = new AcknowledgementPlan(WriteAcknowledgement.Quorum, TimeSpan.FromSeconds(1), 10, 0, 5),
-            Clients = 1,
-            OperationsMax = 4,
             SafetyTime = TimeSpan.FromMilliseconds(1500),
-            ThinkTimeMax = TimeSpan.Zero,
             ClockOffsetMax = new TimeSpan(12345),
             ChancePoints = true,
             Disk = new DiskFaultOptions
@@ -34,6 +31,12 @@ public sealed class WrittenRegression
                 new PlannedFault(TimeSpan.FromMilliseconds(400), MachineFaultKind.Crash, FaultTarget.Leader, 0, TimeSpan.FromMilliseconds(300), -5),
                 new PlannedFault(TimeSpan.FromMilliseconds(900), MachineFaultKind.Pause, FaultTarget.Follower, 1, TimeSpan.FromMilliseconds(100), 0),
             ],
+            Clients = new ClientPlan
+            {
+                Count = 1,
+                OperationsMax = 4,
+                ThinkTimeMax = TimeSpan.Zero,
+            },
         };
         Violation? violation = new ClusterScenario().Run(new ScenarioRequest { Seed = 77UL, Choices = FixedSites.Of(
                 77UL,

@@ -32,10 +32,13 @@ internal sealed class ChangeDraws(ClusterPlanner planner)
         return plan.Under(Restrictions.KnownAddresses, plan.NodesMove).Admitting(Connections) with
         {
             Nodes = family == Families.Length - 1 ? Math.Max(plan.Nodes, planner.Pick("operator.nodes", [3, 4, 5, 5])) : plan.Nodes,
-            Changes = DrawChanges(plan, Families[family]),
             Spares = 2,
             NodesMove = false,
-            SharesAdministrator = planner.Draw("operator.shares-administrator", 4) == 1,
+            Operator = new OperatorPlan
+            {
+                Changes = DrawChanges(plan, Families[family]),
+                SharesAdministrator = planner.Draw("operator.shares-administrator", 4) == 1,
+            },
         };
     }
 

@@ -27,9 +27,6 @@ public sealed record ClusterPlan
     /// <summary>The drift bound of leases. A negative value disables leases.</summary>
     public int LeaseDriftBoundPartsPerMillion { get; init; } = -1;
 
-    /// <summary>The share of reads that use the lease.</summary>
-    public int LeaseReadPercent { get; init; }
-
     /// <summary>Null means that every write uses the default, which is a quorum.</summary>
     public AcknowledgementPlan? Acknowledgements { get; init; }
 
@@ -45,18 +42,7 @@ public sealed record ClusterPlan
     /// <summary>How long a node waits for a connection that it renews to close.</summary>
     public TimeSpan ConnectionRenewalLimit { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>The age at which clients renew a connection.</summary>
-    public TimeSpan ClientConnectionAgeLimit { get; init; } = TimeSpan.FromMinutes(30);
-
     public int SnapshotChunkBytes { get; init; } = 256 * 1024;
-
-    /// <summary>The number of clients, 1 to 64.</summary>
-    [ShrinksToLeast(1)]
-    public int Clients { get; init; } = 3;
-
-    /// <summary>How many operations each client runs during the faults, not counting its setup.</summary>
-    [ShrinksToLeast]
-    public int OperationsMax { get; init; } = int.MaxValue;
 
     /// <summary>The duration of the safety phase, in which faults occur.</summary>
     [ShrinksToLeast(1)]
@@ -91,27 +77,6 @@ public sealed record ClusterPlan
     /// <summary>Whether tables and blocks are so small that a state has many.</summary>
     public bool HasSmallTables { get; init; }
 
-    /// <summary>Whether clients write through <see cref="Replication.Client.SharedConnections"/>.</summary>
-    public bool SharesConnections { get; init; }
-
-    /// <summary>The longest pause of a client between two operations.</summary>
-    public TimeSpan ThinkTimeMax { get; init; } = TimeSpan.FromMilliseconds(200);
-
-    /// <summary>How long a client retries an operation before it reports an unknown outcome.</summary>
-    public TimeSpan OperationLimit { get; init; } = TimeSpan.FromSeconds(10);
-
-    /// <summary>How long a client waits for a response before it tries another node, in percent of the election timeout.</summary>
-    public int RequestLimitPercent { get; init; } = 400;
-
-    public int ReadPercent { get; init; } = 30;
-
-    /// <summary>The number of clients that only read after their setup. They stay with a former leader as long as it responds.</summary>
-    public int Readers { get; init; }
-
-    /// <summary>The number of counters that all clients increment.</summary>
-    [ShrinksToLeast(1)]
-    public int Counters { get; init; } = 2;
-
     /// <summary>When the last node boots for the first time. Zero boots it together with the others.</summary>
     public TimeSpan LateJoinAt { get; init; }
 
@@ -139,9 +104,6 @@ public sealed record ClusterPlan
     /// <summary>Faults that wait for events.</summary>
     public IReadOnlyList<TriggeredFault<MachineFaultKind>> Triggers { get; init; } = [];
 
-    /// <summary>Whether the nodes keep only one session for each client, and short-lived clients evict them.</summary>
-    public bool EvictsSessions { get; init; }
-
     /// <summary>Low limits of queues and connections; null for the defaults.</summary>
     public LimitPlan? Limits { get; init; }
 
@@ -153,24 +115,11 @@ public sealed record ClusterPlan
     /// <summary>Scripts that react to the state of the logs, in order of time.</summary>
     public IReadOnlyList<PlannedManeuver> Maneuvers { get; init; } = [];
 
-    /// <summary>The operator's changes, in order of time.</summary>
-    public IReadOnlyList<PlannedChange> Changes { get; init; } = [];
-
-    /// <summary>Flipped bits in data folders, in order. They need a run without <see cref="Changes"/>.</summary>
+    /// <summary>Flipped bits in data folders, in order. They need a run without <see cref="OperatorPlan.Changes"/>.</summary>
     public IReadOnlyList<PlannedDamage> Damage { get; init; } = [];
 
     /// <summary>Further options of nodes and clients.</summary>
     public IReadOnlyList<PlannedOption> Options { get; init; } = [];
-
-    /// <summary>How many clients run in one process. They share its connections if <see cref="SharesConnections"/> is set.</summary>
-    [ShrinksToLeast(1)]
-    public int ClientsPerProcess { get; init; } = 1;
-
-    /// <summary>Whether the operator's two tasks share one client.</summary>
-    public bool SharesAdministrator { get; init; }
-
-    /// <summary>Whether the operator reads the membership so often that a read meets each change before its commit.</summary>
-    public bool PollsMembers { get; init; }
 
     /// <summary>Faults of a minority that outlast the safety phase; null for none.</summary>
     public PlannedOutage? Outage { get; init; }
@@ -178,15 +127,17 @@ public sealed record ClusterPlan
     /// <summary>The requests during which the members must catch up: those of the outage's majority first, and then all.</summary>
     public RecoveryLoad RecoveryLoad { get; init; }
 
-    /// <summary>How much data the first client writes during its setup, so that snapshots are large.</summary>
-    [ShrinksToLeast]
-    public int InitialStateBytes { get; init; }
-
     /// <summary>Whether the optional workloads write again after the last check, so that the members stop during requests.</summary>
     public bool EndsUnderLoad { get; init; }
 
-    /// <summary>The longest pause of a further client that sends all kinds of graph operations; zero for no such client.</summary>
-    public TimeSpan GraphCommandPauseMax { get; init; }
+    /// <summary>The ordinary clients, which every run has.</summary>
+    public ClientPlan Clients { get; init; } = new();
+
+    /// <summary>The operator, who is present only if there are changes or damage.</summary>
+    public OperatorPlan Operator { get; init; } = new();
+
+    /// <summary>A further client that sends all kinds of graph operations; null for none.</summary>
+    public GraphCommandPlan? GraphCommands { get; init; }
 
     /// <summary>Read replicas and forwarding clients; null for none.</summary>
     public FanoutPlan? Replicas { get; init; }
@@ -203,7 +154,8 @@ public sealed record ClusterPlan
     /// <summary>Whether a handover is timed, so that neither the planner nor a sweep may add a fault.</summary>
     internal bool TimesHandover => Maneuvers.Any(static one => one.IsHandover);
 
-    internal bool UsesSecondPort => NodesMove || Changes.Any(static change => change.Kind is ChangeKind.Move or ChangeKind.MoveToNewDisk);
+    internal bool UsesSecondPort =>
+        NodesMove || Operator.Changes.Any(static change => change.Kind is ChangeKind.Move or ChangeKind.MoveToNewDisk);
 
     /// <summary>A command must cross a healthy network in a fraction of the election timeout, or no leader could replicate it.</summary>
     internal double CommandBytesMax =>

@@ -77,15 +77,18 @@ public sealed class ClusterPlanner
         return plan with
         {
             Nodes = Math.Min(nodesMax, Pick("nodes", Nodes)),
-            Clients = clients,
+            Clients = new()
+            {
+                Count = clients,
+                ThinkTimeMax = Depth > 1 && !waitsLong && Draw("restless", 8) == 1 ? TimeSpan.Zero : safety * 2 * clients / operations,
+                OperationLimit = TimeSpan.FromSeconds(2 + Draw("operation-limit", 20)),
+                RequestLimitPercent = Pick("request-limit", RequestLimitPercents),
+                ReadPercent = Draw("reads", 3) * Draw("reads.percent", 35),
+                Readers = clients > 1 && Draw("readers", 3) > 0 ? 1 + Draw("readers.count", clients - 1) : 0,
+                Counters = 1 + Draw("counters", 3),
+            },
             SafetyTime = safety,
             FlushEntries = Pick("snapshot-entries", FlushEntries),
-            ThinkTimeMax = Depth > 1 && !waitsLong && Draw("restless", 8) == 1 ? TimeSpan.Zero : safety * 2 * clients / operations,
-            OperationLimit = TimeSpan.FromSeconds(2 + Draw("operation-limit", 20)),
-            RequestLimitPercent = Pick("request-limit", RequestLimitPercents),
-            ReadPercent = Draw("reads", 3) * Draw("reads.percent", 35),
-            Readers = clients > 1 && Draw("readers", 3) > 0 ? 1 + Draw("readers.count", clients - 1) : 0,
-            Counters = 1 + Draw("counters", 3),
             Network = new NetworkOptions { LatencyBase = TimeSpan.FromMicroseconds(50 + Draw("latency", 5_000)) },
         };
     }

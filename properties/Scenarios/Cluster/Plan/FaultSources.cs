@@ -190,9 +190,9 @@ internal sealed class FaultSources(ClusterPlanner planner)
 
         plan = plan with { Maneuvers = maneuvers };
         return kinds.Contains(ManeuverKind.SlowLeaderStays)
-            ? plan with { LeaseDriftBoundPartsPerMillion = -1, LeaseReadPercent = 0 } : plan;
+            ? plan with { LeaseDriftBoundPartsPerMillion = -1, Clients = plan.Clients with { LeaseReadPercent = 0 } } : plan;
     }
 
-    private ClusterPlan AddDamage(ClusterPlan plan) => plan.Changes.Count > 0 ? plan.Under(Restrictions.LastCopy)
+    private ClusterPlan AddDamage(ClusterPlan plan) => plan.Operator.Changes.Count > 0 ? plan.Under(Restrictions.LastCopy)
         : plan.Admitting(ChangeDraws.Connections) with { Damage = PlannedDamage.Draw(planner.Draw) };
 }

@@ -1,5 +1,6 @@
 // Earlier releases gave `fanout`, `http` and `backup` plans of their own, which also described the cluster and its faults, and nested the
-// same records in the plans of `cluster`. Their scripts numbered only some of the machines. docs/formats.md describes both forms.
+// same records in the plans of `cluster`. Their scripts numbered only some of the machines. The settings of the other workloads were
+// members of the cluster's plan. docs/formats.md describes these forms.
 
 using System.Text.Json.Nodes;
 using SimGraph.Simulation.Exploration.Shrinking;
@@ -11,6 +12,16 @@ namespace SimGraph.Properties.Cluster.Plan;
 internal static class PlanUpgrade
 {
     private static readonly string[] OfCluster = ["SafetyTime", "FlushEntries", "ChancePoints", "Network", "Disk", "ReadsFromDisk"];
+
+    /// <summary>Former members of the cluster's plan, each with the record that has it now, and its name there.</summary>
+    private static readonly (string Former, string Record, string Name)[] Moved =
+    [
+        ("Clients", "Clients", "Count"), ("ClientsPerProcess", "Clients", "PerProcess"),
+        ("ClientConnectionAgeLimit", "Clients", "ConnectionAgeLimit"), ("GraphCommandPauseMax", "GraphCommands", "PauseMax"),
+        .. Into("Clients", "SharesConnections", "OperationsMax", "ThinkTimeMax", "ReadPercent", "LeaseReadPercent", "Readers", "Counters"),
+        .. Into("Clients", "InitialStateBytes", "EvictsSessions", "OperationLimit", "RequestLimitPercent"),
+        .. Into("Operator", "Changes", "SharesAdministrator", "PollsMembers"),
+    ];
 
     public static JsonObject Of(JsonObject stored)
     {
@@ -46,7 +57,29 @@ internal static class PlanUpgrade
             plan["EndsUnderLoad"] = !Flag(http, "EndsIdle");
         }
 
+        MoveSettings(plan);
         return plan;
+    }
+
+    private static IEnumerable<(string, string, string)> Into(string record, params string[] names) =>
+        names.Select(name => (name, record, name));
+
+    private static void MoveSettings(JsonObject plan)
+    {
+        foreach ((string former, string record, string name) in Moved)
+        {
+            if (plan[former] is { } value and not JsonObject)
+            {
+                plan.Remove(former);
+                (plan[record] ??= new JsonObject())[name] = value;
+            }
+        }
+
+        // A pause of zero meant that the plan has no such client.
+        if (plan["GraphCommands"]?["PauseMax"] is { } pause && Read<TimeSpan>(pause) == TimeSpan.Zero)
+        {
+            plan.Remove("GraphCommands");
+        }
     }
 
     private static JsonObject AroundService(JsonObject service)

@@ -24,7 +24,9 @@ internal sealed class ServiceDraws(ClusterPlanner planner, string workload)
     /// <summary>A cluster without faults. Its one ordinary client keeps the check of linearizability on.</summary>
     public static ClusterPlan Small { get; } = new()
     {
-        Clients = 1, ThinkTimeMax = TimeSpan.FromSeconds(1), StopLimit = StopLimit, LivenessLimit = TimeSpan.FromMinutes(5),
+        Clients = new() { Count = 1, ThinkTimeMax = TimeSpan.FromSeconds(1) },
+        StopLimit = StopLimit,
+        LivenessLimit = TimeSpan.FromMinutes(5),
     };
 
     /// <summary>Options with so little memory that a few commands fill it while the disk is full, and a short wait for room.</summary>

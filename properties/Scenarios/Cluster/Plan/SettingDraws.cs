@@ -42,7 +42,7 @@ internal sealed class SettingDraws(Func<string, int, int> draw)
             // Machines drift by 100,000 parts per million at most, in either direction: the fastest clock runs 1.1 / 0.9 times as fast as
             // the slowest.
             LeaseDriftBoundPartsPerMillion = leases ? 250_000 : -1,
-            LeaseReadPercent = leases ? 50 : 0,
+            Clients = plan.Clients with { LeaseReadPercent = leases ? 50 : 0 },
             Finding = finds ? new FindingPlan(OneIn("finding.by-number", 2), draw("finding.move", 3) * 50) : null,
             NodesMove = !finds && OneIn("moves", 4),
             AppendBytesMax = OneIn("small-appends", 3) ? 1 + draw("small-appends.bytes", 500) : plan.AppendBytesMax,
@@ -64,9 +64,10 @@ internal sealed class SettingDraws(Func<string, int, int> draw)
         bool isMostlyAsynchronous = evicts && !OneIn("evicts-sessions.other-levels", 4);
         return plan.Under(Restrictions.WorkableLimits, evicts) with
         {
-            SharesConnections = shares,
-            ClientsPerProcess = shares ? plan.Clients : 1,
-            EvictsSessions = evicts,
+            Clients = plan.Clients with
+            {
+                SharesConnections = shares, PerProcess = shares ? plan.Clients.Count : 1, EvictsSessions = evicts,
+            },
             Acknowledgements = isMostlyAsynchronous ? new(WriteAcknowledgement.Asynchronous, TimeSpan.FromSeconds(1), 20, 60, 0)
                 : OneIn("acknowledgements", 2) ? null
                 : new AcknowledgementPlan(
@@ -86,7 +87,7 @@ internal sealed class SettingDraws(Func<string, int, int> draw)
         {
             ConnectionAgeLimit = age,
             ConnectionRenewalLimit = TimeSpan.FromMilliseconds(100 + draw("connection-age.renewal", 5_000)),
-            ClientConnectionAgeLimit = OneIn("connection-age.clients", 2) ? age / 2 : plan.ClientConnectionAgeLimit,
+            Clients = OneIn("connection-age.clients", 2) ? plan.Clients with { ConnectionAgeLimit = age / 2 } : plan.Clients,
         };
     }
 
@@ -111,7 +112,7 @@ internal sealed class SettingDraws(Func<string, int, int> draw)
     /// </summary>
     private ClusterPlan WithLimits(ClusterPlan plan)
     {
-        int connections = (plan.Clients * (plan.SharesConnections ? 2 : 1)) + (plan.EvictsSessions ? 1 : 0);
+        int connections = (plan.Clients.Count * (plan.Clients.SharesConnections ? 2 : 1)) + (plan.Clients.EvictsSessions ? 1 : 0);
         var limits = new LimitPlan(
             Low("inbox", 1, 4), Low("outbox", 1, 4096), Low("pipelined", 1, 2), Low("clients", connections, 1), Low("handshakes", 1, 3),
             (plan.ElectionTimeout * 2) + TimeSpan.FromMilliseconds(draw("limits.idle", 10_000)));

@@ -43,9 +43,12 @@ internal static class DivergentLogs
             SafetyTime = at,
             HeartbeatInterval = ElectionTimeout / 8,
             ElectionTimeout = ElectionTimeout,
-            Clients = 2,
-            ReadPercent = 0,
-            ThinkTimeMax = TimeSpan.FromMilliseconds(1_000 + draw("divergent-logs.think-time", 1_000)),
+            Clients = new()
+            {
+                Count = 2,
+                ReadPercent = 0,
+                ThinkTimeMax = TimeSpan.FromMilliseconds(1_000 + draw("divergent-logs.think-time", 1_000)),
+            },
             Acknowledgements = new AcknowledgementPlan(WriteAcknowledgement.Quorum, ElectionTimeout, 0, AsynchronousPercent, 0),
             FlushEntries = 2 + draw("divergent-logs.flush-entries", 3),
             ChancePoints = drawn.ChancePoints,

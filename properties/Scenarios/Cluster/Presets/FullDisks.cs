@@ -16,14 +16,12 @@ internal static class FullDisks
     public static ClusterPlan Draw(ClusterPlan drawn, Func<string, int, int> draw) => new()
     {
         Nodes = draw("full-disks.nodes", 3) == 1 ? 3 : 1,
-        Clients = 1,
-        ReadPercent = 0,
+        Clients = new() { Count = 1, ReadPercent = 0, ThinkTimeMax = Second * 1.2 },
         FlushEntries = 4,
         ChancePoints = drawn.ChancePoints,
         SafetyTime = Second * 70,
         HeartbeatInterval = Second / 2,
         ElectionTimeout = Second * 2,
-        ThinkTimeMax = Second * 1.2,
         Options = [new("Tree.StallLimit", Percent: 0), new("Tree.RetryDelay", Percent: 0)],
         Triggers =
         [

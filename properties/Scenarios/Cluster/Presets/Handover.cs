@@ -17,7 +17,10 @@ internal static class Handover
     public static ClusterPlan Draw(ClusterPlan drawn, Func<string, int, int> draw)
     {
         // A state in memory never waits, so it cannot hang.
-        var plan = new ClusterPlan { Clients = 2, FlushEntries = 8, ReadsFromDisk = true, Acknowledgements = drawn.Acknowledgements };
+        var plan = new ClusterPlan
+        {
+            Clients = new() { Count = 2 }, FlushEntries = 8, ReadsFromDisk = true, Acknowledgements = drawn.Acknowledgements,
+        };
         TimeSpan at = (plan.ElectionTimeout * 6) + TimeSpan.FromMilliseconds(draw("handover.at", 1_000));
         if (draw("handover.hangs", 2) == 0)
         {

@@ -22,10 +22,11 @@ internal static class LostChanges
         Nodes = 2,
         Priorities = 1,
         Spares = Spares,
-        Changes = [.. Enumerable.Repeat(new PlannedChange(FirstChange, ChangeKind.Grow, 0), Spares)],
-        PollsMembers = true,
-        Clients = 1,
-        ReadPercent = 100,
+        Operator = new()
+        {
+            Changes = [.. Enumerable.Repeat(new PlannedChange(FirstChange, ChangeKind.Grow, 0), Spares)], PollsMembers = true,
+        },
+        Clients = new() { Count = 1, ReadPercent = 100 },
         SafetyTime = FirstChange * 2,
         ChancePoints = drawn.ChancePoints,
         Triggers = [.. Enumerable.Range(0, Resets).Select(static flush => new TriggeredFault<MachineFaultKind>(

@@ -23,17 +23,21 @@ internal static class SlowLinks
             SafetyTime = SafetyTime,
             HeartbeatInterval = Second / 4,
             ElectionTimeout = Second * 2,
-            Clients = 1,
-            ThinkTimeMax = Second,
+            Clients = new()
+            {
+                Count = 1,
+                ThinkTimeMax = Second,
+                InitialStateBytes = BytesPerSecond * (2 + draw("slow-links.snapshot-seconds", 3)),
+            },
             FlushEntries = 4 + draw("slow-links.flush-entries", 4),
-            InitialStateBytes = BytesPerSecond * (2 + draw("slow-links.snapshot-seconds", 3)),
             SnapshotChunkBytes = drawn.SnapshotChunkBytes,
             ChancePoints = drawn.ChancePoints,
             Network = new NetworkOptions { BandwidthBytesPerSecond = BytesPerSecond, WindowBytes = drawn.Network.WindowBytes },
             RecoveryLoad = RecoveryLoad.SteadyWrites,
         };
+        var grows = new OperatorPlan { Changes = [new(SafetyTime - Second, ChangeKind.Grow, 0)] };
         return draw("slow-links.learner", 2) == 1
-            ? plan with { Nodes = 1 + draw("slow-links.nodes", 3), Spares = 1, Changes = [new(SafetyTime - Second, ChangeKind.Grow, 0)] }
+            ? plan with { Nodes = 1 + draw("slow-links.nodes", 3), Spares = 1, Operator = grows }
             : plan with { Faults = [new PlannedFault(Second * 4, MachineFaultKind.Crash, FaultTarget.Follower, 0, SafetyTime, 0)] };
     }
 }

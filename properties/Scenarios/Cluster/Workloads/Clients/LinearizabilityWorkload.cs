@@ -19,7 +19,7 @@ internal sealed class LinearizabilityWorkload : Workload
     private LinearizabilityWorkload(ClusterRun run)
         : base(run)
     {
-        _work = new WorkloadHistory(World, Plan.Counters, Plan.Clients);
+        _work = new WorkloadHistory(World, Plan.Clients.Counters, Plan.Clients.Count);
         Cluster.Commits.FirstCommitted += _work.Clients.Committed;
         Cluster.Acknowledgements.AcknowledgedByAll = _work.Accepted.AcknowledgedByAll;
         Cluster.AppliedByLeader = Plan.Acknowledgements is null ? null : _work.Accepted.AppliedByLeader;
@@ -27,8 +27,8 @@ internal sealed class LinearizabilityWorkload : Workload
 
     public static WorkloadKind Kind { get; } = new("clients", static _ => true, static run => new LinearizabilityWorkload(run))
     {
-        Clients = static plan => plan.Clients,
-        ConfigureMember = static (plan, options) => !plan.EvictsSessions ? options
+        Clients = static plan => plan.Clients.Count,
+        ConfigureMember = static (plan, options) => !plan.Clients.EvictsSessions ? options
             : options with { State = options.State with { SessionsMax = Math.Max(1, WorkloadKinds.ClientsIn(plan)) } },
     };
 
@@ -47,7 +47,7 @@ internal sealed class LinearizabilityWorkload : Workload
 
     public override void Start(TaskScope faults)
     {
-        foreach (int[] numbers in Enumerable.Range(0, Plan.Clients).Chunk(Plan.ClientsPerProcess))
+        foreach (int[] numbers in Enumerable.Range(0, Plan.Clients.Count).Chunk(Plan.Clients.PerProcess))
         {
             Boot(numbers);
         }
@@ -59,7 +59,7 @@ internal sealed class LinearizabilityWorkload : Workload
                 () => client.HasWork && Run.CanServe(machine));
         }
 
-        if (Plan.EvictsSessions)
+        if (Plan.Clients.EvictsSessions)
         {
             Machine shortLived = Run.Programs.AddMachine("visitors");
             Run.Programs.EndingWithFaults.Add(shortLived);
@@ -113,7 +113,7 @@ internal sealed class LinearizabilityWorkload : Workload
         SilentConnections.Watch(machine, Cluster.Client.RequestLimit);
         machine.Boot(async (platform, stop) =>
         {
-            SharedConnections? shared = Plan.SharesConnections ? new SharedConnections(platform, Cluster.Client) : null;
+            SharedConnections? shared = Plan.Clients.SharesConnections ? new SharedConnections(platform, Cluster.Client) : null;
             await Join.AllAsync([.. clients.Select(client => client.RunAsync(platform, shared, stop))]);
             await (shared?.StopAsync() ?? Task.CompletedTask);
         });

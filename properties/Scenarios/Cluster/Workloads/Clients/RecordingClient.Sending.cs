@@ -93,7 +93,7 @@ internal sealed partial class RecordingClient
         world.Count("client.writes");
         try
         {
-            using var deadline = Deadline.After(_platform!.Clock, plan.OperationLimit, stop);
+            using var deadline = Deadline.After(_platform!.Clock, plan.Clients.OperationLimit, stop);
             if (await SendAsync(command, acknowledgement, deadline.Token) is not { } outcome)
             {
                 _accepted++;
@@ -138,8 +138,8 @@ internal sealed partial class RecordingClient
         world.Count("client.reads");
         try
         {
-            using var deadline = Deadline.After(_platform!.Clock, plan.OperationLimit, stop);
-            ReadMode mode = plan.LeaseReadPercent > 0 && _random!.Next(100) < plan.LeaseReadPercent ? ReadMode.Lease
+            using var deadline = Deadline.After(_platform!.Clock, plan.Clients.OperationLimit, stop);
+            ReadMode mode = plan.Clients.LeaseReadPercent > 0 && _random!.Next(100) < plan.Clients.LeaseReadPercent ? ReadMode.Lease
                 : ReadMode.Quorum;
             GraphAnswer answer = await _client!.ReadAsync(query, mode, deadline.Token);
             Acknowledged++;

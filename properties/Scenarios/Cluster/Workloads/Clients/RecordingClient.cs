@@ -59,7 +59,7 @@ internal sealed partial class RecordingClient(
             await SetUpAsync(stop);
             for (long done = 0; !stop.IsCancellationRequested; done++)
             {
-                if (done == plan.OperationsMax)
+                if (done == plan.Clients.OperationsMax)
                 {
                     HasWork = false;
                     await _resumed.WaitAsync(stop);
@@ -73,7 +73,7 @@ internal sealed partial class RecordingClient(
 
                 (long answered, long acknowledged) = (Answered, Acknowledged);
                 await StepAsync(stop);
-                if (plan.ThinkTimeMax > TimeSpan.Zero)
+                if (plan.Clients.ThinkTimeMax > TimeSpan.Zero)
                 {
                     await platform.Clock.DelayAsync(NextThinkTime(), stop);
                 }
@@ -96,7 +96,7 @@ internal sealed partial class RecordingClient(
         await DisposeAsync();
     }
 
-    /// <summary>Lets the client continue beyond <see cref="ClusterPlan.OperationsMax"/>.</summary>
+    /// <summary>Lets the client continue beyond <see cref="ClientPlan.OperationsMax"/>.</summary>
     public void Resume()
     {
         _healed = (world.Now, Acknowledged);
@@ -114,9 +114,9 @@ internal sealed partial class RecordingClient(
     /// <summary>The pauses of clients that share a process end together.</summary>
     private TimeSpan NextThinkTime()
     {
-        long period = Math.Max(1, plan.ThinkTimeMax.Ticks / 2);
-        return plan.ClientsPerProcess > 1 ? TimeSpan.FromTicks(period - (_platform!.Clock.Elapsed().Ticks % period))
-            : plan.ThinkTimeMax * _random!.NextDouble();
+        long period = Math.Max(1, plan.Clients.ThinkTimeMax.Ticks / 2);
+        return plan.Clients.PerProcess > 1 ? TimeSpan.FromTicks(period - (_platform!.Clock.Elapsed().Ticks % period))
+            : plan.Clients.ThinkTimeMax * _random!.NextDouble();
     }
 
     private async Task SetUpAsync(CancellationToken stop)
@@ -129,7 +129,7 @@ internal sealed partial class RecordingClient(
             history.CounterNodes = [.. counters.Results.Select(result => result.Element)];
         }
 
-        for (int written = 0; number == 0 && written < plan.InitialStateBytes; written += InitialNodeBytes)
+        for (int written = 0; number == 0 && written < plan.Clients.InitialStateBytes; written += InitialNodeBytes)
         {
             PropertyMap data = PropertyMap.Of((WorkloadHistory.LoadKey, PropertyValue.FromBytes(new byte[InitialNodeBytes])));
             await UntilDoneAsync(new GraphCommand(new CreateNode(LabelSet.Of("data"), data)), stop);
@@ -158,7 +158,7 @@ internal sealed partial class RecordingClient(
     private Task StepAsync(CancellationToken stop)
     {
         int choice = _random!.Next(100);
-        if (choice < plan.ReadPercent || number >= plan.Clients - plan.Readers)
+        if (choice < plan.Clients.ReadPercent || number >= plan.Clients.Count - plan.Clients.Readers)
         {
             return (choice % 3) switch
             {

@@ -32,10 +32,10 @@ internal sealed class GraphCommandWorkload : Workload, IMachineProgram
     }
 
     public static WorkloadKind Kind { get; } = new(
-        "graph-commands", static plan => plan.GraphCommandPauseMax > TimeSpan.Zero, static run => new GraphCommandWorkload(run))
+        "graph-commands", static plan => plan.GraphCommands is not null, static run => new GraphCommandWorkload(run))
     {
         AddTo = static (plan, planner) =>
-            plan with { GraphCommandPauseMax = TimeSpan.FromMilliseconds(100 + planner.Draw("graph-commands.pause", 400)) },
+            plan with { GraphCommands = new() { PauseMax = TimeSpan.FromMilliseconds(100 + planner.Draw("graph-commands.pause", 400)) } },
         Clients = static _ => 1,
 
         // Four operations, each with two values that are just too long for an index.
@@ -61,7 +61,7 @@ internal sealed class GraphCommandWorkload : Workload, IMachineProgram
     {
         Random random = platform.Random.Get("workload");
         var client = new GraphClient(platform, Cluster.Client);
-        while (await platform.Clock.TryDelayAsync((Run.Plan.GraphCommandPauseMax * random.NextDouble()) + Run.ExtraPause, stop))
+        while (await platform.Clock.TryDelayAsync((Run.Plan.GraphCommands!.PauseMax * random.NextDouble()) + Run.ExtraPause, stop))
         {
             try
             {

@@ -32,12 +32,12 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         var administrator = new CheckedAdministrator(world, platform, plan, cluster, _quorum);
-        CheckedAdministrator reader = plan.SharesAdministrator ? administrator : new(world, platform, plan, cluster, _quorum);
+        CheckedAdministrator reader = plan.Operator.SharesAdministrator ? administrator : new(world, platform, plan, cluster, _quorum);
         await using var watching = new TaskScope(platform.Tasks, "watching");
         watching.Run("describe", token => WatchAsync(platform, reader, token));
         try
         {
-            foreach (PlannedChange change in plan.Changes)
+            foreach (PlannedChange change in plan.Operator.Changes)
             {
                 TimeSpan wait = _start + change.At - world.Now;
                 if (wait > TimeSpan.Zero)
@@ -106,7 +106,7 @@ internal sealed class ClusterOperator(World world, Machine machine, ClusterPlan 
     {
         while (true)
         {
-            await platform.Clock.DelayAsync(plan.ElectionTimeout / (plan.PollsMembers ? 20 : 2), stop);
+            await platform.Clock.DelayAsync(plan.ElectionTimeout / (plan.Operator.PollsMembers ? 20 : 2), stop);
             try
             {
                 await reader.DescribeAsync(stop);

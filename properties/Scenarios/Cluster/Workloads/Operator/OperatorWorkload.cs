@@ -11,7 +11,7 @@ internal sealed class OperatorWorkload : Workload
         : base(run) => _operator = new ClusterOperator(World, run.Programs.AddMachine("op"), run.Plan, Cluster);
 
     public static WorkloadKind Kind { get; } = new(
-        "operator", static plan => plan.Changes.Count + plan.Damage.Count > 0, static run => new OperatorWorkload(run));
+        "operator", static plan => plan.Operator.Changes.Count + plan.Damage.Count > 0, static run => new OperatorWorkload(run));
 
     public override void Start(TaskScope faults)
     {

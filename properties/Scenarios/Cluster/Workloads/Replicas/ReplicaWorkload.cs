@@ -69,7 +69,7 @@ internal sealed class ReplicaWorkload : Workload
         IntolerableDefaults = [WriteAcknowledgement.All],
         ConfigureMember = static (plan, options) => plan.Replicas is not { EvictsSessions: true } replicas ? options : options with
         {
-            State = options.State with { SessionsMax = Math.Max(1, plan.Clients + replicas.Writers + replicas.Forwarders - 1) },
+            State = options.State with { SessionsMax = Math.Max(1, plan.Clients.Count + replicas.Writers + replicas.Forwarders - 1) },
         },
     };
 
@@ -278,7 +278,7 @@ internal sealed class ReplicaWorkload : Workload
         {
             DataCentres = _plan.OtherCentre ? [centre] : [],
             AcceptsForwardedWrites = !_plan.FirstRefusesForwards || node != Cluster.Nodes[0]
-                || Restrictions.WorkableLimits.AppliesIf(Run.Plan is { Nodes: < 3 } or { Changes.Count: > 0 }, World),
+                || Restrictions.WorkableLimits.AppliesIf(Run.Plan is { Nodes: < 3 } or { Operator.Changes.Count: > 0 }, World),
             BeatInterval = _plan.ReportInterval,
             Health = new HealthOptions
             {
