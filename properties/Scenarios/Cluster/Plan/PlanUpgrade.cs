@@ -111,7 +111,8 @@ internal static class PlanUpgrade
             {
                 service.Remove("Outage");
                 var faults = Read<LastingFaults>(outage["Faults"]!);
-                plan["Outage"] = Write(new PlannedOutage(faults, FaultTarget.Numbered, server, 2) { LeavesNoTimeToServe = true });
+                plan["Outage"] = Write(
+                    new PlannedOutage(faults, FaultTarget.Numbered, server, 2) { LeavesNoTimeToServe = true, FollowsRecovery = true });
             }
         }
 

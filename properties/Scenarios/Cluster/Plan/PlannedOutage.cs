@@ -28,6 +28,12 @@ public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int 
     /// <summary>Whether the faults are so long, and follow each other so closely, that an affected leader cannot stay in office.</summary>
     public bool LeavesNoTimeToServe { get; init; }
 
+    /// <summary>
+    /// Whether it waits for the workloads' checks of a healed cluster, because it may restart a member that is stuck. Otherwise it begins
+    /// at once, so that the recovery itself has only a bare quorum.
+    /// </summary>
+    public bool FollowsRecovery { get; init; }
+
     /// <summary>Whether an affected leader may stay in office without serving clients: it is only slow, or recovers in between.</summary>
     internal bool MayKeepLeader =>
         !LeavesNoTimeToServe && (Faults.Duration > TimeSpan.Zero || Faults.Kinds is [Clog or DiskStall or Starve, ..]);
@@ -48,7 +54,10 @@ public sealed record PlannedOutage(LastingFaults Faults, FaultTarget First, int 
         LastingFaults faults = draw("outage.repeats", 3) == 1
             ? new() { Kinds = [Kind(), Kind()], Duration = TimeSpan.FromSeconds(3 + draw("outage.duration", 5)) }
             : new() { Kinds = [Kind()] };
-        return new(faults, FaultTarget.Numbered, draw("outage.ordinal", OrdinalBound), Operations: 2) { LeavesNoTimeToServe = true };
+        return new(faults, FaultTarget.Numbered, draw("outage.ordinal", OrdinalBound), Operations: 2)
+        {
+            LeavesNoTimeToServe = true, FollowsRecovery = true,
+        };
     }
 
     /// <summary>Draws one of the weakest conditions for progress: only a bare quorum runs, or only a bare quorum is connected.</summary>

@@ -1,5 +1,5 @@
 // A workload is one way in which a cluster is used, such as clients, an operator or backups. A run has one cluster and any subset of the
-// workloads, and calls the five phases below in the order in which they stand here. The checkers of the cluster are on in every run, so a
+// workloads, and calls the six phases below in the order in which they stand here. The checkers of the cluster are on in every run, so a
 // workload checks only what it alone can know.
 
 using SimGraph.Properties.Cluster.Checkers;
@@ -37,6 +37,9 @@ internal abstract class Workload(ClusterRun run)
 
     /// <summary>The faults begin. The scope owns the workload's own faults, and is stopped when they end.</summary>
     public abstract void Start(TaskScope faults);
+
+    /// <summary>Everything has healed, and an outage will follow. Checks what a restart by that outage would repair.</summary>
+    public virtual Task CheckBeforeOutageAsync() => Task.CompletedTask;
 
     /// <summary>Only a bare quorum of the members is healthy, and it must serve the workload. Only runs with an outage get here.</summary>
     public virtual Task ServeAsync(MajorityProgress majority) => Task.CompletedTask;

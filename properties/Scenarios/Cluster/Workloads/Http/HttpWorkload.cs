@@ -102,6 +102,8 @@ internal sealed class HttpWorkload : Workload
             () => _clients.Take(_plan.Clients).Any(client => Run.CanServe(client, replicas)));
     }
 
+    public override Task CheckBeforeOutageAsync() => RequireReadyAsync();
+
     public override Task ServeAsync(MajorityProgress majority) =>
         majority.RequireAnswersAsync("http.no-progress", "an HTTP client", () => Answers);
 
@@ -114,9 +116,7 @@ internal sealed class HttpWorkload : Workload
 
     public override async Task CheckAsync()
     {
-        TimeSpan idle = World.Now;
-        string? FindUnready() => _monitor.FindUnreadySince(idle, Cluster.Members);
-        await Run.WaitUntilAsync(() => FindUnready() is null, "http.stays-unready", () => FindUnready()!);
+        await RequireReadyAsync();
         await Run.Programs.EndAsync([_monitor.Machine], Run.Plan.StopLimit);
     }
 
@@ -134,6 +134,13 @@ internal sealed class HttpWorkload : Workload
         {
             _counters.ForEach(_audit.CheckOutcomes);
         }
+    }
+
+    private Task RequireReadyAsync()
+    {
+        TimeSpan since = World.Now;
+        string? FindUnready() => _monitor.FindUnreadySince(since, Cluster.Members);
+        return Run.WaitUntilAsync(() => FindUnready() is null, "http.stays-unready", () => FindUnready()!);
     }
 
     private void AddClient(string name)
