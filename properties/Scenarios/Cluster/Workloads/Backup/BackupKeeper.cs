@@ -198,15 +198,22 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
         else
         {
             TimeSpan extension = (world.Now - healedAt()) / 4 ?? TimeSpan.Zero;
-            using var deadline = Deadline.After(platform.Clock, (plan.PauseMax * (1 + random.NextDouble())) + extension, stop);
-            try
-            {
-                await taker.FollowAsync(deadline.Token);
-            }
-            catch (OperationCanceledException) when (deadline.Expired)
-            {
-                world.Count("backup.followed");
-            }
+            await FollowForAsync(platform, taker, (plan.PauseMax * (1 + random.NextDouble())) + extension, stop);
+            world.Count("backup.followed");
+        }
+    }
+
+    /// <summary>Following never ends by itself, except with an error.</summary>
+    public static async Task FollowForAsync(IPlatform platform, BackupTaker taker, TimeSpan time, CancellationToken stop)
+    {
+        using var deadline = Deadline.After(platform.Clock, time, stop);
+        try
+        {
+            await taker.FollowAsync(deadline.Token);
+        }
+        catch (OperationCanceledException) when (deadline.Expired)
+        {
+            // The time is up.
         }
     }
 

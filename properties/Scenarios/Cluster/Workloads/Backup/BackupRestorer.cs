@@ -251,34 +251,14 @@ internal sealed class BackupRestorer(World world, BackupKeeper keeper, BackupPla
     }
 
     /// <summary>A node must find the restored state on its disk.</summary>
-    private sealed class StartCheck(BackupRestorer restorer, ulong index, UInt128? digest) : IReplicaObserver
+    private sealed class StartCheck(BackupRestorer restorer, ulong index, UInt128? digest) : ReplicaTap(inner: null)
     {
-        public void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
+        public override void Started(HardState hard, LogPosition last, ReplicatedStateMachine state)
         {
             if (state.AppliedIndex != index || (digest is not null && state.Digest != digest) || last.Index != index + 1)
             {
                 restorer.Fail("backup.restore-lost", $"restored to {index}, a node has the state at {state.Applied}, log end {last}");
             }
-        }
-
-        public void RoleChanged(ConsensusRole role, ulong term, NodeId? leader)
-        {
-        }
-
-        public void Committed(LogEntry entry)
-        {
-        }
-
-        public void Applied(LogEntry entry, ReplicatedStateMachine state)
-        {
-        }
-
-        public void StateFlushed(LogPosition position)
-        {
-        }
-
-        public void SnapshotInstalled(LogPosition position, ReplicatedStateMachine state)
-        {
         }
     }
 }

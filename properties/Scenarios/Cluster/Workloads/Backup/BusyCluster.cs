@@ -26,30 +26,25 @@ internal sealed class BusyCluster(Machine machine)
 
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
-        var self = new NodeId(1);
         var address = new NetworkAddress(machine.Name, Port);
-        var node = new ReplicaNode(platform, new ReplicaOptions
-        {
-            Self = self,
-            Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(self, address),
-            ClusterId = Name,
-            FlushEntries = FlushEntries,
-            LogDirectory = $"{Name}/log",
-            State = new() { Tree = new() { Folder = $"{Name}/state" } },
-        });
-        var client = new GraphClient(platform, new ClientOptions { Addresses = [address], ClusterId = Name });
+        var cluster = new OneNodeCluster(Name, address);
+        var node = new ReplicaNode(platform, cluster.OptionsIn(Name) with { FlushEntries = FlushEntries });
         var taker = new BackupTaker(
             platform, new BackupOptions { Addresses = [address], ClusterId = Name, FollowInterval = FollowInterval });
+        await cluster.ServeAsync(platform, node, client => BackUpAsync(platform, client, taker, stop), stop);
+    }
+
+    private async Task BackUpAsync(IPlatform platform, GraphClient client, BackupTaker taker, CancellationToken stop)
+    {
         await using var writers = new TaskScope(platform.Tasks, "writers");
         try
         {
-            await node.StartAsync(stop);
             await WriteAsync(client, stop);
             ScopedTask burst = writers.Run("burst", token => WriteAsync(client, token));
             await taker.TakeAsync(stop);
             await burst.Completion;
             burst = writers.Run("burst", token => WriteAsync(client, token));
-            await FollowAsync(platform, taker, stop);
+            await BackupKeeper.FollowForAsync(platform, taker, 2 * FollowInterval, stop);
             await burst.Completion;
             await taker.ContinueAsync(stop);
         }
@@ -59,11 +54,6 @@ internal sealed class BusyCluster(Machine machine)
                 ViolationClass.Safety, "backup.lost-its-place", exception.Message,
                 "a member keeps the entries that a backup reads next, unless the backup is silent for long or the log is half full.");
         }
-        finally
-        {
-            await client.StopAsync();
-            await node.StopAsync();
-        }
     }
 
     private static async Task WriteAsync(GraphClient client, CancellationToken stop)
@@ -71,19 +61,6 @@ internal sealed class BusyCluster(Machine machine)
         for (int i = 0; i < BurstWrites; i++)
         {
             await client.WriteAsync(new GraphCommand(new CreateNode(LabelSet.Of(Name), PropertyMap.Empty)), stop);
-        }
-    }
-
-    private static async Task FollowAsync(IPlatform platform, BackupTaker taker, CancellationToken stop)
-    {
-        using var deadline = Deadline.After(platform.Clock, 2 * FollowInterval, stop);
-        try
-        {
-            await taker.FollowAsync(deadline.Token);
-        }
-        catch (OperationCanceledException) when (deadline.Expired)
-        {
-            // Following ends only in this way.
         }
     }
 }

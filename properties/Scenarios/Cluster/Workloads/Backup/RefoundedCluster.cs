@@ -25,22 +25,12 @@ internal sealed class RefoundedCluster(World world, BackupKeeper keeper, string 
 
     private NetworkAddress Address => new(keeper.Machine.Name, Port);
 
-    public async Task RunAsync(IPlatform platform, CancellationToken stop)
+    public Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         Random random = platform.Random.Get("backup.refounded");
-        var self = new NodeId(1);
-        var node = new ReplicaNode(platform, new ReplicaOptions
+        var cluster = new OneNodeCluster(clusterId, Address);
+        return cluster.ServeAsync(platform, new ReplicaNode(platform, cluster.OptionsIn("refounded")), async client =>
         {
-            Self = self,
-            Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(self, Address),
-            ClusterId = clusterId,
-            LogDirectory = "refounded/log",
-            State = new StateMachineOptions { Tree = new LsmOptions { Folder = "refounded/state" } },
-        });
-        var client = new GraphClient(platform, new ClientOptions { Addresses = [Address], ClusterId = clusterId });
-        try
-        {
-            await node.StartAsync(stop);
             for (int writes = 1 + random.Next(WritesMax); writes > 0; writes--)
             {
                 await client.WriteAsync(new GraphCommand(new CreateNode(LabelSet.Of("refounded"), PropertyMap.Empty)), stop);
@@ -53,12 +43,7 @@ internal sealed class RefoundedCluster(World world, BackupKeeper keeper, string 
                     await ContinueAsync(platform, folder, isOld: random.Next(2) == 0, stop);
                 }
             }
-        }
-        finally
-        {
-            await client.StopAsync();
-            await node.StopAsync();
-        }
+        }, stop);
     }
 
     private async Task ContinueAsync(IPlatform platform, string folder, bool isOld, CancellationToken stop)

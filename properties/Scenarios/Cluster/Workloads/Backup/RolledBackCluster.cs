@@ -11,9 +11,7 @@ using SimGraph.Replication.Node;
 using SimGraph.Replication.StateMachine;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
-using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
-using SimGraph.Storage;
 using SimGraph.Storage.Graph;
 using SimGraph.Storage.Log;
 
@@ -60,41 +58,24 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
     private async Task<string> CopyAsync(string from, CancellationToken stop)
     {
         string to = NewFolder();
-        foreach (string part in (string[])["", "/log", "/state"])
-        {
-            await _platform.Disk.CreateDirectoryAsync(to + part, stop);
-            foreach (string name in await _platform.Disk.ListAsync(from + part, stop))
-            {
-                if (await SmallFile.ReadAsync(_platform.Disk, $"{from}{part}/{name}", 1 << 24, stop) is { } content)
-                {
-                    await SmallFile.ReplaceAsync(_platform.Disk, $"{to}{part}/{name}", content, stop);
-                }
-            }
-        }
-
+        await OneNodeCluster.CopyAsync(_platform.Disk, from, to, stop);
         return to;
     }
 
-    private async Task ServeAsync(string folder, CancellationToken stop)
+    private Task ServeAsync(string folder, CancellationToken stop)
     {
-        var self = new NodeId(1);
-        var options = new ReplicaOptions
+        var cluster = new OneNodeCluster(Name, _address);
+        ReplicaOptions options = cluster.OptionsIn(folder);
+        options = options with
         {
-            Self = self,
-            Members = ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(self, _address),
-            ClusterId = Name,
-            LogDirectory = $"{folder}/log",
             FlushEntries = _random.Next(4) == 0 ? 4 : 1000,
             AppendBytesMax = _random.Next(2) == 0 ? 4 << 10 : 1 << 20,
 
             // A small memtable is flushed while the log still has its entries. After a restart, the node then lacks their digests.
-            State = new() { Tree = new() { Folder = $"{folder}/state", MemtableBytes = _random.Next(2) == 0 ? 8 << 10 : 4 << 20 } },
+            State = new() { Tree = options.State.Tree with { MemtableBytes = _random.Next(2) == 0 ? 8 << 10 : 4 << 20 } },
         };
-        var node = new ReplicaNode(_platform, options, this);
-        var client = new GraphClient(_platform, new ClientOptions { Addresses = [_address], ClusterId = Name });
-        try
+        return cluster.ServeAsync(_platform, new ReplicaNode(_platform, options, this), async client =>
         {
-            await node.StartAsync(stop);
             await client.ReadAsync(new CountNodes(), stop);
             for (int steps = 1 + _random.Next(4); steps > 0; steps--)
             {
@@ -103,12 +84,7 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
             }
 
             await new BackupTaker(_platform, OptionsFor($"backup-{_backups++}")).TakeAsync(stop);
-        }
-        finally
-        {
-            await client.StopAsync();
-            await node.StopAsync();
-        }
+        }, stop);
     }
 
     private async Task WriteAsync(GraphClient client, int count, CancellationToken stop)
@@ -138,7 +114,8 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
         BackupException? refusal = null;
         try
         {
-            await (_random.Next(2) == 0 && !options.AllowsStale ? FollowAsync(taker, options, stop) : taker.ContinueAsync(stop));
+            await (_random.Next(2) == 0 && !options.AllowsStale
+                ? BackupKeeper.FollowForAsync(_platform, taker, 10 * options.FollowInterval, stop) : taker.ContinueAsync(stop));
         }
         catch (BackupException exception)
         {
@@ -163,19 +140,6 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
         }
 
         machine.World.Count(refusal is null ? "backup.continued" : "backup.other-cluster-refused");
-    }
-
-    private async Task FollowAsync(BackupTaker taker, BackupOptions options, CancellationToken stop)
-    {
-        using var deadline = Deadline.After(_platform.Clock, 10 * options.FollowInterval, stop);
-        try
-        {
-            await taker.FollowAsync(deadline.Token);
-        }
-        catch (OperationCanceledException) when (deadline.Expired)
-        {
-            // Following ends only in this way, or with a refusal.
-        }
     }
 
     private async Task<bool> EndsInHistoryAsync(string folder, CancellationToken stop)

@@ -2,7 +2,6 @@
 // deletion takes the path of a node with a million edges. In between, the hub's neighbour has all of its edges or none, consistent with
 // every response so far.
 
-using System.Globalization;
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
 
@@ -12,7 +11,6 @@ namespace SimGraph.Properties.Cluster.Workloads.Http;
 internal sealed class HttpDeleteCheck(World world, string client, Func<HttpRequest, CancellationToken, Task<HttpReply>> ask)
 {
     private const int UnusedProperties = 8;
-    private const ulong IdsPerEntry = 4096;
     private readonly List<string> _formerHubs = [];
     private Hub? _hub;
     private int _rounds;
@@ -89,7 +87,7 @@ internal sealed class HttpDeleteCheck(World world, string client, Func<HttpReque
         string nearest = JsonSerializer.Serialize(
             new { property = client, to = new[] { hub.Round, 0 }, distance = "euclidean", approximate = isApproximate });
         var request = new HttpRequest(
-            "POST", $"/query?at-least={ulong.Parse(hub.Node, CultureInfo.InvariantCulture) / IdsPerEntry}",
+            "POST", $"/query?at-least={HttpVisitor.EntryOf(hub.Node)}",
             $$"""{"nodes":{},"nearest":{{nearest}},"limit":4}""");
         if (await AskAsync(request, [200], stop) is not { IsComplete: true, Status: 200, Lines: [.. var found, var last] }
             || !last.TryGetProperty("end", out _))

@@ -48,21 +48,14 @@ internal sealed class HttpInspector(
     {
         _random = platform.Random.Get("workload");
         _caller = new HttpCaller(World, platform, Plan with { ReadTimeMax = TimeSpan.Zero });
-        try
-        {
-            await Join.AllAsync(
-            [
-                InspectAsync(platform, stop),
-                Plan.NeedsTokens ? VisitAsGuestAsync(platform, stop) : Task.CompletedTask,
-                Plan.NeedsTokens ? FollowAsGuestAsync(platform, stop) : Task.CompletedTask,
-                .. members.Where(_ => Plan.FollowsMembers).Select(member => FollowMemberAsync(platform, member, stop)),
-            ]);
-            await platform.Clock.DelayAsync(Timeout.InfiniteTimeSpan, stop);
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            // The workload has ended.
-        }
+        await Join.AllAsync(
+        [
+            InspectAsync(platform, stop),
+            Plan.NeedsTokens ? VisitAsGuestAsync(platform, stop) : Task.CompletedTask,
+            Plan.NeedsTokens ? FollowAsGuestAsync(platform, stop) : Task.CompletedTask,
+            .. members.Where(_ => Plan.FollowsMembers).Select(member => FollowMemberAsync(platform, member, stop)),
+        ]);
+        await platform.Clock.DelayAsync(Timeout.InfiniteTimeSpan, stop);
     }
 
     private async Task InspectAsync(IPlatform platform, CancellationToken stop)

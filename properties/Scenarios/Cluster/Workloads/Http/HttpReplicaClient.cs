@@ -1,7 +1,6 @@
 // Each write increments the client's counter and creates a node whose id reveals the write's log index. The read replica's responses
 // include the index of its state, so the model knows which acknowledged writes they must and must not show.
 
-using System.Globalization;
 using System.Text.Json;
 using SimGraph.Properties.Http;
 using SimGraph.Runtime;
@@ -17,7 +16,6 @@ namespace SimGraph.Properties.Cluster.Workloads.Http;
 internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Random, NetworkAddress> chooseMember, HttpReplica replica)
     : IMachineProgram
 {
-    private const ulong IdsPerEntry = 4096;
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(200);
     private readonly HttpCounter _counter = new(machine.World, machine.Name);
@@ -41,26 +39,19 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Ran
         var caller = new HttpCaller(machine.World, platform, plan);
         await using var following = new TaskScope(platform.Tasks, "following");
         following.Run("changes", token => FollowAsync(platform, caller, token));
-        try
+        while (true)
         {
-            while (true)
+            await platform.Clock.DelayAsync(plan.ThinkTimeMax * (1 + random.NextDouble()), stop);
+            await WriteAsync(caller, chooseMember(random), stop);
+            if (_writes.Count > 0)
             {
-                await platform.Clock.DelayAsync(plan.ThinkTimeMax * (1 + random.NextDouble()), stop);
-                await WriteAsync(caller, chooseMember(random), stop);
-                if (_writes.Count > 0)
-                {
-                    await QueryAsync(caller, random.Next(2) == 0 ? _writes[^1].Index : 0, stop);
-                }
-
-                if (random.Next(8) == 0)
-                {
-                    await (random.Next(2) == 0 ? CheckHealthAsync(caller, stop) : ExpectRefusalAsync(caller, random, stop));
-                }
+                await QueryAsync(caller, random.Next(2) == 0 ? _writes[^1].Index : 0, stop);
             }
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            // The workload has ended.
+
+            if (random.Next(8) == 0)
+            {
+                await (random.Next(2) == 0 ? CheckHealthAsync(caller, stop) : ExpectRefusalAsync(caller, random, stop));
+            }
         }
     }
 
@@ -104,7 +95,7 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Ran
             JsonElement results = reply.Json.GetProperty("results");
             string created = results[0].GetProperty("created").GetString()!;
             long value = node is null ? 0 : results[1].GetProperty("value").GetInt64();
-            _writes.Add((ulong.Parse(created, CultureInfo.InvariantCulture) / IdsPerEntry, value));
+            _writes.Add((HttpVisitor.EntryOf(created), value));
             _counter.Node ??= created;
             if (node is not null)
             {

@@ -48,17 +48,10 @@ internal sealed class HttpVisitor(
         _files ??= Plan.Files ? new HttpFileCheck(world, machine.Name, Plan.LargeElements && counter == all[0], _random, SendAsync) : null;
         _deletes ??= Plan.Deletes ? new HttpDeleteCheck(world, machine.Name, SendAsync) : null;
         _routes ??= Plan.AllRoutes ? new HttpRouteCheck(world, machine.Name, SendAsync) : null;
-        try
+        while (true)
         {
-            while (true)
-            {
-                await platform.Clock.DelayAsync((Plan.ThinkTimeMax * _random.NextDouble()) + run.ExtraPause, stop);
-                await StepAsync(stop);
-            }
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            // The workload has ended.
+            await platform.Clock.DelayAsync((Plan.ThinkTimeMax * _random.NextDouble()) + run.ExtraPause, stop);
+            await StepAsync(stop);
         }
     }
 

@@ -27,20 +27,13 @@ internal sealed class FanoutForeigner(Machine machine)
         await using IMessageSocket publisher = platform.Messaging.Open(MessageSocketKind.Publisher, new MessageSocketOptions());
         await using IMessageSocket router = platform.Messaging.Open(MessageSocketKind.Router, new MessageSocketOptions());
         await using var tasks = new TaskScope(platform.Tasks, "foreigner");
-        try
+        await publisher.BindAsync(PublisherComponent.Source(machine.Name).PublishAddress, stop);
+        await router.BindAsync(PublisherComponent.Source(machine.Name).ControlAddress, stop);
+        tasks.Run("listen", token => ListenAsync(router, token));
+        while (true)
         {
-            await publisher.BindAsync(PublisherComponent.Source(machine.Name).PublishAddress, stop);
-            await router.BindAsync(PublisherComponent.Source(machine.Name).ControlAddress, stop);
-            tasks.Run("listen", token => ListenAsync(router, token));
-            while (true)
-            {
-                await platform.Clock.DelayAsync(BeatInterval, stop);
-                await publisher.SendAsync(new Message(FanoutTopic.Of("foreign"), new BeatMessage(1, Last).Encode()), stop);
-            }
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            // The run has ended.
+            await platform.Clock.DelayAsync(BeatInterval, stop);
+            await publisher.SendAsync(new Message(FanoutTopic.Of("foreign"), new BeatMessage(1, Last).Encode()), stop);
         }
     }
 

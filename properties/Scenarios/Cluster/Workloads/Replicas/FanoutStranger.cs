@@ -25,23 +25,16 @@ internal sealed class FanoutStranger(Machine machine, IReadOnlyList<FanoutFollow
     {
         await using IMessageSocket socket = platform.Messaging.Open(MessageSocketKind.Publisher, new MessageSocketOptions());
         byte[] topic = FanoutTopic.Of(Cluster.ClusterUnderTest.ClusterId);
-        try
+        await socket.BindAsync(PublisherComponent.Source(machine.Name).PublishAddress, stop);
+        while (true)
         {
-            await socket.BindAsync(PublisherComponent.Source(machine.Name).PublishAddress, stop);
-            while (true)
+            await platform.Clock.DelayAsync(PublishInterval, stop);
+            foreach (FanoutFollower follower in followers)
             {
-                await platform.Clock.DelayAsync(PublishInterval, stop);
-                foreach (FanoutFollower follower in followers)
-                {
-                    LogPosition applied = follower.Replica?.Status.Applied ?? default;
-                    byte[] entry = new EntryMessage(0, new LogEntry(applied.Index + 1, applied.Term, Unknown, default)).Encode();
-                    await socket.SendAsync(new Message(topic, entry), stop);
-                }
+                LogPosition applied = follower.Replica?.Status.Applied ?? default;
+                byte[] entry = new EntryMessage(0, new LogEntry(applied.Index + 1, applied.Term, Unknown, default)).Encode();
+                await socket.SendAsync(new Message(topic, entry), stop);
             }
-        }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
-        {
-            // The run has ended.
         }
     }
 }

@@ -31,7 +31,6 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
     private const int FirstPort = 7300;
     private const int OtherPort = 7310;
     private const int UnknownPort = 7320;
-    private static readonly NodeId Self = new(1);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(200);
 
@@ -61,7 +60,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         int writes = 3 + _random.Next(10);
         var forwarder = new ForwardingClient(
             platform, new ForwardingOptions { Name = "f", Targets = [new(At(FirstPort + 3), At(FirstPort + 2))], ReplyLimit = Interval });
-        var oldClient = new GraphClient(platform, new ClientOptions { Addresses = [At(FirstPort)], ClusterId = Name });
+        var oldClient = new GraphClient(platform, Named(Name).Client);
         try
         {
             await PrepareAsync(stop);
@@ -120,10 +119,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
         if (_kind == Replacement.RolledBack)
         {
             await ServeAsync(First, Name, FirstPort, client => WriteAsync(client.WriteAsync, 2, stop), stop);
-            foreach (string part in (string[])["", "/log", "/state"])
-            {
-                await CopyFilesAsync(First + part, Second + part, stop);
-            }
+            await OneNodeCluster.CopyAsync(_platform.Disk, First, Second, stop);
         }
         else if (_kind == Replacement.Restored)
         {
@@ -134,60 +130,39 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
             }, stop);
             foreach (string folder in (string[])["first", "second"])
             {
-                var options = new RestoreOptions { ClusterId = Name, Members = MembersAt(FirstPort), Folder = folder };
+                var options = new RestoreOptions { ClusterId = Name, Members = Named(Name).Members, Folder = folder };
                 await BackupRestore.RestoreAsync(_platform, _platform.Disk, "backup", options, stop);
             }
         }
     }
 
-    private async Task CopyFilesAsync(string from, string to, CancellationToken stop)
-    {
-        await _platform.Disk.CreateDirectoryAsync(to, stop);
-        foreach (string name in await _platform.Disk.ListAsync(from, stop))
-        {
-            if (await SmallFile.ReadAsync(_platform.Disk, $"{from}/{name}", 1 << 24, stop) is { } content)
-            {
-                await SmallFile.ReplaceAsync(_platform.Disk, $"{to}/{name}", content, stop);
-            }
-        }
-    }
-
     /// <summary>Runs a cluster of one node during some work. It publishes on the three ports after <paramref name="port"/>.</summary>
-    private async Task ServeAsync(string folder, string name, int port, Func<GraphClient, Task> work, CancellationToken stop)
+    private Task ServeAsync(string folder, string name, int port, Func<GraphClient, Task> work, CancellationToken stop)
     {
-        var cluster = new ClientOptions { Addresses = [At(FirstPort)], ClusterId = name };
+        OneNodeCluster cluster = Named(name);
         var publisher = new CommittedPublisher(_platform, new PublisherOptions
         {
             PublishAddress = At(port + 1),
             ControlAddress = At(port + 2),
             ForwardAddress = At(port + 3),
-            Cluster = cluster,
+            Cluster = cluster.Client,
             BeatInterval = Interval,
         });
-        var options = new ReplicaOptions
-        {
-            Self = Self,
-            Members = MembersAt(FirstPort),
-            ClusterId = name,
-            LogDirectory = $"{folder}/log",
-            FlushEntries = _random.Next(2) == 0 ? 4 : 1000,
-            State = new() { Tree = new() { Folder = $"{folder}/state" } },
-        };
-        ReplicaNode node = _node = new ReplicaNode(_platform, options, publisher.Tap(new StateWatch(this)));
-        var client = new GraphClient(_platform, cluster);
+        ReplicaOptions options = cluster.OptionsIn(folder) with { FlushEntries = _random.Next(2) == 0 ? 4 : 1000 };
+        _node = new ReplicaNode(_platform, options, publisher.Tap(new StateWatch(this)));
         _lastCreated = 0;
-        try
+        return cluster.ServeAsync(_platform, _node, async client =>
         {
-            await node.StartAsync(stop);
-            await publisher.StartAsync(node, stop);
-            await work(client);
-        }
-        finally
-        {
-            await client.StopAsync();
-            await publisher.StopAsync();
-            await node.StopAsync();
-        }
+            try
+            {
+                await publisher.StartAsync(_node, stop);
+                await work(client);
+            }
+            finally
+            {
+                await publisher.StopAsync();
+            }
+        }, stop);
     }
 
     private async Task StartReplicaAsync(int secondPort, CancellationToken stop)
@@ -270,8 +245,7 @@ internal sealed class ReplacedCluster(Machine machine) : IReadReplicaObserver
 
     private NetworkAddress At(int port) => new(machine.Name, port);
 
-    private ImmutableSortedDictionary<NodeId, NetworkAddress> MembersAt(int port) =>
-        ImmutableSortedDictionary<NodeId, NetworkAddress>.Empty.Add(Self, At(port));
+    private OneNodeCluster Named(string name) => new(name, At(FirstPort));
 
     private void Fail(string check, string message) => machine.World.Fail(
         ViolationClass.Safety, check, message, "a consumer of the log checks the cluster's identity and the term, not only the index.");
