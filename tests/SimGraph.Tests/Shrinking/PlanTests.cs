@@ -45,6 +45,15 @@ public sealed class PlanTests
         Assert.Throws<UsageException>(() => PlanText.Read(text, typeof(ClusterPlan)));
 
     [Fact]
+    public void A_record_at_its_default_keeps_the_numbers_that_have_shrunk()
+    {
+        var plan = new ClusterPlan { Clients = new() { Count = 1, ReadPercent = 7 } };
+
+        Assert.Equal(
+            [new ClientPlan { Count = 1 }], PlanEdits.ToPlainer(plan).Select(static edit => ((ClusterPlan)edit.Plan).Clients).Distinct());
+    }
+
+    [Fact]
     public void A_plan_is_written_as_a_test_that_compiles() => AssertIsWritten(new ClusterScenario(), Case(), "WrittenRegression");
 
     [Fact]

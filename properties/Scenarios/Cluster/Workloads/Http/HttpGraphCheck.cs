@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using SimGraph.Simulation.Kernel;
-using State = SimGraph.Properties.Http.CommittedGraph.State;
+using State = SimGraph.Properties.Cluster.Workloads.Http.CommittedGraph.State;
 
 namespace SimGraph.Properties.Cluster.Workloads.Http;
 

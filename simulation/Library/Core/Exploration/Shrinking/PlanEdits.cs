@@ -172,7 +172,7 @@ internal static class PlanEdits
         if (PlanRecords.DefaultOf(record.GetType()) is { } plain && !PlanRecords.IsList(property)
             && property.GetCustomAttribute<ShrinksToLeastAttribute>() is null)
         {
-            object? usual = property.GetValue(plain);
+            object? usual = WithLeastOf(property.GetValue(record), property.GetValue(plain));
             if (!Equals(usual, property.GetValue(record)))
             {
                 yield return new PlanEdit($"{name} at its default", PlanRecords.With(record, property, usual))
@@ -188,6 +188,15 @@ internal static class PlanEdits
             yield return edit;
         }
     }
+
+    /// <summary>
+    /// A record at its default keeps the values that shrink towards a minimum. Otherwise it could grow, and the passes would undo each
+    /// other.
+    /// </summary>
+    private static object? WithLeastOf(object? value, object? usual) =>
+        value is null || usual?.GetType() != value.GetType() || !PlanRecords.IsRecord(value.GetType()) ? usual
+            : PlanRecords.EditableOf(value.GetType()).Where(static one => one.GetCustomAttribute<ShrinksToLeastAttribute>() is not null)
+                .Aggregate(usual, (record, marked) => PlanRecords.With(record, marked, marked.GetValue(value)));
 
     /// <summary>Reduces the numbers in list items and in records that have no default.</summary>
     private static IEnumerable<PlanEdit> Simpler(object record, PropertyInfo property, string name)
