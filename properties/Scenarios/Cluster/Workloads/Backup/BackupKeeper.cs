@@ -155,13 +155,14 @@ internal sealed class BackupKeeper(World world, Machine machine, BackupPlan plan
                 Fail("backup.damaged", exception.Message);
                 return;
             }
+            catch (Exception exception) when (exception is DiskException or BackupException && DiskFailures.Explain(exception))
+            {
+                // A test restore reports the failure of its disk as the cause of a BackupException.
+                world.Count("backup.disk-failures");
+            }
             catch (BackupException)
             {
                 world.Count("backup.not-served");
-            }
-            catch (DiskException exception) when (DiskFailures.Explain(exception))
-            {
-                world.Count("backup.disk-failures");
             }
         }
     }
