@@ -45,6 +45,6 @@ internal static partial class FanoutLog
     [LoggerMessage(EventId = 5517, Level = LogLevel.Warning, Message = "Read replica {Replica} does not follow {Address}: {Reason}")]
     public static partial void SourceNotFollowed(ILogger logger, string replica, NetworkAddress address, string reason);
 
-    [LoggerMessage(EventId = 5518, Level = LogLevel.Warning, Message = "Read replica {Replica} leaves {Address}, which knows no leader")]
+    [LoggerMessage(EventId = 5518, Level = LogLevel.Warning, Message = "Read replica {Replica} leaves {Address}, which gets no entries")]
     public static partial void SourceWithoutLeader(ILogger logger, string replica, NetworkAddress address);
 }

@@ -27,6 +27,9 @@ internal sealed class FixedCluster(int count, int flushEntries)
     /// <summary>The state machine options of members and read replicas.</summary>
     public StateMachineOptions State { get; init; } = new();
 
+    /// <summary>Changes the options of each member.</summary>
+    public Func<ReplicaOptions, ReplicaOptions> Configure { get; init; } = static options => options;
+
     public IEnumerable<string> Hosts => _members.Values.Select(static address => address.Host);
 
     public static FanoutSource Source(string host) => new(new NetworkAddress(host, PublishPort), new NetworkAddress(host, ControlPort));
@@ -34,7 +37,7 @@ internal sealed class FixedCluster(int count, int flushEntries)
     public static ForwardingTarget Target(string host) =>
         new(new NetworkAddress(host, ForwardPort), new NetworkAddress(host, ControlPort));
 
-    public ReplicaOptions Member(string host) => new()
+    public ReplicaOptions Member(string host) => Configure(new()
     {
         Self = _members.First(member => member.Value.Host == host).Key,
         Members = _members,
@@ -43,7 +46,7 @@ internal sealed class FixedCluster(int count, int flushEntries)
         ElectionTimeout = TimeSpan.FromMilliseconds(500),
         FlushEntries = flushEntries,
         State = State,
-    };
+    });
 
     public ClientOptions Client() => new()
     {

@@ -119,8 +119,8 @@ internal sealed class ControlRequestHandler(
             HistoryFrame.Answer(replica, report.Number, history, new StandingMessage(report.Number, last, after.Health).Encode()));
         StopObserver.Current?.Answers(this, report.Number);
 
-        // A node whose loop hangs, as on a stalled disk, gets no further entries either, but cannot notice that.
-        if (node.Status is { Leader: null } or { IsOutdated: true })
+        // The beats go on whatever happens to the node, so the replica cannot tell a stuck member from an idle cluster.
+        if (node.Status.IsStuck)
         {
             replies.TryPost(new Message(replica, RefusalMessage.NoLeader.Encode()));
         }

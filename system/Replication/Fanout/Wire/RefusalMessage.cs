@@ -5,7 +5,9 @@ namespace SimGraph.Replication.Fanout.Wire;
 /// <summary>A publisher's refusal of a request.</summary>
 internal readonly record struct RefusalMessage(ulong Request, RefusalReason Reason)
 {
-    /// <summary>Follows a standing if the member knows no leader. No request has the number 0, so older replicas ignore it.</summary>
+    /// <summary>
+    /// Follows a standing if the member is stuck, as without a leader. No request has the number 0, so older replicas ignore it.
+    /// </summary>
     public static RefusalMessage NoLeader => new(0, RefusalReason.NothingNewer);
 
     public byte[] Encode()

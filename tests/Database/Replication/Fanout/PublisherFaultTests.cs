@@ -145,6 +145,49 @@ public sealed class PublisherFaultTests
     }
 
     [Fact]
+    public void A_read_replica_leaves_a_member_whose_state_hangs() => LeaveFollower(
+        new FixedCluster(3, flushEntries: 1000) { State = new() { Tree = new() { Folder = "state", MemtableBytes = 2048 } } },
+        StallState, static status => status.IsStateStalled);
+
+    [Fact]
+    public void A_read_replica_leaves_a_member_whose_log_is_full() => LeaveFollower(
+        new FixedCluster(3, flushEntries: 1000)
+        {
+            // Node 1 leads, and keeps all entries, so it sends no snapshot.
+            Configure = static options => options.Self.Value == 1 ? options with { ElectionTimeout = options.HeartbeatInterval * 3 }
+                : options with { ElectionTimeout = TimeSpan.FromSeconds(1), LogBytesMax = 4096, RequestBytesMax = 512 },
+        },
+        StallState, static status => status.IsLogFull);
+
+    [Fact]
+    public void A_read_replica_leaves_a_member_that_cannot_take_a_snapshot() => LeaveFollower(
+        new FixedCluster(3, flushEntries: 8) { Configure = static options => options with { SnapshotBytesMax = 256 } },
+        static (source, leader) => source.World.Network.Partition(source, leader), static status => status.AppliedIndex < 100);
+
+    private static void StallState(Machine source, Machine leader) => source.Disk.StallFor(TimeSpan.FromSeconds(25), "state");
+
+    /// <summary>Disturbs a replica's source while a client writes. That member still hears its leader afterwards.</summary>
+    private static void LeaveFollower(FixedCluster cluster, Action<Machine, Machine> disturb, Predicate<ReplicaStatus> isStuck) =>
+        Run(cluster, async (world, members, platform) =>
+        {
+            Machine leader = members.Single(static member => member.Node.Status.Role == ConsensusRole.Leader).Machine;
+            IEnumerable<FanoutSource> followers = cluster.Hosts.Where(host => host != leader.Name).Select(FixedCluster.Source);
+            var replica = new ReadReplica(platform, cluster.ReadReplica("r") with { Sources = [.. followers] });
+            await replica.StartAsync(None);
+            await platform.Clock.DelayAsync(Settle, None);
+            (Machine source, ReplicaNode node) = members.Single(member => member.Machine.Name == replica.Status.Source.Host);
+            disturb(source, leader);
+            await FillAsync(cluster, platform);
+            world.Network.HealAll();
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(15), None);
+
+            Assert.True(node.Status.Leader is not null && isStuck(node.Status), node.Status.ToString());
+            Assert.Equal(new CountAnswer(100), (await replica.AskAsync(new CountNodes(), None)).Answer);
+            await replica.StopAsync();
+            await platform.Clock.DelayAsync(TimeSpan.FromSeconds(10), None);
+        });
+
+    [Fact]
     public void A_read_replica_stays_healthy_while_no_member_has_a_leader()
     {
         var cluster = new FixedCluster(2, flushEntries: 1000);
