@@ -1,6 +1,5 @@
+using System.Net.Sockets;
 using SimGraph.Runtime;
-using SimGraph.Runtime.Network;
-using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -23,18 +22,18 @@ public sealed class CounterScenario : PlannedScenario<CounterPlan>
     /// <summary>Every choice of a run comes from its seed, so the seed repeats the run.</summary>
     protected override CounterPlan Draw(PlanChoices choices, string profile) => new()
     {
-        Requests = 1 + choices.Draw("requests", 30),
-        PowerLoss = TimeSpan.FromMilliseconds(choices.Draw("power loss", 200)),
+        Requests = 1 + choices.Draw("requests", 10),
+        PowerLoss = TimeSpan.FromMilliseconds(choices.Draw("power loss", 100)),
     };
 
     private static async Task PlayAsync(World world, IPlatform harness, CounterPlan plan)
     {
         Machine server = world.AddMachine("server", new MachineOptions());
         Machine client = world.AddMachine("client", new MachineOptions());
-        server.Boot((platform, stop) => new CounterServer(platform).RunAsync(stop));
-        Task counted = client.Boot((platform, stop) => CountAsync(world, platform, plan.Requests, stop)).Exited;
+        server.Boot((_, stop) => new CounterServer().RunAsync(stop));
+        Task counted = client.Boot((_, stop) => CountAsync(world, plan.Requests, stop)).Exited;
 
-        await harness.Clock.DelayAsync(plan.PowerLoss, CancellationToken.None);
+        await Task.Delay(plan.PowerLoss);
         world.CountFault("power-loss");
         server.PowerLoss();
         server.Restart();
@@ -44,33 +43,27 @@ public sealed class CounterScenario : PlannedScenario<CounterPlan>
         await server.StopAsync(TimeSpan.FromSeconds(10));
     }
 
-    private static async Task CountAsync(World world, IPlatform platform, int requests, CancellationToken stop)
+    private static async Task CountAsync(World world, int requests, CancellationToken stop)
     {
-        byte[] number = new byte[1];
-        byte last = 0;
+        int last = 0;
         for (int i = 0; i < requests; i++)
         {
             try
             {
-                // A server without power sends no reset, so the client needs a timeout.
-                using var deadline = Deadline.After(platform.Clock, TimeSpan.FromSeconds(1), stop);
-                await using IConnection server = await platform.Network.ConnectAsync(new("server", CounterServer.Port), deadline.Token);
-                if (await server.ReadAsync(number, deadline.Token) == 1)
+                int number = await CounterClient.RequestAsync(stop);
+                if (number <= last)
                 {
-                    if (number[0] <= last)
-                    {
-                        world.Fail(ViolationClass.Safety, "counter.repeated", $"the server sent {number[0]} after {last}");
-                    }
-
-                    last = number[0];
+                    world.Fail(ViolationClass.Safety, "counter.repeated", $"the server sent {number} after {last}");
                 }
+
+                last = number;
             }
-            catch (Exception failure) when (failure is IOException or OperationCanceledException)
+            catch (Exception failure) when (failure is IOException or SocketException or OperationCanceledException)
             {
                 // The client retries with its next request.
             }
 
-            await platform.Clock.DelayAsync(TimeSpan.FromMilliseconds(10), stop);
+            await Task.Delay(10, stop);
         }
     }
 }

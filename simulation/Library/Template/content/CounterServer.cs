@@ -1,59 +1,55 @@
-using SimGraph.Runtime;
-using SimGraph.Runtime.Disk;
-using SimGraph.Runtime.Network;
+using System.Net;
+using System.Net.Sockets;
 
 namespace SimulatedTests1;
 
 /// <summary>
 /// The system under test: replace it with yours. It sends each client the next number, and never sends one twice, even after a power loss.
-/// Time, network and disk come from the platform, so the same code runs in a simulation and in production.
+/// It uses nothing of SimGraph. In a test, its file and its sockets are those of a simulated machine.
 /// </summary>
-internal sealed class CounterServer(IPlatform platform)
+internal sealed class CounterServer
 {
     public const int Port = 7000;
-
-    private int _served;
-
-    /// <summary>How many clients this process has served.</summary>
-    public int Served => _served;
 
     /// <summary>Serves clients until the token is cancelled.</summary>
     public async Task RunAsync(CancellationToken stop)
     {
-        await using IFile file = await platform.Disk.OpenAsync("count", FileOpenMode.OpenOrCreate, stop);
-        await platform.Disk.FlushDirectoryAsync("", stop);
-        byte[] count = new byte[1];
-        await file.ReadAsync(0, count, stop);
-        await using IListener listener = await platform.Network.ListenAsync(new NetworkAddress(platform.MachineName, Port), stop);
+        using FileStream file = File.Open("count", FileMode.OpenOrCreate);
+        var sequence = new Sequence(Load(file), number => Save(file, number));
+        using var listener = new TcpListener(IPAddress.Any, Port);
+        listener.Start();
+        await ServeAsync(listener, sequence, stop);
+    }
+
+    private static async Task ServeAsync(TcpListener listener, Sequence sequence, CancellationToken stop)
+    {
         while (true)
         {
-            count[0]++;
-            await file.WriteAsync(0, count, stop);
+            using Socket client = await listener.AcceptSocketAsync(stop);
+            try
+            {
+                int number = sequence.Next();
+                Console.WriteLine($"sending {number}");
+                await client.SendAsync(BitConverter.GetBytes(number), stop);
 
-            // Without this line the test fails, because a power loss destroys unflushed writes.
-            await file.FlushAsync(stop);
-            byte number = count[0];
-            IConnection client = await listener.AcceptAsync(stop);
-            await SendAsync(client, number, stop);
+                // The client confirms the number by closing the connection.
+                await client.ReceiveAsync(new byte[1], stop);
+            }
+            catch (Exception failure) when (failure is IOException or SocketException)
+            {
+                // The disk has failed or the client has gone. The number is skipped.
+            }
         }
     }
 
-    private async Task SendAsync(IConnection client, byte number, CancellationToken stop)
-    {
-        await using (client)
-        {
-            _served++;
-            try
-            {
-                await client.WriteAsync(new[] { number }, stop);
+    private static int Load(FileStream file) => file.Length < sizeof(int) ? 0 : new BinaryReader(file).ReadInt32();
 
-                // The client confirms the number by closing the connection.
-                await client.ReadAsync(new byte[1], stop);
-            }
-            catch (IOException)
-            {
-                // The client has gone, and its number is skipped.
-            }
-        }
+    private static void Save(FileStream file, int number)
+    {
+        file.Position = 0;
+        file.Write(BitConverter.GetBytes(number));
+
+        // Without this line the test fails, because a power loss destroys unflushed writes.
+        file.Flush(flushToDisk: true);
     }
 }
