@@ -1,6 +1,5 @@
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Hosting;
-using SimGraph.Runtime;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Testing;
@@ -12,7 +11,7 @@ namespace SimGraph.Tests.Interception;
 public sealed class GuideTests
 {
     [Fact]
-    public void No_task_outlives_Stop() => StopTest.Run(platform => CreateShop(platform, []), new()
+    public void No_task_outlives_Stop() => StopTest.Run(_ => CreateShop([]), new()
     {
         Client = (_, token) => OrderAsync("key", token),
         Plans = 50,
@@ -23,7 +22,7 @@ public sealed class GuideTests
     {
         List<string> orders = [];
         Machine server = world.AddMachine("server", new MachineOptions());
-        server.Boot((platform, stop) => CreateShop(platform, orders).RunAsync(stop));
+        server.Boot((_, stop) => CreateShop(orders).RunAsync(stop));
         world.AddMachine("client", new MachineOptions()).Boot((_, stop) => KeepOrderingAsync(stop));
         await RandomFaults.RunAsync(world, harness, TimeSpan.FromSeconds(20), server);
         await Task.Delay(TimeSpan.FromSeconds(5));
@@ -55,10 +54,5 @@ public sealed class GuideTests
         response.EnsureSuccessStatusCode();
     }
 
-    private static WebApplication CreateShop(IPlatform platform, List<string> orders)
-    {
-        WebApplicationBuilder builder = WebApplication.CreateBuilder();
-        builder.AddSimulation(platform);
-        return Shop.Build(builder, orders);
-    }
+    private static WebApplication CreateShop(List<string> orders) => Shop.Build(WebApplication.CreateBuilder(), orders);
 }
