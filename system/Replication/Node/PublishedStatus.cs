@@ -19,6 +19,8 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
     private Membership? _membership;
     private ulong _commitIndex;
     private ulong _appliedIndex;
+    private ulong _announcedIndex;
+    private bool _cannotAnswer;
     private LogPosition _logStart;
     private LogPosition _last;
     private ulong _uncertainTerm;
@@ -30,6 +32,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
     private TimeSpan? _turnBegan;
     private TimeSpan? _turnEnded;
     private TimeSpan? _logFullSince;
+    private TimeSpan? _behindSince;
 
     /// <summary>A turn that waits for the disk publishes nothing, so only its beginning shows the wait.</summary>
     public void BeginTurn(bool isStateStalled, TimeSpan now)
@@ -41,6 +44,11 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
         }
     }
 
+    /// <summary>Takes the signs that the cluster may be ahead, for the next <see cref="Publish"/>. Only the loop uses them.</summary>
+    /// <param name="announcedIndex">The newest entry that a peer has called committed.</param>
+    /// <param name="cannotAnswer">Whether messages to the leader are held up. A leader tells a silent follower of no entries.</param>
+    public void ObservePeers(ulong announcedIndex, bool cannotAnswer) => (_announcedIndex, _cannotAnswer) = (announcedIndex, cannotAnswer);
+
     public void Publish(ConsensusCore core, ulong appliedIndex, LogPosition durable, int waitingRequests, TimeSpan now)
     {
         bool isReached;
@@ -49,6 +57,8 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
             _turnBegan = null;
             _turnEnded = now;
             _logFullSince = !core.IsLogFull ? null : core.Start == _logStart ? _logFullSince ?? now : now;
+            bool isBehind = _cannotAnswer || appliedIndex < Math.Max(core.Last.Index, _announcedIndex);
+            _behindSince = !isBehind ? null : appliedIndex == _appliedIndex ? _behindSince ?? now : now;
             _role = core.Role;
             _term = core.Term;
             _leader = core.Leader;
@@ -106,6 +116,7 @@ internal sealed class PublishedStatus(NodeId self, TimeSpan stallLimit)
                 IsStateStalled = _isStateStalled,
                 IsDiskStalled = now - _turnBegan >= stallLimit,
                 IsOutdated = now - _turnEnded >= stallLimit,
+                IsLeftBehind = now - _behindSince >= stallLimit,
                 WaitingRequests = _waitingRequests,
                 QueuedEvents = queuedEvents,
                 QueuedBytes = queuedBytes,

@@ -10,6 +10,7 @@ internal sealed class ReplicaInbox
     private readonly Mailbox<ReplicaEvent> _events;
     private int _wakePosted;
     private int _tickDue;
+    private ulong _announcedIndex;
 
     /// <param name="capacity">Maximum number of queued events.</param>
     /// <param name="bytesMax">Maximum size of the queued events; one event always fits.</param>
@@ -19,6 +20,18 @@ internal sealed class ReplicaInbox
     public int Count => _events.Count;
 
     public bool IsClosed => _events.IsClosed;
+
+    /// <summary>The newest entry that a peer has called committed. This node may not have received it.</summary>
+    public ulong AnnouncedIndex => Volatile.Read(ref _announcedIndex);
+
+    /// <summary>Raises <see cref="AnnouncedIndex"/>. A concurrent call may lower it again, until the leader's next message.</summary>
+    public void Announce(ulong committed)
+    {
+        if (committed > AnnouncedIndex)
+        {
+            Volatile.Write(ref _announcedIndex, committed);
+        }
+    }
 
     /// <summary>Adds an event if there is room; false when full or closed.</summary>
     public bool TryPost(in ReplicaEvent occurred) => _events.TryPost(occurred);

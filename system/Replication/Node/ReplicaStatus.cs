@@ -53,11 +53,11 @@ public sealed record ReplicaStatus
     /// <summary>Whether the node's loop has finished no turn for so long that its leader may have changed.</summary>
     internal bool IsOutdated { get; init; }
 
-    /// <summary>The index of the newest snapshot that a leader has begun to send to this node; 0 for none.</summary>
-    internal ulong OfferedIndex { get; init; }
+    /// <summary>Whether it has applied nothing for seconds, while it knew of a newer entry or could not answer its leader.</summary>
+    internal bool IsLeftBehind { get; init; }
 
     /// <summary>Whether the node has a reason to apply no further entries, although the cluster may commit some.</summary>
-    internal bool IsStuck => Leader is null || IsOutdated || IsStateStalled || IsLogFull || OfferedIndex > AppliedIndex;
+    internal bool IsStuck => Leader is null || IsOutdated || IsLeftBehind;
 
     /// <summary>Events queued for the loop.</summary>
     public int QueuedEvents { get; init; }

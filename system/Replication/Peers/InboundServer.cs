@@ -75,8 +75,6 @@ internal sealed class InboundServer
 
     public MemoryBudget ClientMemory => _clientMemory;
 
-    public ulong OfferedIndex => _partials.OfferedIndex;
-
     /// <summary>Opens the port. Until <see cref="Serve"/> is called, handshakes are answered with "the node is starting".</summary>
     /// <exception cref="NetworkException">The address is in use, or does not belong to this machine.</exception>
     public static async Task<InboundServer> OpenAsync(

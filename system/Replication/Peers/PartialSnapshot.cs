@@ -18,14 +18,6 @@ internal sealed class PartialSnapshot(TimeProvider clock, TimeSpan keepTimeout)
     private StagedState? _staged;
     private TimeSpan _until;
     private bool _closed;
-    private ulong _offeredIndex;
-
-    /// <summary>The index of the snapshot whose transfer began last, whether or not it has arrived; 0 for none.</summary>
-    public ulong OfferedIndex
-    {
-        get => Volatile.Read(ref _offeredIndex);
-        set => Volatile.Write(ref _offeredIndex, value);
-    }
 
     /// <summary>Stores an incomplete state and abandons the previous one. After closing, abandons the given state instead.</summary>
     public async Task PutAsync(NodeId peer, ulong transfer, StagedState staged)

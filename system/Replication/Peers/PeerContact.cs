@@ -14,9 +14,10 @@ internal sealed class PeerContact(NodeId peer, FolderGuard folders, ILogger logg
     private volatile bool _isOlder;
     private string? _failure;
     private ulong _emptyFolder;
+    private volatile bool _isEstablished;
 
-    /// <summary>False before the first connection, and after a failure until the next connection. Only for the sender's task.</summary>
-    public bool IsEstablished { get; private set; }
+    /// <summary>False before the first connection, and after a failure until the next connection.</summary>
+    public bool IsEstablished => _isEstablished;
 
     /// <summary>Why the peer has refused this node; null if it has not, or has accepted it since.</summary>
     public string? Refusal => _refusal;
@@ -53,14 +54,14 @@ internal sealed class PeerContact(NodeId peer, FolderGuard folders, ILogger logg
     {
         _refusal = null;
         _failure = null;
-        IsEstablished = true;
+        _isEstablished = true;
         ReplicationLog.PeerConnected(logger, peer, address);
     }
 
     /// <summary>Logs a reason once, not on each attempt: nothing may change until an operator intervenes.</summary>
     public void Failed(NetworkAddress? address, Exception? failure)
     {
-        IsEstablished = false;
+        _isEstablished = false;
         string reason = failure?.Message ?? "the peer closed the connection";
         if (failure is HandshakeRefusedException { IsFinal: true } && reason != _refusal)
         {

@@ -164,6 +164,16 @@ public sealed class PublisherFaultTests
         new FixedCluster(3, flushEntries: 8) { Configure = static options => options with { SnapshotBytesMax = 256 } },
         static (source, leader) => source.World.Network.Partition(source, leader), static status => status.AppliedIndex < 100);
 
+    [Fact]
+    public void A_read_replica_leaves_a_member_whose_answers_do_not_reach_the_leader() => LeaveFollower(
+        new FixedCluster(3, flushEntries: 1000),
+        static (source, leader) =>
+        {
+            source.Process!.Starve("peers", TimeSpan.FromSeconds(25));
+            leader.World.Network.ResetConnections(leader);
+        },
+        static status => status.AppliedIndex < 100);
+
     private static void StallState(Machine source, Machine leader) => source.Disk.StallFor(TimeSpan.FromSeconds(25), "state");
 
     /// <summary>Disturbs a replica's source while a client writes. That member still hears its leader afterwards.</summary>
