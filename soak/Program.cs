@@ -1,6 +1,7 @@
 using System.Runtime.CompilerServices;
 using SimGraph.Properties;
 using SimGraph.Soak;
+using SimGraph.Soak.Startup;
 
 if (InterceptedRestart.TryRun(args) is { } exitCode)
 {

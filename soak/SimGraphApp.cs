@@ -7,6 +7,15 @@ using SimGraph.Properties;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Testing;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Campaigns;
+using SimGraph.Soak.Commands.Coyote;
+using SimGraph.Soak.Commands.Failures;
+using SimGraph.Soak.Commands.Help;
+using SimGraph.Soak.Commands.Histories;
+using SimGraph.Soak.Commands.Hosted;
+using SimGraph.Soak.Commands.Sessions;
+using SimGraph.Soak.Commands.States;
+using SimGraph.Soak.Commands.Tests;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Scenarios;
 

@@ -134,32 +134,13 @@ internal static class Parsing
     public static TimeSpan Duration(ArgumentResult result, string what)
     {
         string text = result.Tokens[^1].Value;
-        if (TryDuration(text) is { } duration)
+        if (DurationText.TryParse(text) is { } duration)
         {
             return duration;
         }
 
         result.AddError($"{what}: '{text}' is not a length of time; write 500ms, 30s, 5m, 2h or 1d (at most 365d)");
         return default;
-    }
-
-    /// <summary>Parses a duration; returns null if the text is not a valid one.</summary>
-    public static TimeSpan? TryDuration(string text)
-    {
-        string digits = text.TrimEnd('a', 'b', 'c', 'd', 'h', 'm', 's');
-        double? unitSeconds = text[digits.Length..] switch
-        {
-            "ms" => 0.001,
-            "s" or "" => 1,
-            "m" => 60,
-            "h" => 3600,
-            "d" => 86_400,
-            _ => null,
-        };
-        return unitSeconds is { } unit
-            && double.TryParse(digits, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double number)
-            && number * unit is > 0 and <= 31_536_000
-            ? TimeSpan.FromSeconds(number * unit) : null;
     }
 
     private static string? WriteProblemOf(string path)

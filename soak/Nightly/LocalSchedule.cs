@@ -1,7 +1,7 @@
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly;
 

@@ -12,7 +12,7 @@ using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly;
 

@@ -1,6 +1,6 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly;
 

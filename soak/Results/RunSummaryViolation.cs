@@ -3,7 +3,6 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Simulation.Trace.Messages;
-using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Results;
 

@@ -11,6 +11,7 @@ using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;
+using SimGraph.Soak.Database;
 
 namespace SimGraph.Soak.Scenarios;
 

@@ -11,6 +11,7 @@ using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Testing.Discovery;
 using SimGraph.Simulation.Trace.Messages;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Startup;
 
 namespace SimGraph.Soak.UserScenarios;
 

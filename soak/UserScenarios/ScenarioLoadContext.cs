@@ -4,6 +4,7 @@ using Microsoft.Extensions.Logging;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Soak.Startup;
 
 namespace SimGraph.Soak.UserScenarios;
 

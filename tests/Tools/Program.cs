@@ -1,5 +1,6 @@
 using SimGraph.Properties;
 using SimGraph.Soak;
+using SimGraph.Soak.Startup;
 using SimGraph.Soak.Tools;
 
 using var signals = new StopSignals();

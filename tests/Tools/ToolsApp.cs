@@ -1,6 +1,6 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Help;
 using SimGraph.Soak.Tools.Commands;
 
 namespace SimGraph.Soak.Tools;

@@ -1,9 +1,9 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Workers;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Soak.Nightly.Commits;
 

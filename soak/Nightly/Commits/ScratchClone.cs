@@ -2,7 +2,7 @@ using SimGraph.Soak.Nightly.ExistingTests;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Startup;
 
 namespace SimGraph.Soak.Nightly.Commits;
 

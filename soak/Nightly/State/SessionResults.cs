@@ -1,5 +1,4 @@
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.State;
 

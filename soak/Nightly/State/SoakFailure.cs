@@ -2,7 +2,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Rendering;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.State;
 

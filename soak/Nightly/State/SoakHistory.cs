@@ -2,7 +2,7 @@ using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.Commits;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.State;
 

@@ -7,7 +7,6 @@ using System.Globalization;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.State;
 

@@ -1,4 +1,4 @@
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.State;
 

@@ -7,6 +7,7 @@ using SimGraph.Simulation.Suites;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.Startup;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

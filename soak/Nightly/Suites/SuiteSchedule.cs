@@ -2,7 +2,7 @@
 // schedule or plan.
 
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

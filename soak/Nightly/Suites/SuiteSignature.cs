@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Suites;
-using SimGraph.Soak.Tools.Coyote;
+using SimGraph.Soak.Database;
 
 namespace SimGraph.Soak.Nightly.Suites;
 

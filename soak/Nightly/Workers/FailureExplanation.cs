@@ -13,7 +13,6 @@ using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.UserScenarios;
-using SimGraph.Soak.Variants;
 
 namespace SimGraph.Soak.Nightly.Workers;
 

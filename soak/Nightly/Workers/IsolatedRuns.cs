@@ -3,6 +3,7 @@
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.Startup;
 
 namespace SimGraph.Soak.Nightly.Workers;
 

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Text.Json;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Startup;
 
 namespace SimGraph.Soak.Nightly.Workers;
 

@@ -7,6 +7,7 @@ using SimGraph.Peers.Logs;
 using SimGraph.Peers.Replication;
 using SimGraph.Peers.Stores;
 using SimGraph.Soak;
+using SimGraph.Soak.Startup;
 using SimGraph.Soak.Tools.Bench.Storage;
 using SimGraph.Soak.Tools.Commands;
 

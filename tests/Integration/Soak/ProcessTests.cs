@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using SimGraph.Soak;
 using SimGraph.Soak.Processes;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -1,7 +1,7 @@
 using SimGraph.Properties;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Histories;
 using SimGraph.Tests.Simulation;
 using SimGraph.Tests.Soak;
 using Xunit;

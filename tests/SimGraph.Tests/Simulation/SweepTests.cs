@@ -3,9 +3,9 @@ using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Trace;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Campaigns;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 using Xunit;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 

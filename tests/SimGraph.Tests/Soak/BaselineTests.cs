@@ -1,7 +1,6 @@
 using System.Text;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
-using SimGraph.Soak;
 using SimGraph.Soak.Results;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -1,3 +1,4 @@
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Tools.Mutants;
 
 namespace SimGraph.Tests.Soak;

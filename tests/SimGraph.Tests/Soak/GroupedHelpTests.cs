@@ -1,7 +1,7 @@
 using System.CommandLine;
 using SimGraph.Properties;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Help;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;

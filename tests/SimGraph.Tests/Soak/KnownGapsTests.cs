@@ -1,4 +1,3 @@
-using SimGraph.Soak;
 using SimGraph.Soak.Tools.CodeCoverage;
 using Xunit;
 

@@ -2,6 +2,7 @@ using SimGraph.Properties;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.Mutants;

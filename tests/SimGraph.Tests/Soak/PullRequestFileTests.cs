@@ -7,7 +7,6 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Simulation;

@@ -4,6 +4,7 @@ using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Soak;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Arguments;
 using SimGraph.Soak.Results;
 using SimGraph.Tests.Simulation;
 using Xunit;

@@ -1,4 +1,4 @@
-using SimGraph.Soak;
+using SimGraph.Soak.Startup;
 using Xunit;
 
 namespace SimGraph.Tests.Soak;

@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.Loader;
 using Mono.Cecil;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Tools.Mutants;
 using SimGraph.Soak.Tools.Mutants.Generic;
 using SimGraph.Tests.Simulation;

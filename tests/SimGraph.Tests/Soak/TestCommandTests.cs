@@ -5,7 +5,7 @@ using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Tests;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.TestSuites;
 using SimGraph.Tests.Hosting.Suites;

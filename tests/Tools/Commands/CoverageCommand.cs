@@ -1,5 +1,6 @@
 using System.CommandLine;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Arguments;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.Tools.CodeCoverage;

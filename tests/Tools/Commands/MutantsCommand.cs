@@ -4,6 +4,7 @@
 using System.CommandLine;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Commands;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;

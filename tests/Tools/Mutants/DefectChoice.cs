@@ -1,3 +1,4 @@
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Tools.Mutants.Generic;
 

@@ -5,6 +5,7 @@ using System.Collections.Concurrent;
 using System.Globalization;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
 

@@ -1,3 +1,4 @@
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Results;
 
 namespace SimGraph.Soak.Tools.Mutants;

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Tools.Mutants.Compilation;
 

@@ -1,4 +1,5 @@
 using System.Globalization;
+using SimGraph.Soak.Database;
 
 namespace SimGraph.Soak.Tools.Mutants;
 

@@ -1,3 +1,5 @@
+using SimGraph.Soak.Database;
+
 namespace SimGraph.Soak.Tools.Mutants;
 
 /// <summary>

@@ -3,7 +3,9 @@
 
 using System.Globalization;
 using SimGraph.Simulation.Suites;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
+using SimGraph.Soak.Startup;
 using SimGraph.Soak.Tools.Mutants.Compilation;
 using static SimGraph.Soak.Processes.ChildCommand;
 

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 using System.Xml.Linq;
 using SimGraph.Simulation.Suites;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Coyote;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Nightly.Suites;
 using SimGraph.Soak.Processes;

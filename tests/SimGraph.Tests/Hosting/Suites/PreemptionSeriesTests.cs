@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Hosting.Suites.Model;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Tests;
 using SimGraph.Soak.Rendering;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;

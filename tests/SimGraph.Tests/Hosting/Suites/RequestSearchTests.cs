@@ -10,7 +10,7 @@ using SimGraph.Rules.Search.Screenings;
 using SimGraph.Rules.Trials;
 using SimGraph.Simulation.Faults;
 using SimGraph.Soak;
-using SimGraph.Soak.Commands;
+using SimGraph.Soak.Commands.Tests;
 using SimGraph.Soak.Results;
 using SimGraph.Soak.TestSuites;
 using Xunit;

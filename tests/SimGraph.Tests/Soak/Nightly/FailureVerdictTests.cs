@@ -2,7 +2,6 @@ using SimGraph.Simulation.Kernel;
 using SimGraph.Soak.Nightly.Commits;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
-using SimGraph.Soak.Variants;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

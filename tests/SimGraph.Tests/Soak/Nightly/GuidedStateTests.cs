@@ -1,6 +1,6 @@
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,7 +1,7 @@
 using SimGraph.Simulation.Exploration;
 using SimGraph.Soak.Nightly;
 using SimGraph.Soak.Nightly.State;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 using Xunit;
 
 namespace SimGraph.Tests.Soak.Nightly;

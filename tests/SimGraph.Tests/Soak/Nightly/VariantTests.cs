@@ -1,5 +1,5 @@
 using SimGraph.Simulation.Exploration;
-using SimGraph.Soak.Variants;
+using SimGraph.Soak.Results;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

@@ -1,3 +1,4 @@
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Compilation;

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
@@ -21,7 +22,7 @@ internal static class EquivalentMutations
 
         try
         {
-            return JsonSerializer.Deserialize(File.ReadAllText(path), MutantsJson.Default.SortedDictionaryStringString) ?? [];
+            return JsonSerializer.Deserialize(File.ReadAllText(path), PlantedJson.Default.SortedDictionaryStringString) ?? [];
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException or JsonException)
         {

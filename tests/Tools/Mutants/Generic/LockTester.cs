@@ -1,7 +1,9 @@
 // Scenarios run on one thread, so they cannot reveal a missing lock. Locks therefore have a sample of their own.
 
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 using SimGraph.Soak.Results;
+using SimGraph.Soak.Startup;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 

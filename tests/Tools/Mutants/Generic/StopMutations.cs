@@ -3,6 +3,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Simulation.Choices;
+using SimGraph.Soak.Database;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
 

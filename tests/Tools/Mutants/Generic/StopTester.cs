@@ -1,6 +1,7 @@
 // A plan runs with all mutations turned on, and only a failing plan is repeated with fewer.
 
 using SimGraph.Properties;
+using SimGraph.Soak.Database;
 using SimGraph.Soak.Processes;
 
 namespace SimGraph.Soak.Tools.Mutants.Generic;
