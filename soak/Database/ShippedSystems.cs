@@ -2,9 +2,9 @@ using System.Globalization;
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Properties.Tracing;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Shipped;
 using SimGraph.Soak.Processes;
 

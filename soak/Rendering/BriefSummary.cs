@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Model.Description;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Linearizability;
 using SimGraph.Soak.Results;

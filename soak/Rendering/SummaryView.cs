@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Description;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;

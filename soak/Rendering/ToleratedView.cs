@@ -1,4 +1,4 @@
-using SimGraph.Hosting.Model.Description;
+using SimGraph.Rules.Exceptions;
 
 namespace SimGraph.Soak.Rendering;
 

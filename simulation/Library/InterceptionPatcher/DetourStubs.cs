@@ -4,7 +4,7 @@
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel.Interception;
 using static Mono.Cecil.Cil.Instruction;
 

@@ -1,7 +1,7 @@
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
 using Mono.Cecil.Cil;
-using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.InterceptionPatcher.Rewriting;
 using static Mono.Cecil.Cil.Instruction;
 using MethodDefinition = Mono.Cecil.MethodDefinition;

@@ -5,7 +5,7 @@ using System.Runtime.InteropServices;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
-using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel.Interception;
 
 namespace SimGraph.InterceptionPatcher;

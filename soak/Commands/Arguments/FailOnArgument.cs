@@ -35,7 +35,8 @@ internal sealed class FailOnArgument
         ["always-fails"] => policy with { AlwaysFailing = true },
         ["incomplete"] => policy with { Incomplete = true },
         ["margin"] => policy with { Margin = MarginSeries.StallMax },
-        ["margin", [.., 's'] text] when DurationText.TryParse(text) is { } margin && margin <= MarginMax => policy with { Margin = margin },
+        ["margin", [.., 's'] text] when DurationText.TryParse(text) is { } margin && margin <= MarginMax =>
+            policy with { Margin = margin },
         ["margin", var text] => throw new UsageException($"--fail-on: '{text}' is not a margin; write 20ms or 1s (at most 10s)"),
         _ => throw new UsageException($"--fail-on: there is no '{kind}'; write witnessed, {Kinds}"),
     };

@@ -1,12 +1,12 @@
 using System.CommandLine;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Hosting.Threads;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Strategies;
 using SimGraph.Soak.Commands.Arguments;
 using SimGraph.Soak.Database;

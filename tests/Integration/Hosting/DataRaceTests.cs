@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using Xunit;

@@ -1,8 +1,8 @@
 using System.Text.RegularExpressions;
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;
 using Xunit;

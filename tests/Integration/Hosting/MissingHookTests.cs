@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Rules.Hooks;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

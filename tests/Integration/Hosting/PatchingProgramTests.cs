@@ -1,6 +1,6 @@
 using Mono.Cecil;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
-using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -3,6 +3,7 @@
 
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 
 HashSet<LibraryHook> untried = [.. HookGaps.All];
 int failures = 0;

@@ -1,6 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Model.Servers.MySql;
+using SimGraph.Rules.Protocols.MySql;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,7 +1,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
-using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting;

@@ -1,11 +1,11 @@
 using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Driver.Scenarios;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Servers;
 using SimGraph.Hosting.Suites.Driver.Failures;
 using SimGraph.Hosting.Suites.Driver.Scenarios;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 using Xunit;
 

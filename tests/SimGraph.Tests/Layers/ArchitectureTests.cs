@@ -49,9 +49,10 @@ public sealed class ArchitectureTests
     private static readonly Dictionary<string, string[]> TypesWithStaticState = new()
     {
         ["SimGraph.Simulation"] = ["PatchedRuntime", "StaticFields"],
+        ["SimGraph.Rules"] = ["NotedGaps"],
         ["SimGraph.Hosting"] =
         [
-            "Caller", "NotedGaps", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls",
+            "Caller", "ObjectHashes", "ProcessAssemblies", "ProcessCore", "RunWatchdog", "SqliteImports", "ThreadCalls",
             "ThreadControl", "UsedInputs", "VolumeContent",
         ],
     };
@@ -96,6 +97,27 @@ public sealed class ArchitectureTests
 
         Assert.Equal(TypesWithStaticState.GetValueOrDefault(project, []), mutable.Distinct().Order(StringComparer.Ordinal));
     }
+
+    [Fact]
+    public void The_simulator_has_at_most_six_folders()
+    {
+        // A checkout may keep the build output of a project that has moved.
+        string[] folders = [.. from folder in Directory.GetDirectories(RepositoryFiles.Find("simulation"))
+                               where SourceFilesIn(folder).Any()
+                               select Path.GetFileName(folder)];
+
+        Assert.True(folders.Length <= 6, string.Join(", ", folders));
+    }
+
+    // A project can use an assembly or a source file only if its project file, or one that it imports, gives the path.
+    [Theory]
+    [InlineData("Library")]
+    [InlineData("Rules")]
+    public void The_portable_projects_name_no_path_of_the_Linux_host(string folder) => AssertNone(
+        from file in SourceFilesIn(RepositoryFiles.Find("simulation", folder))
+        where Path.GetExtension(file) is ".csproj" or ".props" or ".targets"
+        where File.ReadAllText(file).Contains("LinuxHost", StringComparison.Ordinal)
+        select file);
 
     [Fact]
     public void The_layers_of_Hosting_use_only_the_layers_below_them()
@@ -207,6 +229,9 @@ public sealed class ArchitectureTests
         let expected = string.Join('.', type.Folders.Prepend(root))
         where type is { IsBesidePublicType: false, Namespace: not "" } && type.Namespace != expected
         select $"{type.Name} belongs in {expected}");
+
+    private static IEnumerable<string> SourceFilesIn(string folder) => Directory.GetFiles(folder).Concat(
+        Directory.GetDirectories(folder).Where(static inner => Path.GetFileName(inner) is not ("bin" or "obj")).SelectMany(SourceFilesIn));
 
     private static string LayerOf(SourceType type) => type.Folders.FirstOrDefault(EntryPoints);
 

@@ -2,9 +2,10 @@ using System.Text;
 using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.Amqp;
 using SimGraph.Simulation.Faults;
 using Xunit;
-using static SimGraph.Hosting.Model.Servers.Amqp.AmqpMethod;
+using static SimGraph.Rules.Protocols.Amqp.AmqpMethod;
 using static SimGraph.Tests.Messages.Conversation;
 
 namespace SimGraph.Tests.Messages;

@@ -2,7 +2,7 @@ using System.Text;
 using FsCheck;
 using FsCheck.Fluent;
 using SimGraph.Hosting.Model.Servers;
-using SimGraph.Hosting.Model.Servers.Amqp;
+using SimGraph.Rules.Protocols.Amqp;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;

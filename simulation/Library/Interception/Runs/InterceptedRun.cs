@@ -6,12 +6,12 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Model.Servers.Amqp;
-using SimGraph.Hosting.Model.Servers.MongoDb;
-using SimGraph.Hosting.Model.Servers.MySql;
-using SimGraph.Hosting.Model.Servers.PostgreSql;
-using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Posix;
+using SimGraph.Rules.Protocols.Amqp;
+using SimGraph.Rules.Protocols.MongoDb;
+using SimGraph.Rules.Protocols.MySql;
+using SimGraph.Rules.Protocols.PostgreSql;
+using SimGraph.Rules.Protocols.Redis;
 using SimGraph.Simulation.Interception.Threads;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Interception;

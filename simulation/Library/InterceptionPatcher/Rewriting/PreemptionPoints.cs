@@ -8,7 +8,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
-using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel.Interception;
 using static Mono.Cecil.Cil.Instruction;
 

@@ -6,7 +6,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
-using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using static Mono.Cecil.Cil.Instruction;
 
 namespace SimGraph.InterceptionPatcher.Rewriting;

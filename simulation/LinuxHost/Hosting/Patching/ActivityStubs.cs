@@ -4,6 +4,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
+using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Patching;
 

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
-using static SimGraph.Hosting.Patching.CodeInsertion;
+using static SimGraph.InterceptionPatcher.Editing.CodeInsertion;
 
 namespace SimGraph.Hosting.Patching;
 

@@ -2,7 +2,8 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Programs;
-using static SimGraph.Hosting.Patching.CodeInsertion;
+using SimGraph.Rules.Hooks;
+using static SimGraph.InterceptionPatcher.Editing.CodeInsertion;
 
 namespace SimGraph.Hosting.Patching;
 

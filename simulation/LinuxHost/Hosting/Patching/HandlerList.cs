@@ -1,4 +1,5 @@
 using Mono.Cecil;
+using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Patching;
 

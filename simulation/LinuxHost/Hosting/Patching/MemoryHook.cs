@@ -1,5 +1,6 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Patching;
 

@@ -3,6 +3,7 @@
 
 using Mono.Cecil;
 using Mono.Cecil.Cil;
+using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Patching;
 

@@ -1,5 +1,5 @@
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Violations;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 

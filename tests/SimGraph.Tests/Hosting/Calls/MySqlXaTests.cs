@@ -1,5 +1,6 @@
 using System.Text;
 using SimGraph.Hosting.Model.Servers.MySql;
+using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Simulation.Faults;
 using Xunit;
 

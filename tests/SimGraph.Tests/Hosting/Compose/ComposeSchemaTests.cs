@@ -3,7 +3,7 @@ using SimGraph.Hosting;
 using SimGraph.Hosting.Driver.Systems.Compose;
 using SimGraph.Hosting.Driver.Systems.Compose.Documents;
 using SimGraph.Hosting.Driver.Systems.Compose.Syntax;
-using SimGraph.Hosting.Model.Description;
+using SimGraph.Rules.Exceptions;
 using Xunit;
 
 namespace SimGraph.Tests.Hosting.Compose;

@@ -1,6 +1,7 @@
 using Mono.Cecil;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Rules.Hooks;
 using SimGraph.Tests.Simulation;
 using Xunit;
 

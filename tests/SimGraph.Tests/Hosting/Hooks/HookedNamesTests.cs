@@ -8,7 +8,10 @@ namespace SimGraph.Tests.Hosting.Hooks;
 public sealed partial class HookedNamesTests
 {
     private static readonly string[] Folders =
-        ["Hosting/Guest", "Suites/Guest", "Hosting/Driver/Systems/Aspire/Inspection", "Adapters/TestRunner", "Adapters/SqlServerStandIn"];
+    [
+        "LinuxHost/Hosting/Guest", "LinuxHost/Suites/Guest", "LinuxHost/Hosting/Driver/Systems/Aspire/Inspection",
+        "LinuxHost/Adapters/TestRunner", "LinuxHost/Adapters/SqlServerStandIn", "Rules/Exceptions",
+    ];
 
     // The engine for containers reads JSON with similar calls.
     private static readonly string[] Skipped = ["obj", "Containers"];
@@ -24,7 +27,7 @@ public sealed partial class HookedNamesTests
         ];
 
         // The patcher refuses a runtime that lacks a name that it knows.
-        HashSet<string> known = [.. SourcesIn("Hosting/Patching").SelectMany(LiteralsIn).SelectMany(PartsOf)];
+        HashSet<string> known = [.. SourcesIn("LinuxHost/Hosting/Patching").SelectMany(LiteralsIn).SelectMany(PartsOf)];
         known.UnionWith(HookGaps.All.SelectMany(static hook => hook.Names.Concat(hook.Types)).SelectMany(PartsOf));
         string[] read =
         [
@@ -48,10 +51,11 @@ public sealed partial class HookedNamesTests
     [InlineData("WaitForShutdownAsync")]
     public void The_guest_takes_the_names_of_threads_and_frames_from_the_hooks(string name) =>
         Assert.DoesNotContain(
-            SourcesIn("Hosting/Guest").Concat(SourcesIn("Suites/Guest")), code => code.Contains(name, StringComparison.Ordinal));
+            SourcesIn("LinuxHost/Hosting/Guest").Concat(SourcesIn("LinuxHost/Suites/Guest")).Concat(SourcesIn("Rules/Exceptions")),
+            code => code.Contains(name, StringComparison.Ordinal));
 
     private static IEnumerable<string> SourcesIn(string folder) =>
-        Directory.EnumerateFiles(RepositoryFiles.Find("simulation", "LinuxHost", folder), "*.cs", SearchOption.AllDirectories)
+        Directory.EnumerateFiles(RepositoryFiles.Find("simulation", folder), "*.cs", SearchOption.AllDirectories)
             .Where(static path => !path.Split(Path.DirectorySeparatorChar)[^4..].Intersect(Skipped).Any()).Select(File.ReadAllText);
 
     private static IEnumerable<string> LiteralsIn(string code) => Literal.Matches(code).Select(static match => match.Groups[1].Value);

@@ -8,7 +8,7 @@ namespace SimGraph.Tests.Hosting.Limits;
 /// <summary>Keeps the list of <see cref="CheckLimits"/> complete, tested and true.</summary>
 public sealed partial class CheckLimitTests
 {
-    // The folders of simulation/ whose code decides what is checked.
+    // The folders of simulation/ whose code decides what is checked. The decoders of protocols in Rules do not.
     private static readonly string[] Folders =
     [
         "LinuxHost/Hosting/Driver/Systems/Sweeps", "LinuxHost/Hosting/Guest/Calls", "LinuxHost/Hosting/Guest/Runtime/Races",
@@ -58,6 +58,7 @@ public sealed partial class CheckLimitTests
         [
             .. from folder in Folders
                from file in Directory.GetFiles(RepositoryFiles.Find("simulation", folder), "*.cs", SearchOption.AllDirectories)
+               where !file.StartsWith(RepositoryFiles.Find("simulation", "Rules", "Protocols"), StringComparison.Ordinal)
                from bound in Bound.Matches(File.ReadAllText(file))
                select $"{Path.GetFileNameWithoutExtension(file)}.{bound.Groups[1].Value}",
         ];

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Model.Servers.MySql;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Simulation.Trace.Messages;
 using Xunit;
 

@@ -4,7 +4,6 @@ using SimGraph.Hosting.Driver.Systems.Sweeps;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Plans;
-using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Exploration.Shrinking;

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Driver.Launching;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Patching;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Scenarios;

@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.Amqp;
 using SimGraph.Simulation.Network;
 
 // AMQP has no turns: both ends send at any time, on many channels. No fault changes the length of the stream or the numbers of messages.

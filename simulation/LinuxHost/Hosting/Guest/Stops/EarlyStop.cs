@@ -7,7 +7,7 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Faults;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Patching;
 using SimGraph.Rules.Coverage;
 using SimGraph.Rules.Stops.Evidence;

@@ -1,10 +1,9 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Faults;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;

@@ -1,8 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

@@ -12,7 +12,6 @@
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;

@@ -2,9 +2,8 @@ using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Stops;
 

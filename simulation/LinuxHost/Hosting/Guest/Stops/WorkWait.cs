@@ -1,6 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;

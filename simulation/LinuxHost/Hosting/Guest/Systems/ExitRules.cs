@@ -1,11 +1,10 @@
 using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Posix;
 using SimGraph.Posix.Faults;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Systems;

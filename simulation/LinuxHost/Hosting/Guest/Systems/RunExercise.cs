@@ -1,7 +1,7 @@
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Posix.Faults;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using static System.FormattableString;

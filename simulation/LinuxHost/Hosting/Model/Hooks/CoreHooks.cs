@@ -1,3 +1,5 @@
+using SimGraph.Rules.Hooks;
+
 namespace SimGraph.Hosting.Model.Hooks;
 
 /// <summary>

@@ -1,3 +1,5 @@
+using SimGraph.Rules.Hooks;
+
 namespace SimGraph.Hosting.Model.Hooks;
 
 /// <summary>The hooks into EF Core, its InMemory provider, and the clients of databases.</summary>

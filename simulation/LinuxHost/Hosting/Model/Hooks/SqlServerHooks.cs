@@ -1,3 +1,5 @@
+using SimGraph.Rules.Hooks;
+
 namespace SimGraph.Hosting.Model.Hooks;
 
 /// <summary>The hooks with which PostgreSQL stands in for SQL Server.</summary>

@@ -1,5 +1,7 @@
 // TUnit and Testcontainers need no hooks, because SimGraph uses only the public members of TUnit, and the HTTP requests of Testcontainers.
 
+using SimGraph.Rules.Hooks;
+
 namespace SimGraph.Hosting.Model.Hooks;
 
 /// <summary>The hooks into test frameworks and mocks. The test runner also links to public members, whose absence fails a run.</summary>

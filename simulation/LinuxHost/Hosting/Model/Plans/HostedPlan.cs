@@ -61,7 +61,7 @@ internal record HostedPlan : IJsonOnDeserialized
     [KeptInShrinking]
     public bool ChecksServices { get; init; }
 
-    /// <summary>The <see cref="Description.HostedChecks"/> that are switched off.</summary>
+    /// <summary>The <see cref="SimGraph.Rules.Exceptions.HostedChecks"/> that are switched off.</summary>
     [KeptInShrinking]
     public IReadOnlyList<string> IgnoredChecks { get; init; } = [];
 

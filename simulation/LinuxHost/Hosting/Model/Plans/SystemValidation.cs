@@ -1,6 +1,7 @@
 using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Servers;
+using SimGraph.Rules.Exceptions;
 
 namespace SimGraph.Hosting.Model.Plans;
 

@@ -1,10 +1,14 @@
-using SimGraph.Hosting.Model.Servers.Amqp;
 using SimGraph.Hosting.Model.Servers.MongoDb;
 using SimGraph.Hosting.Model.Servers.MySql;
 using SimGraph.Hosting.Model.Servers.Nats;
 using SimGraph.Hosting.Model.Servers.PostgreSql;
 using SimGraph.Hosting.Model.Servers.Redis;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.Amqp;
+using SimGraph.Rules.Protocols.MongoDb;
+using SimGraph.Rules.Protocols.MySql;
+using SimGraph.Rules.Protocols.PostgreSql;
+using SimGraph.Rules.Protocols.Redis;
 using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 

@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using System.Text;
 using SimGraph.Hosting.Model.Cache;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites.Driver.Results;

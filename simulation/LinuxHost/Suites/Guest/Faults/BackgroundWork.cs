@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Rules.Calls;
 using SimGraph.Rules.Coverage;
 using SimGraph.Rules.Outcomes;

@@ -1,9 +1,8 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;

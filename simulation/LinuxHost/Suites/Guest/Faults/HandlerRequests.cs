@@ -1,12 +1,10 @@
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;

@@ -1,12 +1,10 @@
 using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Guest.Runtime.Verdicts;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;

@@ -1,6 +1,6 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Hooks;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;
 

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Races;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Rules.Coverage;
 using SimGraph.Rules.Outcomes;
 using SimGraph.Rules.Trials;

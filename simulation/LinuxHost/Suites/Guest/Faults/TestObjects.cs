@@ -1,6 +1,6 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;
 

@@ -2,7 +2,6 @@ using System.Data;
 using System.Globalization;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Rules.Coverage;
 

@@ -1,10 +1,10 @@
 using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Hosting.Suites.Guest.Session;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Suites.Guest.Hosts;
 

@@ -1,11 +1,11 @@
 using System.Collections;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Suites.Guest.Rows;

@@ -2,11 +2,11 @@ using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Files;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Stops;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Suites.Guest.Session.Observations;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites.Guest.Session;

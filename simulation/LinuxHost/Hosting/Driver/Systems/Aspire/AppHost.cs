@@ -18,6 +18,7 @@ using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Syntax;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Driver.Systems.Aspire;

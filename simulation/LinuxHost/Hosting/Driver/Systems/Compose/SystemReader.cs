@@ -8,6 +8,7 @@ using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Images;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Syntax;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Linearizability;
 

@@ -1,6 +1,6 @@
 using System.Reflection;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Effects;
 

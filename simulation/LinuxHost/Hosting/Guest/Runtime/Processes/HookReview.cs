@@ -1,7 +1,8 @@
 using System.Collections.Concurrent;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Plans;
+using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 

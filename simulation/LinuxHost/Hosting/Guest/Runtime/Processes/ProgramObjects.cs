@@ -1,5 +1,5 @@
 using System.Reflection;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 

@@ -5,7 +5,7 @@
 
 using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Trace;
 using SimGraph.Simulation.Trace.Messages;

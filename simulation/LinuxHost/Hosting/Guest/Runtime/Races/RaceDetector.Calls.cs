@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Effects;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 

@@ -4,8 +4,8 @@
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Races;
 

@@ -1,7 +1,7 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Reuse;
 

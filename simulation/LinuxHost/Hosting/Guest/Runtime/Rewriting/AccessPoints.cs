@@ -2,6 +2,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Rules.Coverage;
 using SimGraph.Simulation.Kernel;
 

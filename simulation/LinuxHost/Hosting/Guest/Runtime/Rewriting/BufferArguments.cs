@@ -5,6 +5,7 @@
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 

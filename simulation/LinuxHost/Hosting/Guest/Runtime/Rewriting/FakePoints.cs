@@ -4,6 +4,7 @@ using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;

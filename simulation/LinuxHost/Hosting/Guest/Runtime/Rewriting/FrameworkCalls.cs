@@ -8,6 +8,7 @@ using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Guest.Runtime.Effects;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 

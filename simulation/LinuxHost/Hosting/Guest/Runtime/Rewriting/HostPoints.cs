@@ -3,6 +3,8 @@ using Mono.Cecil.Cil;
 using Mono.Cecil.Rocks;
 using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 

@@ -13,6 +13,7 @@ using Mono.Cecil.Cil;
 using SimGraph.Hosting.Model.Channel;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Patching;
+using SimGraph.InterceptionPatcher.Editing;
 using SimGraph.Simulation.Kernel;
 using MethodDefinition = Mono.Cecil.MethodDefinition;
 using ModuleDefinition = Mono.Cecil.ModuleDefinition;

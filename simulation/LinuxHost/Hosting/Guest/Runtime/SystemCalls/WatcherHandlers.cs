@@ -1,5 +1,4 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Patching;
 using SimGraph.Posix;
 using SimGraph.Posix.Files;
 

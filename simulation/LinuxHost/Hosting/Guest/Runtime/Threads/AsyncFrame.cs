@@ -6,6 +6,7 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Kernel.Tasks;
 using Continuation = SimGraph.Simulation.Kernel.Tasks.RuntimeAsyncFrame.Continuation;

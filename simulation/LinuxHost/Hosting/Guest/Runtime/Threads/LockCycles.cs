@@ -1,5 +1,5 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Description;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

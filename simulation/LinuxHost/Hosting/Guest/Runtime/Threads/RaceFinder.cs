@@ -3,8 +3,8 @@
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Races;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Patching;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Threads;

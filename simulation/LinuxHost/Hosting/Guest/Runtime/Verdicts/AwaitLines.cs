@@ -3,7 +3,7 @@ using System.Reflection;
 using Mono.Cecil;
 using Mono.Cecil.Cil;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 

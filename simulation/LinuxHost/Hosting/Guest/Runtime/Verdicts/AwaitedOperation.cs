@@ -2,8 +2,8 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Posix.Sockets;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;

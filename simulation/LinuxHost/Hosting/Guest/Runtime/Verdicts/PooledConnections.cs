@@ -3,7 +3,7 @@ using System.Runtime.InteropServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 using static SimGraph.Hosting.Model.Hooks.NetworkHooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;

@@ -1,7 +1,8 @@
 using System.Runtime.CompilerServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Patching;
+using SimGraph.Rules.Exceptions;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;
 

@@ -5,7 +5,7 @@ using System.Diagnostics;
 using System.Reflection;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Trace;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;

@@ -2,14 +2,13 @@ using System.Globalization;
 using SimGraph.Hosting.Guest.Runtime.Channel;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
 using SimGraph.Hosting.Model.Channel;
-using SimGraph.Hosting.Model.Description;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Native;
 using SimGraph.Posix;
 using SimGraph.Posix.Faults;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;

@@ -1,7 +1,6 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Hooks;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts;

@@ -1,6 +1,5 @@
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Hosting.Model.Faults;
 using SimGraph.Rules.Calls;
 using SimGraph.Rules.Coverage;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using SimGraph.Hosting.Faults;
 using SimGraph.Hosting.Guest.Runtime.Verdicts;
-using SimGraph.Hosting.Model.Description;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Faults;
 using SimGraph.Simulation.Kernel;

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.Amqp;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.Amqp;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.MongoDb;

@@ -1,6 +1,7 @@
 // A single server has no change streams, and the command dbHash waits for open transactions. So each comparison reads all documents, and
 // decodes only those whose bytes differ.
 
+using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.MongoDb;

@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.MongoDb;

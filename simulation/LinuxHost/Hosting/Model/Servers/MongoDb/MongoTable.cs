@@ -1,3 +1,4 @@
+using SimGraph.Rules.Protocols.MongoDb;
 using SimGraph.Rules.Rows;
 
 namespace SimGraph.Hosting.Model.Servers.MongoDb;

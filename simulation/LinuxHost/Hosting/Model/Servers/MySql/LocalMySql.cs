@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
 

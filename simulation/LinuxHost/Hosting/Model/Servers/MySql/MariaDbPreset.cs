@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Runtime.Network;
 using SimGraph.Simulation.Trace.Messages;
 

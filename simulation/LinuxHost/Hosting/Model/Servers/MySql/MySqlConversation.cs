@@ -1,5 +1,6 @@
 using System.Text;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;

@@ -1,7 +1,8 @@
 using System.Text;
+using SimGraph.Rules.Protocols.MySql;
 using SimGraph.Rules.Rows;
 using SimGraph.Simulation.Trace.Messages;
-using static SimGraph.Hosting.Model.Servers.MySql.MySqlPackets;
+using static SimGraph.Rules.Protocols.MySql.MySqlPackets;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 

@@ -4,6 +4,7 @@
 using System.Text;
 using System.Text.RegularExpressions;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.MySql;
 
 namespace SimGraph.Hosting.Model.Servers.MySql;
 

@@ -1,6 +1,6 @@
-using SimGraph.Hosting.Model.Coverage;
 using SimGraph.Rules.Calls;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Protocols.PostgreSql;
 using SimGraph.Simulation.Trace.Messages;
 
 // A transient error must leave the server as the real one does. So the server is asked to execute a portal that does not exist, just before

@@ -1,5 +1,6 @@
 using System.Text;
 using SimGraph.Rules.Calls;
+using SimGraph.Rules.Protocols.Redis;
 using SimGraph.Simulation.Trace.Messages;
 
 namespace SimGraph.Hosting.Model.Servers.Redis;

@@ -5,11 +5,10 @@ using System.Reflection;
 using System.Runtime.ExceptionServices;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Coverage;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Rules.Coverage;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 

@@ -1,6 +1,6 @@
 using System.Collections;
 using System.Reflection;
-using SimGraph.Hosting.Model.Programs;
+using SimGraph.Rules.Hooks;
 
 namespace SimGraph.Hosting.Suites.Guest.Session.Observations;
 

@@ -2,7 +2,7 @@
 // virtual time of a test is simply limited.
 
 using SimGraph.Hosting.Guest.Runtime.Processes;
-using SimGraph.Hosting.Model.Description;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites.Guest.Session.Observations;

@@ -2,11 +2,11 @@ using System.Diagnostics;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Hosting.Guest.Stops;
-using SimGraph.Hosting.Model.Hooks;
 using SimGraph.Hosting.Model.Violations;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Session.Schedules;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Hooks;
 
 // The calls arrive on the threads of the program. They must not hash its objects, because the program could see that.
 

@@ -1,7 +1,7 @@
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Threads;
-using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Rules.Hooks;
 using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites.Guest.Session.Schedules;

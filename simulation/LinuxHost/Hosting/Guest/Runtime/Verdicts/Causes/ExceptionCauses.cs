@@ -8,6 +8,8 @@
 
 using System.Diagnostics;
 using SimGraph.Posix.Faults;
+using SimGraph.Posix.Files;
+using SimGraph.Rules.Exceptions;
 using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Hosting.Guest.Runtime.Verdicts.Causes;
@@ -60,7 +62,7 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
     private bool IsMistake(Exception exception) => Misuse.Flatten(exception).Any(one => one switch
     {
         // File.Exists hides a failed stat, so the file then seems to be missing.
-        _ when ProgrammingErrors.IsAnswerOfFileSystem(one) => OriginOf(one)?.Trail.Fault?.Kind != "stat-error",
+        _ when FileErrors.IsOrdinary(one) => OriginOf(one)?.Trail.Fault?.Kind != "stat-error",
         _ when ProgrammingErrors.IsConflict(one) => OriginOf(one)?.Trail.Fault?.Kind != RunCauses.Refusal,
         _ => Misuse.Is(one) || ProgrammingErrors.IsRejectedStatement(one),
     });

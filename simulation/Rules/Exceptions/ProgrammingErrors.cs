@@ -1,0 +1,20 @@
+using SimGraph.Rules.Hooks;
+using SimGraph.Rules.Outcomes;
+
+namespace SimGraph.Rules.Exceptions;
+
+/// <summary>Recognizes the exceptions that are mistakes of the program, even if a fault has led it there.</summary>
+internal static class ProgrammingErrors
+{
+    public static bool AreIn(Exception exception) =>
+        Misuse.Flatten(exception).Any(static one => Misuse.Is(one) || IsRejectedStatement(one));
+
+    /// <summary>Whether a database has aborted a transaction because of another.</summary>
+    public static bool IsConflict(Exception exception) => SqlClassOf(exception) == "40";
+
+    // With these classes, the SQL standard blames the statement: its data, a constraint, a conflict of transactions, or its syntax.
+    public static bool IsRejectedStatement(Exception exception) => SqlClassOf(exception) is "22" or "23" or "40" or "42";
+
+    private static string? SqlClassOf(Exception exception) => Members.Is(exception, "System.Data.Common.DbException")
+        && Members.Read(exception, "SqlState") is string { Length: > 2 } state ? state[..2] : null;
+}
