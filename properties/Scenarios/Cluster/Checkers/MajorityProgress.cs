@@ -94,6 +94,7 @@ internal sealed class MajorityProgress(ClusterRun run, HealthyMajority majority)
     /// <param name="progress">Returns a number whose change restarts the timeout.</param>
     public async Task<bool> UntilAsync(string check, Func<string?> findProblem, Func<long>? progress = null)
     {
+        run.BeginWait();
         var watch = new ProgressWatch(
             Cluster.World, check, run.Plan.LivenessLimit + (run.Plan.ElectionTimeout * ElectionsMax),
             () => $"{findProblem()}; {majority.Describe(Cluster.World)}");

@@ -1,5 +1,4 @@
 using System.Text;
-using SimGraph.Properties.Http;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Time;
@@ -8,7 +7,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Sends requests to members, each on a new connection. It may read slowly or disconnect early.</summary>
-internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
+internal sealed class HttpCaller(World world, IPlatform platform, Func<TimeSpan>? readTimeMax = null)
 {
     /// <summary>The maximum length of one part of a request or response.</summary>
     public const int MessageBytesMax = 1 << 24;
@@ -59,9 +58,9 @@ internal sealed class HttpCaller(World world, IPlatform platform, HttpPlan plan)
                 }
 
                 chunks.Add(Encoding.UTF8.GetString(chunk.Span));
-                if (plan.ReadTimeMax > TimeSpan.Zero)
+                if (readTimeMax?.Invoke() is { Ticks: > 0 } timeMax)
                 {
-                    await platform.Clock.DelayAsync(plan.ReadTimeMax * platform.Random.Get("reader").NextDouble(), deadline.Token);
+                    await platform.Clock.DelayAsync(timeMax * platform.Random.Get("reader").NextDouble(), deadline.Token);
                 }
             }
         }

@@ -47,7 +47,7 @@ internal sealed class HttpInspector(
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _random = platform.Random.Get("workload");
-        _caller = new HttpCaller(World, platform, Plan with { ReadTimeMax = TimeSpan.Zero });
+        _caller = new HttpCaller(World, platform);
         await Join.AllAsync(
         [
             InspectAsync(platform, stop),

@@ -1,4 +1,3 @@
-using SimGraph.Properties.Http;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
@@ -7,7 +6,7 @@ using SimGraph.Simulation.Phases;
 namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>Polls the members as a load balancer does. While a member cannot serve, its health must name the cause.</summary>
-internal sealed class HttpMonitor(Machine machine, HttpPlan plan, IReadOnlyList<HttpMember> members) : IMachineProgram
+internal sealed class HttpMonitor(Machine machine, IReadOnlyList<HttpMember> members) : IMachineProgram
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
     private readonly Dictionary<HttpMember, (TimeSpan Asked, HttpReply Reply)> _latest = [];
@@ -25,7 +24,7 @@ internal sealed class HttpMonitor(Machine machine, HttpPlan plan, IReadOnlyList<
 
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
-        var caller = new HttpCaller(machine.World, platform, plan with { ReadTimeMax = TimeSpan.Zero });
+        var caller = new HttpCaller(machine.World, platform);
         for (int turn = 0; !stop.IsCancellationRequested; turn++)
         {
             await platform.Clock.DelayAsync(Interval, stop);

@@ -13,7 +13,7 @@ using SimGraph.Simulation.Phases;
 namespace SimGraph.Properties.Cluster.Workloads.Http;
 
 /// <summary>A client that writes to the members and checks how a read replica shows its writes.</summary>
-internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Random, NetworkAddress> chooseMember, HttpReplica replica)
+internal sealed class HttpReplicaClient(Machine machine, ClusterRun run, Func<Random, NetworkAddress> chooseMember, HttpReplica replica)
     : IMachineProgram
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
@@ -27,6 +27,8 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Ran
     /// <summary>How often the read replica has shown a higher value than before.</summary>
     public long WritesSeen { get; private set; }
 
+    private HttpPlan Plan => run.Plan.Http!;
+
     private string ReadToken => HttpTokens.TokenOf(machine.Name, "read");
 
     private string WriteToken => HttpTokens.TokenOf(machine.Name, "write");
@@ -36,12 +38,12 @@ internal sealed class HttpReplicaClient(Machine machine, HttpPlan plan, Func<Ran
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         Random random = platform.Random.Get("workload");
-        var caller = new HttpCaller(machine.World, platform, plan);
+        var caller = new HttpCaller(machine.World, platform, () => run.IsSpent ? TimeSpan.Zero : Plan.ReadTimeMax);
         await using var following = new TaskScope(platform.Tasks, "following");
         following.Run("changes", token => FollowAsync(platform, caller, token));
         while (true)
         {
-            await platform.Clock.DelayAsync(plan.ThinkTimeMax * (1 + random.NextDouble()), stop);
+            await platform.Clock.DelayAsync((Plan.ThinkTimeMax * (1 + random.NextDouble())) + run.ExtraPause, stop);
             await WriteAsync(caller, chooseMember(random), stop);
             if (_writes.Count > 0)
             {

@@ -39,7 +39,7 @@ internal sealed class HttpVisitor(
     private async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _random = platform.Random.Get("workload");
-        _caller = new HttpCaller(world, platform, Plan);
+        _caller = new HttpCaller(world, platform, () => run.IsSpent ? TimeSpan.Zero : Plan.ReadTimeMax);
         _misuse = new HttpMisuse(world, machine.Name, SendAsync);
         _roles = new HttpRoleCheck(world, machine.Name, SendAsync);
         _values = new HttpValueCheck(world, SendAsync);
@@ -63,7 +63,8 @@ internal sealed class HttpVisitor(
         }
 
         // Progress is measured in increments. A slow reader may rarely get to send one, and a busy service does not refuse requests fairly.
-        if (Restrictions.MeasurableProgress.AppliesIf(world.Now > run.FaultsEnd + MixedWorkloadTimeMax || world.Hold.IsActive, world))
+        bool isAwaited = world.Now > run.FaultsEnd + MixedWorkloadTimeMax || world.Hold.IsActive || run.IsSpent;
+        if (Restrictions.MeasurableProgress.AppliesIf(isAwaited, world))
         {
             return IncrementAsync(node, stop);
         }

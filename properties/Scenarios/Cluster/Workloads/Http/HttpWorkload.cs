@@ -49,7 +49,7 @@ internal sealed class HttpWorkload : Workload
         HttpOptions ofMembers = http with { Cluster = own };
         _members = [.. Cluster.Nodes.Select(node => new HttpMember(Cluster, node, _plan, ofMembers, tokens, _auditOptions))];
         WorkloadPrograms programs = run.Programs;
-        _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _plan, _members));
+        _monitor = programs.Add(new HttpMonitor(programs.AddMachine("monitor"), _members));
         _replica = !_plan.ReadReplica ? null : programs.Add(
             new HttpReplica(programs.AddServer("hr1", run.Plan.Disk), PublisherComponent.FollowerOf("hr1", Cluster), http, tokens));
         Array.ForEach(clients, AddClient);
@@ -154,13 +154,14 @@ internal sealed class HttpWorkload : Workload
         }
         else
         {
-            _replicaClients.Add(Run.Programs.Add(new HttpReplicaClient(machine, _plan, CreateChooser(), _replica)));
+            _replicaClients.Add(Run.Programs.Add(new HttpReplicaClient(machine, Run, CreateChooser(), _replica)));
         }
     }
 
     /// <summary>
     /// While the faults change, a client asks any node that has run, also a removed one. Afterwards the members take turns, because random
-    /// choices could hit a faulty one until the time is up.
+    /// choices could hit a faulty one until the time is up. Each request to a faulty one may last until its timeout, so a run that has
+    /// spent its steps sends none.
     /// </summary>
     private Func<Random, NetworkAddress> CreateChooser()
     {
@@ -170,6 +171,7 @@ internal sealed class HttpWorkload : Workload
             bool takesTurns = World.Hold.IsActive || World.Now > Run.FaultsEnd;
             List<HttpMember> choices = _members.FindAll(
                 one => Cluster.Members.Contains(one.Member) || (!takesTurns && one.Member is { Boots: > 0, IsGone: false }));
+            choices.RemoveAll(one => Run.IsSpent && Run.InOutage.Contains(one.Machine));
             return choices[takesTurns ? turn++ % choices.Count : random.Next(choices.Count)].Address;
         };
     }
