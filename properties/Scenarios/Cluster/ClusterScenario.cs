@@ -64,7 +64,8 @@ public class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource, IDes
     protected sealed override ClusterPlan Draw(PlanChoices choices, string profile)
     {
         var planner = new ClusterPlanner(choices, profile);
-        return Draw(planner) with { FaultStepsMax = planner.FaultStepsMax };
+        ClusterPlan plan = Draw(planner);
+        return plan with { FaultStepsMax = plan.FaultStepsMax ?? planner.FaultStepsMax };
     }
 
     private protected virtual ClusterPlan Draw(ClusterPlanner planner)
@@ -77,7 +78,8 @@ public class ClusterScenario : WorldScenario<ClusterPlan>, IProtocolSource, IDes
         int preset = planner.Draw("preset", ClusterPresets.OneIn) - 1;
         ClusterPlan plan = ClusterPresets.All.ElementAtOrDefault(preset) is { } replace ? replace(planner.Draw(), planner.Draw)
             : planner.Draw("workloads", WorkloadKinds.OptionalOneIn) != 1 ? planner.Draw()
-            : WorkloadKinds.AddOptional(planner.Draw(nodesMax: 4, waitsLong: true), planner);
+            : WorkloadKinds.AddOptional(planner.Draw(nodesMax: 4, waitsLong: true), planner)
+                with { FaultStepsMax = planner.SharedFaultStepsMax };
         return PlannedOutage.AddTo(plan, planner.Draw);
     }
 }

@@ -44,6 +44,9 @@ public sealed class ClusterPlanner
 
     internal int FaultStepsMax => Depth * StepsPerDepth;
 
+    /// <summary>The checks of optional workloads cost as much as the faults of a deep run, so such a run gets fewer of those.</summary>
+    internal int SharedFaultStepsMax => Math.Max(StepsPerDepth, FaultStepsMax / 3);
+
     /// <summary>Draws a plan without optional workloads.</summary>
     /// <param name="nodesMax">The most initial voters.</param>
     /// <param name="waitsLong">Whether the checks will wait for many seconds, which a busy cluster makes expensive.</param>
