@@ -186,6 +186,31 @@ public sealed class StandingRulesTests
     }));
 
     [Theory]
+    [InlineData(0, "liveness.busy-retry")]
+    [InlineData(1, null)]
+    public void Neither_a_lookup_nor_a_periodic_check_is_a_pause(int pause, string? expected) => Assert.Equal(expected, ViolationOf(
+        async (platform, stop) =>
+        {
+            Task retries = RetryAsync();
+            while (!retries.IsCompleted)
+            {
+                await platform.Disk.ExistsAsync("settings", stop);
+                await platform.Clock.DelayAsync(Millisecond * 50, stop);
+            }
+
+            async Task RetryAsync()
+            {
+                for (int attempt = 0; attempt < 2_500; attempt++)
+                {
+                    await platform.Names.ResolveAsync(Here.Host, stop);
+                    await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
+                    await platform.Clock.DelayAsync(Millisecond * pause, stop);
+                }
+            }
+        },
+        new MachineOptions()));
+
+    [Theory]
     [InlineData(1, true, "liveness.busy-without-input")]
     [InlineData(10, true, null)]
     [InlineData(1, false, null)]

@@ -24,6 +24,9 @@ internal abstract class DiskOperation(SimulatedDisk disk, string path) : Schedul
     /// <summary>The time at which the call began, in ticks.</summary>
     internal long BegunAt { get; set; }
 
+    /// <summary>The calls that it follows without a pause; null if none of them has failed.</summary>
+    internal CallSeries? Series { get; set; }
+
     /// <summary>The owner's continuation count at the start of the call. It stays the same while the owner awaits the call.</summary>
     internal uint OwnerContinuations { get; set; }
 

@@ -33,14 +33,14 @@ internal abstract class DiskOperationWithAnswer<T>(SimulatedDisk disk, string pa
         try
         {
             T result = Apply();
-            Process!.Rules?.CallEnds(Owner, (GetType(), Path), BegunAt, failure: null);
+            Process!.Rules?.CallEnds(Series, Owner, (GetType(), Path), BegunAt, failure: null);
             _answer.SetResult(result);
         }
         catch (DiskException failure)
         {
             Disk.NoteFailure(Process!, failure);
             Process!.DiskRules?.CallFails(this, failure);
-            Process!.Rules?.CallEnds(Owner, (GetType(), Path), BegunAt, failure);
+            Process!.Rules?.CallEnds(Series, Owner, (GetType(), Path), BegunAt, failure);
             _answer.SetException(failure);
         }
     }

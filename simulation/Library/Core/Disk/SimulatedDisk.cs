@@ -232,7 +232,7 @@ public sealed partial class SimulatedDisk : MachineDevice
         operation.OwnerContinuations = operation.Owner?.ContinuationCount ?? 0;
         operation.BegunAt = _world.Scheduler.NowTicks;
         CheckChangesAreAwaited(operation);
-        process.Rules?.CallBegins(operation.Owner);
+        operation.Series = process.Rules?.CallBegins();
         _inFlight.Add(operation);
         Changes += operation.OnlyReads ? 0 : 1;
         long duration = Duration(latency, operation.Path);

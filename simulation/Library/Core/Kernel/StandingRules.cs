@@ -9,18 +9,18 @@
 // get wider limits: a batch of calls that all fail looks like a retry, ordinary code polls every millisecond, and a scenario may model a
 // computation or a paced sender with very short delays.
 
-using SimGraph.Runtime.Disk;
-
 namespace SimGraph.Simulation.Kernel;
 
 /// <summary>Checks the rules for one process.</summary>
 internal sealed class StandingRules(Machine machine) : StopObligations(machine)
 {
-    // By the path of the task, because a retry may start a new task for each attempt.
-    private readonly Dictionary<string, Attempts> _failing = new(StringComparer.Ordinal);
+    // A call that takes no time cannot overlap another, so a large batch of them looks like a retry. A real retry never ends.
+    private const int InstantFailuresMax = 20_000;
+
     private readonly Dictionary<SimulatedTask, (int Count, long LastAt)> _wakeUps = [];
     private readonly bool _isTight = machine.Options.ReportsObligations;
     private long _countedSince;
+    private (CallSeries? Series, long WaitedTicks) _justEnded;
 
     // A process without a network contains its own clients, whose timers are its input.
     private bool _usesNetwork;
@@ -35,51 +35,43 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
 
     private long Now => Machine.World.Scheduler.NowTicks;
 
-    /// <summary>A task begins a connect or a call of the disk. If time has passed since its last call ended, it has paused.</summary>
-    public void CallBegins(SimulatedTask? task)
-    {
-        if (_failing.Count > 0 && task is not null && _failing.TryGetValue(task.Path, out Attempts? attempts) && attempts.EndedAt != Now)
-        {
-            _failing.Remove(task.Path);
-        }
-    }
+    /// <summary>Returns the series that a connect, a lookup or a call of the disk continues if it begins now; null for none.</summary>
+    public CallSeries? CallBegins() => _justEnded.WaitedTicks == Machine.World.Scheduler.WaitedTicks ? _justEnded.Series : null;
 
-    public void Connects(SimulatedTask? task)
+    public CallSeries? Connects()
     {
         _usesNetwork = true;
-        CallBegins(task);
+        return CallBegins();
     }
 
+    /// <param name="series">The result of <see cref="CallBegins"/>.</param>
     /// <param name="task">The task that has begun the call.</param>
     /// <param name="call">What a retry has in common with it: the kind of call, and its file or address.</param>
     /// <param name="begunAt">When it began, in ticks.</param>
     /// <param name="failure">The reason if it has failed.</param>
-    public void CallEnds(SimulatedTask? task, (Type Kind, string? Target) call, long begunAt, Exception? failure)
+    public void CallEnds(CallSeries? series, SimulatedTask? task, (Type Kind, string? Target) call, long begunAt, Exception? failure)
     {
         NoteInput();
-        if (task is null || (failure is null && _failing.Count == 0))
-        {
-            return;
-        }
+        Count(series, task, call, begunAt, failure, FailuresWithoutPauseMax);
+    }
 
-        if (failure is not null && !_failing.ContainsKey(task.Path))
-        {
-            _failing.Add(task.Path, new Attempts(allowsFallback: !_isTight));
-        }
+    /// <summary>Counts the opening of a file that needs no disk, as that of a missing one. Returns whether the run has failed.</summary>
+    public bool OpensAtOnce(SimulatedTask task, string path, Exception? failure) =>
+        Count(CallBegins(), task, (typeof(File), path), Now, failure, InstantFailuresMax) && Machine.World.Violation is not null;
 
-        if (_failing.GetValueOrDefault(task.Path)?.Add(call, begunAt, Now, failure) > FailuresWithoutPauseMax)
+    /// <summary>Lets the next call continue a series. The lookup of a name does only that: it is neither a pause nor a fallback.</summary>
+    public void Continue(CallSeries? series)
+    {
+        if (series is not null)
         {
-            _failing.Remove(task.Path);
-            FailUnlessAccepted(
-                task, "liveness.busy-retry",
-                $"task {task.Path} on {Machine.Name} has repeated a call {FailuresWithoutPauseMax} times without a pause: "
-                    + failure!.Message);
+            _justEnded = (series, Machine.World.Scheduler.WaitedTicks);
         }
     }
 
     public void Receives()
     {
         _usesNetwork = true;
+        _justEnded = default;
         NoteInput();
     }
 
@@ -97,6 +89,7 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
     public void TimerFires(SimulatedTask? task, long armedAt)
     {
         Activity++;
+        _justEnded = default;
         if (task is null || !_usesNetwork)
         {
             return;
@@ -133,6 +126,23 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
         return $"its busiest task is {busiest?.Path ?? "unknown"}";
     }
 
+    /// <summary>Returns whether the call has failed too often.</summary>
+    private bool Count(CallSeries? series, SimulatedTask? task, (Type Kind, string? Target) call, long begunAt, Exception? failure, int max)
+    {
+        series ??= failure is null ? null : new CallSeries(allowsFallback: !_isTight);
+        if (task is null || series is null || series.Add((task.Path, call.Kind, call.Target), begunAt, Now, failure) <= max)
+        {
+            Continue(series);
+            return false;
+        }
+
+        _justEnded = default;
+        FailUnlessAccepted(
+            task, "liveness.busy-retry",
+            $"task {task.Path} on {Machine.Name} has repeated a call {max} times without a pause: {failure!.Message}");
+        return true;
+    }
+
     /// <summary>Wasted work harms no later check, so the run continues if the scenario accepts the rule or this finding.</summary>
     private void FailUnlessAccepted(SimulatedTask task, string rule, string message)
     {
@@ -146,46 +156,5 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
     {
         Activity++;
         _wakeUps.Clear();
-    }
-
-    /// <summary>The calls of one task since its last pause.</summary>
-    /// <param name="allowsFallback">Whether a task may ask for an absent server or file each time before it uses another.</param>
-    private sealed class Attempts(bool allowsFallback)
-    {
-        private readonly Dictionary<(Type Kind, string? Target), (int Count, long LastAt)> _failures = [];
-        private readonly HashSet<(Type Kind, string? Target)> _endedByFallback = [];
-
-        public long EndedAt { get; private set; }
-
-        /// <summary>Returns how often the call has failed in a row. One that overlaps the last failure is no retry of it.</summary>
-        public int Add((Type Kind, string? Target) call, long begunAt, long now, Exception? failure)
-        {
-            EndedAt = now;
-            if (failure is null)
-            {
-                _failures.Remove(call);
-                foreach ((Type Kind, string? Target) earlier in _endedByFallback)
-                {
-                    _failures.Remove(earlier);
-                }
-
-                _endedByFallback.Clear();
-                return 0;
-            }
-
-            // The retry of a failed write also has calls that succeed, such as the opening of its file.
-            if (allowsFallback && failure is not DiskException { Error: DiskError.Full or DiskError.InputOutput })
-            {
-                _endedByFallback.Add(call);
-            }
-
-            (int count, long lastAt) = _failures.GetValueOrDefault(call);
-            if (begunAt >= lastAt)
-            {
-                _failures[call] = (++count, now);
-            }
-
-            return count;
-        }
     }
 }

@@ -21,6 +21,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
     private readonly SimulatedNetwork _network;
     private readonly Incarnation _process;
     private readonly SimulatedTask? _caller;
+    private readonly CallSeries? _series;
     private readonly NetworkHost _client;
     private readonly NetworkHost _server;
     private readonly NetworkLink _there;
@@ -50,7 +51,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
         _network = network;
         _process = process;
         _caller = network.World.Scheduler.Current;
-        process.Rules?.Connects(_caller);
+        _series = process.Rules?.Connects();
         network.LateCancellations.NoteConnect(process);
         _client = client;
         _server = server;
@@ -198,7 +199,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
         end.HandOut(_entry);
         end.Outgoing.SendEstablished(andNothingMore: _fault == NetworkFault.Mute);
         _network.World.Trace.Emit(TraceKind.Connected, _client.Machine, _id);
-        _process.Rules?.CallEnds(_caller, (GetType(), _remote.ToString()), _begunAt, failure: null);
+        _process.Rules?.CallEnds(_series, _caller, (GetType(), _remote.ToString()), _begunAt, failure: null);
         _connecting.Complete(end);
     }
 
@@ -249,7 +250,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
         if (failure is NetworkException { Error: NetworkError.Refused })
         {
             // A connect that times out has waited, which is as good as a pause.
-            _process.Rules?.CallEnds(_caller, (GetType(), _remote.ToString()), _begunAt, failure);
+            _process.Rules?.CallEnds(_series, _caller, (GetType(), _remote.ToString()), _begunAt, failure);
         }
 
         _connecting.Fail(failure);

@@ -114,7 +114,9 @@ public sealed class SimulatedNames
                 process.Disturbances.Note(Disturbance.OfProcess, Math.Max(0, latency.Ticks));
             }
 
+            CallSeries? series = process.Rules?.CallBegins();
             await process.Clock.DelayAsync(latency == Timeout.InfiniteTimeSpan ? Forever : latency, cancellationToken);
+            process.Rules?.Continue(series);
             return names.Find(name);
         }
     }

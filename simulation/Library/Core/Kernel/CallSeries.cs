@@ -1,0 +1,46 @@
+// A pause is a wait that the program has chosen, and not the latency of a call. So a call continues the series of the one that has just
+// ended, whichever task begins it, unless the process has waited since, a timer has fired or data has arrived. One task may have several
+// series at a time, such as a retry loop beside a periodic check.
+
+using SimGraph.Runtime.Disk;
+
+namespace SimGraph.Simulation.Kernel;
+
+/// <summary>Counts the failures among calls that follow each other without a pause.</summary>
+/// <param name="allowsFallback">Whether a program may ask for an absent server or file each time before it uses another.</param>
+internal sealed class CallSeries(bool allowsFallback)
+{
+    // By the path of the task, because a retry may start a new task for each attempt.
+    private readonly Dictionary<(string Task, Type Kind, string? Target), (int Count, long LastAt)> _failures = [];
+    private readonly HashSet<(string Task, Type Kind, string? Target)> _endedByFallback = [];
+
+    /// <summary>Returns how often the call has failed in a row. One that overlaps the last failure is no retry of it.</summary>
+    public int Add((string Task, Type Kind, string? Target) call, long begunAt, long now, Exception? failure)
+    {
+        if (failure is null)
+        {
+            _failures.Remove(call);
+            foreach ((string Task, Type Kind, string? Target) earlier in _endedByFallback)
+            {
+                _failures.Remove(earlier);
+            }
+
+            _endedByFallback.Clear();
+            return 0;
+        }
+
+        // The retry of a failed write also has calls that succeed, such as the opening of its file.
+        if (allowsFallback && failure is not DiskException { Error: DiskError.Full or DiskError.InputOutput })
+        {
+            _endedByFallback.Add(call);
+        }
+
+        (int count, long lastAt) = _failures.GetValueOrDefault(call);
+        if (begunAt >= lastAt)
+        {
+            _failures[call] = (++count, now);
+        }
+
+        return count;
+    }
+}
