@@ -47,6 +47,9 @@ internal static class Exemptions
         "connection-without-age-limit",
         "Discovery keeps a connection while announcements cross it, and an attempt to reach a destroyed machine has its own timeout.");
 
+    public static Exemption HastyClient { get; } = new(
+        "hasty-client", "A healthy cluster may be as slow as its election timeout allows, so a client that waits less may retry for long.");
+
     public static Exemption PagedRead { get; } = new(
         "paged-read", "The pages of a search are separate reads, so only a result of one page is checked for linearizability.");
 
@@ -55,6 +58,9 @@ internal static class Exemptions
 
     public static Exemption DigestNotSeen { get; } = new(
         "digest-not-seen", "If the checker has seen no member's state at an entry, it compares only the term of a read replica there.");
+
+    public static Exemption ImportWithoutDeadline { get; } = new(
+        "import-without-deadline", "An import is answered at its end, and takes as long as its client and the cluster need for the file.");
 
     public static Exemption AuditLogLost { get; } = new(
         "audit-log-lost", "An audit log is local to its member, so the lines of earlier requests may be gone with a disk.");
@@ -66,6 +72,6 @@ internal static class Exemptions
     [
         DiskErrorEndsServer, DamageEndsNode, FolderTaken, SlowStop, UncertainVote, AbsentFounder, CutLogAccepted, NoProgressPromised,
         CutFromLeader, SnapshotLimit, RetiringSender, ConnectionWithoutAgeLimit, PagedRead, TooFewSessions,
-        DigestNotSeen, AuditLogLost, OutcomeNotAudited,
+        DigestNotSeen, ImportWithoutDeadline, HastyClient, AuditLogLost, OutcomeNotAudited,
     ];
 }

@@ -28,6 +28,25 @@ public sealed class ServiceScenarioTests
     public void A_stream_that_ends_normally_must_be_complete(string target, string text, bool isComplete) =>
         Assert.Equal(isComplete, HttpStreamCheck.IsComplete(new HttpRequest("GET", target), text));
 
+    [Theory]
+    [InlineData("/scan", 1, false, null)]
+    [InlineData("/scan", 3, false, "liveness.request-hangs")]
+    [InlineData("/scan", 3, true, null)]
+    [InlineData("/import", 3, false, null)]
+    public void Only_a_fault_lets_a_server_be_silent_beyond_its_limit(string target, int seconds, bool isHeldUp, string? expected) =>
+        Assert.Equal(expected, new World(new WorldOptions { Seed = 1 }).Run(async (world, _) =>
+        {
+            world.ToleratedDelay = TimeSpan.FromMilliseconds(10);
+            Machine server = world.AddMachine("server", new MachineOptions());
+            await server.Boot(async (platform, stop) =>
+            {
+                var silence = new ServerSilence(server, new() { Cluster = null, RequestLimit = TimeSpan.FromSeconds(1) }, "GET", target);
+                server.Process!.Disturbances.NoteDelay(isHeldUp ? seconds * TimeSpan.TicksPerSecond : 0);
+                await Task.Delay(TimeSpan.FromSeconds(seconds), platform.Clock, stop);
+                silence.End();
+            }).Exited;
+        }).Violation?.Name);
+
     [Fact, Slow]
     public void The_inspector_abandons_changes_and_compares_the_graph()
     {

@@ -28,12 +28,14 @@ internal sealed class StableLeader(ClusterNode node, ClusterUnderTest cluster, I
     private readonly TimeSpan _bootedAt = cluster.World.Now;
     private readonly Dictionary<NodeId, Contact> _contacts = [];
     private readonly HashSet<(ulong Term, NodeId Target)> _orderedTransfers = [];
+    private readonly SilentMembers _silent = new(node, cluster);
     private ConsensusCore? _core;
     private Membership _members = Membership.Empty;
     private (ulong Term, NodeId? Leader) _last;
     private (ulong Stamp, TimeSpan SentAt) _heartbeat;
     private ulong _termStart;
     private TimeSpan _foundCheckedAt;
+    private TimeSpan _unsettledAt;
 
     private World World => cluster.World;
 
@@ -45,6 +47,9 @@ internal sealed class StableLeader(ClusterNode node, ClusterUnderTest cluster, I
         TimeSpan delay = (options.ElectionTimeout - options.HeartbeatInterval - options.TickInterval) / DelaysInRow;
         return options.Discovery is { } found ? new[] { delay, SuspectedMembers.ToleratedDelay(found.Of(options)) }.Min() : delay;
     }
+
+    /// <summary>Whether it has led the same members since then, has been in touch with all nodes, and has begun no transfer.</summary>
+    public bool IsSettled(TimeSpan since) => Leads && _unsettledAt < since;
 
     public void Handled(ConsensusCore core, in ReplicaEvent occurred)
     {
@@ -70,6 +75,12 @@ internal sealed class StableLeader(ClusterNode node, ClusterUnderTest cluster, I
         }
 
         Follow(core);
+        _silent.Check(core);
+        if (!Leads || core.CommitIndex < _termStart || !cluster.Nodes.All(other => other == node || IsInTouch(other.Id)))
+        {
+            _unsettledAt = World.Now;
+        }
+
         if (Leads)
         {
             foreach (NodeId member in _contacts.Keys.Where(member => core.IsSilent(member) && IsInTouch(member)).Order())
@@ -118,6 +129,11 @@ internal sealed class StableLeader(ClusterNode node, ClusterUnderTest cluster, I
     private void Follow(ConsensusCore core)
     {
         _core = core;
+        if ((core.Term, core.Leader) != _last || core.TransferTarget is not null || !ReferenceEquals(core.Membership, _members))
+        {
+            _unsettledAt = World.Now;
+        }
+
         FollowAddresses(core.Membership);
         if ((core.Term, core.Leader) == _last)
         {

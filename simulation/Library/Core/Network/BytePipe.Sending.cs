@@ -8,6 +8,11 @@ internal sealed partial class BytePipe
     private const int SegmentsMax = 8;
     private const int SegmentBytesMax = 16;
 
+    /// <summary>Whether what is sent now arrives at an open end without a fault in its way.</summary>
+    public bool IsIntact => !HasObstacle && !_isMute && _receiver.IsOpen;
+
+    private bool HasObstacle => _isSilent || _isHeld || _isHit || _isUnacknowledged;
+
     /// <summary>Sends as many bytes as fit in the window, and returns their number.</summary>
     public int Send(ReadOnlySpan<byte> bytes)
     {
@@ -50,7 +55,7 @@ internal sealed partial class BytePipe
     /// <summary>A fault counts as a disturbance for as long as a connection that it has affected is in use.</summary>
     public void NoteObstacle()
     {
-        if (_isSilent || _isHeld || _isHit || _isUnacknowledged)
+        if (HasObstacle)
         {
             _link.NoteFault();
         }

@@ -71,6 +71,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
         }
 
         client.Add(this);
+        _there.BeginConnect();
         network.World.Trace.Emit(
             TraceKind.Connect, client.Machine, id, remote.Port, network.World.Trace.IsRecording ? remote.ToString() : null);
     }
@@ -102,7 +103,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
     public void Abandon(bool silently)
     {
         _network.World.Scheduler.Cancel(this);
-        _client.Remove(this);
+        Leave();
 
         // If the connection end already exists, it is closed with the machine's other connections.
         if (!silently)
@@ -194,7 +195,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
     private void AcceptanceArrived()
     {
         SimulatedConnection end = _clientEnd!;
-        _client.Remove(this);
+        Leave();
         _there.NoteDelay((_network.World.Scheduler.NowTicks - _begunAt) / 2, _network.World.Scheduler.NowTicks);
         end.HandOut(_entry);
         end.Outgoing.SendEstablished(andNothingMore: _fault == NetworkFault.Mute);
@@ -238,7 +239,7 @@ internal sealed class ConnectAttempt : ScheduledEvent
     private void Fail(Exception failure)
     {
         _network.World.Scheduler.Cancel(this);
-        _client.Remove(this);
+        Leave();
         _process.Ledger.Remove(_entry);
         _clientEnd?.Abort();
 
@@ -254,6 +255,15 @@ internal sealed class ConnectAttempt : ScheduledEvent
         }
 
         _connecting.Fail(failure);
+    }
+
+    private void Leave()
+    {
+        if (HostNode?.List is not null)
+        {
+            _client.Remove(this);
+            _there.EndConnect();
+        }
     }
 
     private void After(long delayTicks) => _network.World.Scheduler.Schedule(this, delayTicks);

@@ -33,6 +33,16 @@ internal sealed class NetworkLink(SimulatedNetwork network, NetworkHost from, Ne
     /// <summary>Until when, in ticks, data was lost or late. See <see cref="Disturbances"/>.</summary>
     public long DisturbedUntil { get; private set; }
 
+    /// <summary>The number of connects that wait for an answer.</summary>
+    public int Connects { get; private set; }
+
+    /// <summary>When the latest connect has ended, in ticks.</summary>
+    public long ConnectEndedAt { get; private set; }
+
+    public void BeginConnect() => Connects++;
+
+    public void EndConnect() => (Connects, ConnectEndedAt) = (Connects - 1, network.World.Scheduler.NowTicks);
+
     public void NoteFault() => DisturbedUntil = Math.Max(DisturbedUntil, network.World.Scheduler.NowTicks);
 
     public void NoteDelay(long ticks, long arrival)

@@ -74,6 +74,12 @@ public static class Health
         && first.World.Network.LinkBetween(first, second).DisturbedUntil < since.Ticks
         && first.World.Network.LinkBetween(second, first).DisturbedUntil < since.Ticks;
 
+    /// <summary>Whether no earlier fault lingers among these machines, in a hanging connect or a half-open connection.</summary>
+    internal static bool HaveRecovered(IReadOnlyList<Machine> machines) => machines.All(one =>
+        machines.All(other => one.World.Network.LinkBetween(one, other).Connects == 0)
+        && one.World.Network.HostOf(one).SnapshotEnds()
+            .All(end => end.Outgoing.IsIntact || !machines.Contains(end.Outgoing.Receiver.Host.Machine)));
+
     /// <summary>Lists the current faults of these machines, and of their links to all others.</summary>
     internal static string Describe(World world, IReadOnlyList<Machine> machines)
     {

@@ -108,7 +108,10 @@ internal sealed class LinearizabilityWorkload : Workload
     {
         Machine machine = Run.Programs.AddMachine($"c{numbers[0] + 1}");
         RecordingClient[] clients =
-            [.. numbers.Select(number => new RecordingClient(World, machine, number, Plan, Cluster.Client, _work))];
+        [
+            .. numbers.Select(number => new RecordingClient(
+                World, machine, number, Plan, Cluster.Client, _work, new OperationTimes(Cluster, machine, Cluster.Client.RequestLimit))),
+        ];
         _clients.AddRange(clients.Select(client => (machine, client)));
         SilentConnections.Watch(machine, Cluster.Client.RequestLimit);
         machine.Boot(async (platform, stop) =>

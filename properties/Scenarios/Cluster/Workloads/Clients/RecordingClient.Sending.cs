@@ -91,6 +91,7 @@ internal sealed partial class RecordingClient
     private async Task<WriteResult> WriteAsync(GraphCommand command, WriteAcknowledgement? acknowledgement, CancellationToken stop)
     {
         world.Count("client.writes");
+        (TimeSpan begunAt, long acknowledged) = (world.Now, Acknowledged);
         try
         {
             using var deadline = Deadline.After(_platform!.Clock, plan.Clients.OperationLimit, stop);
@@ -131,11 +132,20 @@ internal sealed partial class RecordingClient
             Note(command, null, $"not applied: {exception.Message}");
             return new WriteResult(null, IsCertainlyNotApplied: true);
         }
+        finally
+        {
+            if ((acknowledgement is null or WriteAcknowledgement.ClusterDefault ? plan.Acknowledgements?.Default : acknowledgement)
+                != WriteAcknowledgement.All)
+            {
+                times.Ended(begunAt, isServed: Acknowledged > acknowledged);
+            }
+        }
     }
 
     private async Task<GraphAnswer?> ReadAsync(GraphQuery query, CancellationToken stop)
     {
         world.Count("client.reads");
+        TimeSpan begunAt = world.Now;
         try
         {
             using var deadline = Deadline.After(_platform!.Clock, plan.Clients.OperationLimit, stop);
@@ -150,6 +160,11 @@ internal sealed partial class RecordingClient
         {
             world.Count("client.reads-without-answer");
             return null;
+        }
+        finally
+        {
+            // A read that succeeds does not show that the followers have caught up.
+            times.Ended(begunAt, isServed: false);
         }
     }
 

@@ -1,6 +1,7 @@
 // A client. It runs one operation at a time, and records the results in the history. An operation ends as acknowledged,
 // certainly not applied, or unknown.
 
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Linearizability.Models;
 using SimGraph.Properties.Tracing;
@@ -17,7 +18,8 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Cluster.Workloads.Clients;
 
 internal sealed partial class RecordingClient(
-    World world, Machine machine, int number, ClusterPlan plan, ClientOptions client, WorkloadHistory history) : IAsyncDisposable
+    World world, Machine machine, int number, ClusterPlan plan, ClientOptions client, WorkloadHistory history, OperationTimes times)
+    : IAsyncDisposable
 {
     private const int InitialNodeBytes = 4096;
     private static readonly TimeSpan SetUpPollInterval = TimeSpan.FromMilliseconds(20);

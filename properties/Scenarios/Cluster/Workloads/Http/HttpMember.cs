@@ -78,7 +78,7 @@ internal sealed class HttpMember(
                     .OpenAsync(platform);
             var parts = new HttpParts(node, Changes) { Audit = _log, Tokens = file is null ? null : () => file.Current };
             _service = new HttpService(NodePortGuard.Protect(platform, parts, file is null ? MemberKey.None : HttpTokens.Key), parts, http);
-            _front = new WireFront(platform, _service, member.Address, http.StopLimit);
+            _front = new WireFront(member.Machine, platform, _service, member.Address, http);
             if (platform.Random.Get("task-leak").Next(8) == 1)
             {
                 _monitoring.Run("task-leak", token => HttpTaskLeak.RunAsync(member.Machine, platform, token));

@@ -31,7 +31,7 @@ internal sealed class HttpReplica(Machine machine, ReadReplicaOptions options, H
         await using var changes = new ChangeFeed(platform, scope, applied: 0, new ChangeFeedOptions());
         var replica = new ReadReplica(platform, options, new FollowerTap(changes));
         var service = new HttpService(platform, new FollowerParts(replica, changes) { Tokens = () => _tokens }, http);
-        var front = new WireFront(platform, service, Address, http.StopLimit);
+        var front = new WireFront(machine, platform, service, Address, http);
         await HostedPrograms.RunAsync(
             platform,
             async () =>

@@ -10,7 +10,7 @@ namespace SimGraph.Properties.Cluster.Workloads.Http;
 /// <summary>A request received over a simulated connection. The end of the connection means that the client has disconnected.</summary>
 #pragma warning disable CA1001 // The source holds no timer and no handle.
 internal sealed class WireExchange(
-    IProbes probes, IConnection connection, MessageConnection messages, string method, string target, string headers)
+    IProbes probes, IConnection connection, MessageConnection messages, string method, string target, string headers, ServerSilence silence)
     : IHttpExchange
 #pragma warning restore CA1001
 {
@@ -40,7 +40,11 @@ internal sealed class WireExchange(
         headers.Split('\n').Select(static header => header.Split(": ")).FirstOrDefault(header => header[0] == name)?[1];
 
     /// <summary>Signals that the client can no longer be reached.</summary>
-    public void HangUp() => _aborted.Cancel();
+    public void HangUp()
+    {
+        silence.End();
+        _aborted.Cancel();
+    }
 
     /// <summary>Receives the body, and then waits for the end of the connection.</summary>
     public async Task ReceiveAsync(CancellationToken cancellation)
@@ -120,6 +124,7 @@ internal sealed class WireExchange(
     /// <summary>Completes the response after the service has returned.</summary>
     public async Task EndAsync(CancellationToken cancellationToken)
     {
+        silence.End();
         if (!_hasEnded)
         {
             await messages.SendAsync(HttpCaller.EndOfAnswer, cancellationToken);
@@ -130,6 +135,7 @@ internal sealed class WireExchange(
 
     public void Cut()
     {
+        silence.End();
         IsCut = true;
         connection.Abort();
     }
@@ -138,7 +144,9 @@ internal sealed class WireExchange(
     {
         try
         {
+            silence.End();
             await messages.SendAsync(bytes, cancellationToken);
+            silence.Begin();
             probes.Sometimes(_isStreaming, "http.stream.step");
         }
         catch (NetworkException exception)

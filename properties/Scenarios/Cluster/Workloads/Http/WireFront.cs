@@ -5,6 +5,7 @@ using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Tasks;
 using SimGraph.Runtime.Time;
+using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Cluster.Workloads.Http;
 
@@ -13,7 +14,7 @@ namespace SimGraph.Properties.Cluster.Workloads.Http;
 /// connection. Length-prefixed messages stand in for HTTP framing, which is Kestrel's responsibility.
 /// </summary>
 #pragma warning disable CA1001 // StopAsync releases the scope.
-internal sealed class WireFront(IPlatform platform, HttpService service, NetworkAddress address, TimeSpan stopTimeout)
+internal sealed class WireFront(Machine machine, IPlatform platform, HttpService service, NetworkAddress address, HttpOptions options)
 #pragma warning restore CA1001
 {
     private static readonly TimeSpan LingerTimeout = TimeSpan.FromSeconds(30);
@@ -33,7 +34,7 @@ internal sealed class WireFront(IPlatform platform, HttpService service, Network
     }
 
     /// <summary>Closes the port and every connection.</summary>
-    public Task StopAsync() => _scope.StopAsync(stopTimeout);
+    public Task StopAsync() => _scope.StopAsync(options.StopLimit);
 
     private async Task AcceptAsync(IListener listener, CancellationToken cancellation)
     {
@@ -74,8 +75,9 @@ internal sealed class WireFront(IPlatform platform, HttpService service, Network
                 return;
             }
 
+            (string verb, string path) = (TextOf(method!.Value), TextOf(target!.Value));
             var exchange = new WireExchange(
-                platform.Probes, connection, messages, TextOf(method!.Value), TextOf(target!.Value), TextOf(headers));
+                platform.Probes, connection, messages, verb, path, TextOf(headers), new ServerSilence(machine, options, verb, path));
             using TokenSubscription closing = cancellation.Subscribe(static state => ((WireExchange)state!).HangUp(), exchange);
             ScopedTask watch = _scope.Run("receive", exchange.ReceiveAsync);
             await service.ServeAsync(exchange);

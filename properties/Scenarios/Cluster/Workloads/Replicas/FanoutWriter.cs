@@ -1,3 +1,4 @@
+using SimGraph.Properties.Cluster.Checkers;
 using SimGraph.Properties.Fanout;
 using SimGraph.Replication.Client;
 using SimGraph.Replication.Fanout.Forwarding;
@@ -16,6 +17,10 @@ internal sealed class FanoutWriter(
     : IMachineProgram
 {
     private static readonly TimeSpan OperationTimeout = TimeSpan.FromSeconds(10);
+
+    private readonly OperationTimes _times = new(
+        run.Cluster, machine, client?.RequestLimit ?? forwarding!.ReplyLimit,
+        refusingMembers: forwarding is not null && run.Plan.Replicas!.FirstRefusesForwards ? 1 : 0, callers: histories.Length);
 
     public Machine Machine => machine;
 
@@ -96,6 +101,7 @@ internal sealed class FanoutWriter(
         IPlatform platform, Func<GraphCommand, CancellationToken, Task<GraphOutcome>> write, GraphCommand command, CancellationToken stop)
     {
         string kind = client is null ? "forwards" : "writes";
+        (TimeSpan begunAt, bool isServed) = (world.Now, false);
         try
         {
             Random random = platform.Random.Get("patience");
@@ -104,6 +110,7 @@ internal sealed class FanoutWriter(
             using var deadline = Deadline.After(platform.Clock, patience, stop);
             GraphOutcome outcome = await write(command, deadline.Token);
             world.Count($"fanout.{kind}");
+            isServed = true;
             if (!outcome.IsApplied)
             {
                 world.Fail(ViolationClass.Safety, "fanout.unexpected-error", $"{machine.Name}: '{command}' ended with {outcome}");
@@ -126,6 +133,10 @@ internal sealed class FanoutWriter(
         {
             world.Count($"fanout.{kind}-not-applied");
             return (null, true);
+        }
+        finally
+        {
+            _times.Ended(begunAt, isServed);
         }
     }
 }
