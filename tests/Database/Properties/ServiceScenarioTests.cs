@@ -47,6 +47,21 @@ public sealed class ServiceScenarioTests
             }).Exited;
         }).Violation?.Name);
 
+    [Fact]
+    public void A_delayed_disk_call_disturbs_its_process_until_it_ends() =>
+        Assert.Null(new World(new WorldOptions { Seed = 1 }).Run(async (world, _) =>
+        {
+            world.ToleratedDelay = TimeSpan.FromMilliseconds(10);
+            Machine server = world.AddMachine("server", new MachineOptions());
+            await server.Boot(async (platform, stop) =>
+            {
+                ValueTask call = platform.Disk.CreateDirectoryAsync("data", stop);
+                server.Disk.DelayLatestCall(TimeSpan.FromSeconds(1));
+                await call;
+                Assert.Equal(world.Now.Ticks, server.Process!.Disturbances.Until(Disturbance.OfProcess));
+            }).Exited;
+        }).Violation?.Message);
+
     [Fact, Slow]
     public void The_inspector_abandons_changes_and_compares_the_graph()
     {

@@ -106,7 +106,9 @@ public sealed partial class SimulatedDisk : MachineDevice
         ArgumentOutOfRangeException.ThrowIfNegative(time.Ticks, nameof(time));
         if (_inFlight.Latest is { } call)
         {
-            _world.Scheduler.Schedule(call, _world.Scheduler.TakeBack(call) + time.Ticks);
+            long duration = _world.Scheduler.TakeBack(call) + time.Ticks;
+            call.Process!.Disturbances.NoteDelay(duration);
+            _world.Scheduler.Schedule(call, duration);
             Report(DiskFaultKind.Stall, call.Path);
         }
     }
