@@ -44,7 +44,7 @@ internal static class FaultTable
     {
         string library = IsRefusedInScenario(kind) ? $"`{kind}` †" : $"`{kind}`";
         string compose = FaultKinds.IsSupported(kind) ? $"`{FaultKinds.NameOf(kind)}` | {DefaultOf(kind)} |" : "| |";
-        return $"| {library} | {compose} {SourceSummary.OfMember(kind, "simulation/Library/Core/Portable/Faults")} |";
+        return $"| {library} | {compose} {SourceSummary.OfMember(kind, "simulation/Library/Core/Faults")} |";
     }
 
     private static string DefaultOf(MachineFaultKind kind) => kind switch
