@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Xml.Linq;
 using Mono.Cecil;
 using Xunit;
 
@@ -102,9 +103,7 @@ public sealed class ArchitectureTests
     public void The_simulator_has_at_most_six_folders()
     {
         // A checkout may keep the build output of a project that has moved.
-        string[] folders = [.. from folder in Directory.GetDirectories(RepositoryFiles.Find("simulation"))
-                               where SourceFilesIn(folder).Any()
-                               select Path.GetFileName(folder)];
+        string[] folders = [.. Directory.GetDirectories(RepositoryFiles.Find("simulation")).Where(static one => SourceFilesIn(one).Any())];
 
         Assert.True(folders.Length <= 6, string.Join(", ", folders));
     }
@@ -215,19 +214,23 @@ public sealed class ArchitectureTests
         AssertNone(graph.Cycles.Concat(graph.OutdatedExemptions));
     }
 
+    // The namespace SimGraph encloses all others, for a type that every layer uses. The compiler prescribes the namespace of a polyfill.
     [Theory]
-    [InlineData("simulation/Library/Posix", "SimGraph.Posix")]
-    [InlineData("simulation/LinuxHost/Native", "SimGraph.Hosting.Native")]
-    [InlineData("simulation/Rules", "SimGraph.Rules")]
-    [InlineData("simulation/LinuxHost/Hosting", "SimGraph.Hosting")]
-    [InlineData("simulation/LinuxHost/Suites", "SimGraph.Hosting.Suites")]
-    [InlineData("simulation/Regression", "SimGraph.Regression")]
-    [InlineData("soak", "SimGraph.Soak")]
-    [InlineData("tests/Tools", "SimGraph.Soak.Tools")]
-    public void The_namespace_of_an_internal_type_follows_its_folder(string project, string root) => AssertNone(
-        from type in SourceType.AllIn(project)
+    [InlineData("simulation/Library")]
+    [InlineData("simulation/LinuxHost")]
+    [InlineData("simulation/Rules")]
+    [InlineData("simulation/Regression")]
+    [InlineData("properties")]
+    [InlineData("soak")]
+    [InlineData("tests/Tools")]
+    public void The_namespace_of_an_internal_type_follows_its_folder(string folder) => AssertNone(
+        from project in SourceFilesIn(RepositoryFiles.Find(folder))
+        where Path.GetExtension(project) == ".csproj" && !project.Split(Path.DirectorySeparatorChar)[^3..].Contains("Template")
+        let root = XDocument.Load(project).Descendants("RootNamespace").FirstOrDefault()?.Value ?? Path.GetFileNameWithoutExtension(project)
+        from type in SourceType.AllIn(Path.GetRelativePath(RepositoryFiles.Find(), Path.GetDirectoryName(project)!))
         let expected = string.Join('.', type.Folders.Prepend(root))
-        where type is { IsBesidePublicType: false, Namespace: not "" } && type.Namespace != expected
+        where type is { IsBesidePublicType: false, Namespace: not ("" or "SimGraph" or "System.Runtime.CompilerServices") }
+        where type.Namespace != expected
         select $"{type.Name} belongs in {expected}");
 
     private static IEnumerable<string> SourceFilesIn(string folder) => Directory.GetFiles(folder).Concat(
