@@ -41,7 +41,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
         using IDisposable closed = events.Gate.Close([.. Requests.SelectMany(static one => one.Before.Databases)]);
         SavedState[] current = SavedState.SaveAgain([.. Requests.Select(static one => one.Before)]);
 
-        // A partner of another route is only sent in the state of the target.
+        // A request of another route is sent only with the rows that the target has found.
         TestRequest[] rewound =
         [
             .. Requests.Zip(current, (one, now) =>

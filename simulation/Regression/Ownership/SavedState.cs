@@ -27,7 +27,9 @@ internal sealed class SavedState
 
     public IEnumerable<RowLedger> Ledgers => _parts.Select(static one => one.Ledger);
 
-    /// <summary>Returns the current states of the same databases. Their new ledgers answer for nothing that has happened so far.</summary>
+    /// <summary>
+    /// Returns the current states of the same databases. Their new ledgers start empty, so earlier writes no longer count.
+    /// </summary>
     public static SavedState[] SaveAgain(SavedState[] states)
     {
         Dictionary<string, RowLedger> ledgers = states.SelectMany(static state => state._parts).DistinctBy(static one => one.Key)

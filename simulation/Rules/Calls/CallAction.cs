@@ -3,7 +3,7 @@ namespace SimGraph.Rules.Calls;
 /// <summary>What a connection can do to a <see cref="CallPart"/>.</summary>
 internal enum CallAction
 {
-    /// <summary>The connection is reset in its place.</summary>
+    /// <summary>The connection is reset instead of delivering the message.</summary>
     Lose,
 
     /// <summary>Its receiver does not act on it, and keeps the connection.</summary>

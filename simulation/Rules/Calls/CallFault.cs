@@ -63,7 +63,7 @@ internal sealed record CallFault(MachineFaultKind Kind, CallAction Action, CallP
         },
     ];
 
-    /// <summary>Whether trials and sweeps inject it by itself, although no list of faults names it.</summary>
+    /// <summary>Whether trials and sweeps inject it even if no list of faults names it.</summary>
     public bool IsTriedByDefault { get; private init; } = true;
 
     /// <summary>A list of faults with this kind also allows the fault, because that kind can have the same effect.</summary>

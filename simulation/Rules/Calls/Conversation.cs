@@ -61,8 +61,9 @@ internal abstract class Conversation
     public abstract byte[] Refuse(ReadOnlySpan<byte> request, ReadOnlySpan<byte> answer);
 
     /// <summary>
-    /// Whether an earlier refusal decides the answer to a request, although the server does not know that. An example is the commit of a
-    /// transaction that a real deadlock would have doomed. Such a request also passes <see cref="MakeFail"/> and <see cref="Refuse"/>.
+    /// Whether a request must fail because an earlier call was refused, which the server does not know. For example, the commit after an
+    /// injected deadlock must fail, as after a real one. Such a request also passes through <see cref="MakeFail"/> and
+    /// <see cref="Refuse"/>.
     /// </summary>
     public virtual bool DependsOnRefusal(ReadOnlySpan<byte> request) => false;
 

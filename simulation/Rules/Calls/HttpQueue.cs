@@ -92,7 +92,7 @@ internal sealed record HttpQueue(string[] Marks, string Sending)
     /// <summary>Returns the queue whose protocol a request has; null if there is none.</summary>
     public static HttpQueue? Of(string request) => Array.Find(All, queue => queue.Recognizes(request));
 
-    /// <summary>Whether a request of this protocol sends messages. Otherwise it is a chore, which has no effect of its own.</summary>
+    /// <summary>Whether a request of this protocol sends messages. Otherwise it only manages the queue or receives from it.</summary>
     public bool Sends(string request) => Has(request, Sending);
 
     public string? ReceiverIn(string request) => Captures(request, Receiver).Select(Uri.UnescapeDataString).FirstOrDefault();

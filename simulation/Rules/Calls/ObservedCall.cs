@@ -108,7 +108,10 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>The faults that are possible at this call with a real server.</summary>
     public IReadOnlyList<MachineFaultKind> Faults { get; init; } = [];
 
-    /// <summary>Whether it can be refused only if a function in it writes. <see cref="Faults"/> has that only after a probe.</summary>
+    /// <summary>
+    /// Whether it is a query that calls a function, which may write. <see cref="Faults"/> includes its refusal only after an
+    /// <see cref="IWriteProbe"/> has seen a write.
+    /// </summary>
     public bool HidesWrites { get; init; }
 
     /// <summary>The fault that has been injected.</summary>

@@ -41,7 +41,7 @@ internal static class Transactions
         static bool IsOfSameWork(ObservedCall one, ObservedCall other) =>
             one.Owner == other.Owner && (one.Handler is not null || one.Worker is null || one.Worker == other.Worker);
 
-        // A query with a function, such as max(), only may write.
+        // A query that calls a function, such as max(), is marked as a possible write, but does not count as one here.
         static bool ChangesData(ObservedCall one) =>
             one is { Writes: true, HasNoRows: false } && (!one.Protocol.IsSql || one.Statements.Any(static sql => sql.Facts.Changes));
 

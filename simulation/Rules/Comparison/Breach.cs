@@ -3,7 +3,7 @@ using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Rules.Comparison;
 
-/// <summary>What a rule has found in a trial. It has no rank yet: it is an error unless a doubt applies to it.</summary>
+/// <summary>What a rule has found in a trial. It has no severity yet: it is an error unless a doubt applies to it.</summary>
 /// <param name="Harm">What kind of thing is wrong.</param>
 /// <param name="Difference">The changes that are wrong or missing; empty if the data is not the problem.</param>
 internal sealed record Breach(Harm Harm, Effect Difference)

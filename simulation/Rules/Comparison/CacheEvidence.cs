@@ -16,7 +16,7 @@ internal sealed class CacheEvidence
     public static TimeSpan Permanence => TimeSpan.FromHours(25);
 
     /// <summary>
-    /// The longest pause that the entry has survived before it expired; zero if there is none. It may slide with each read.
+    /// The longest idle time that the entry has survived before it expired; zero if none. Each read may extend its lifetime.
     /// </summary>
     public TimeSpan SurvivedPause
     {

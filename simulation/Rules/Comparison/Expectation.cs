@@ -18,8 +18,8 @@ internal sealed class Expectation
     /// <param name="filledInTrial">The <see cref="BookkeepingTables"/> that only a trial has shown.</param>
     public Expectation(RequestPlan plan, int? partner, params string[] filledInTrial)
     {
-        // The references of other partners play no part. Each reference begins with one request alone, and may add a second.
-        // A successor has other keys in each execution, so only its own references show what is generated.
+        // Executions with other partners play no part. Each fault-free execution begins with one request, and may add a second. A follow-up
+        // request has new keys in each execution, so only its own executions show which of its values are generated.
         int? ofRequest = plan.RoleOf(partner) == PartnerRole.Successor ? partner : null;
         TrialResult[] references =
             [.. plan.References.Where(one =>
@@ -174,7 +174,8 @@ internal sealed class Expectation
         return usual.Any(static one => one.Creates) || usual.DistinctBy(static one => one.Result).Skip(1).Any();
     }
 
-    // Only a second copy shows whether a request changes a key again, so executions without one count only if there is no other.
+    // Only a repeated request shows whether it changes a key again. So executions without a repetition are used only if there are no
+    // others.
     private ComparedKeys KeysOf(TrialResult[] references, RequestOutcome[] partnerAlone)
     {
         (RequestOutcome, RequestOutcome?)[] copies =

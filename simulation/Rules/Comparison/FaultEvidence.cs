@@ -33,7 +33,7 @@ internal sealed class FaultEvidence
         Regular = evidence.Committed.Without(HandlerWrites);
         Retried = evidence.Trial.Second is { } retry ? evidence.Expected.Reader.Read(retry).Without(HandlerWrites) : null;
 
-        // A surplus is a further part at a usual place, or a usual place with another value, or something else.
+        // Each extra change is a duplicate of a usual one, a usual change with another value, or unrelated.
         Effect surplus = Regular.Without(Once), withOtherValue = surplus.Without(Regular.Beyond(Once));
         Duplicates = Regular.DuplicatesOf(Once);
         Doubled = withOtherValue.Where(IsDoubled);

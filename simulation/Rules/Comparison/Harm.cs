@@ -15,7 +15,7 @@ internal enum Harm
     /// <summary>A change is missing, although the request has succeeded.</summary>
     Loss,
 
-    /// <summary>A request that has failed leaves changes, and no retry has been seen to put them right.</summary>
+    /// <summary>A failed request leaves changes behind, and no retry has been seen to repair them.</summary>
     Remains,
 
     /// <summary>A request that has failed leaves changes, which a retry completes.</summary>
@@ -42,7 +42,7 @@ internal enum Harm
     /// <summary>A connection or a lock is not returned, even without a fault.</summary>
     ConstantLeak,
 
-    /// <summary>Requests without a fault no longer cause their work.</summary>
+    /// <summary>Later requests get no fault, but their background work no longer happens.</summary>
     Standstill,
 
     /// <summary>Work throws after the successful answer of its request.</summary>

@@ -67,7 +67,8 @@ internal sealed class OverlapEvidence
 
     private Effect DifferenceTo(Effect allowed)
     {
-        // Whether a second copy stamps a row again may depend on what it has seen. A timestamp that the first one sets is data.
+        // Whether the second of two equal requests updates a timestamp again may depend on what it has read. A timestamp that the first one
+        // sets counts as data.
         bool copiesActOnce = !IsPair && _evidence.Once.HasData && Committed.Is(_evidence.Once);
         if (copiesActOnce && Committed.WithoutTimestamps().Is(allowed.WithoutTimestamps()))
         {

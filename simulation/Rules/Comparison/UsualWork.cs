@@ -36,13 +36,13 @@ internal sealed class UsualWork(Expectation expected)
             return false;
         }
 
-        // No call has failed in these.
+        // These trials make no call fail, so they cannot have ended a worker.
         if (trial.Trial is { Kind: UndisturbedTrial } or { State.Kind: StateKind.BeforeStart })
         {
             return false;
         }
 
-        // A client that still gets an error knows of the damage: see NoRecovery.
+        // If the client still gets an error, the damage is not silent, and the rule NoRecovery reports it.
         int status = trial.Outcomes()[^1].Status;
         if (!Statuses.IsSuccess(status) && status != RequestOutcome.Cancelled)
         {
@@ -117,7 +117,7 @@ internal sealed class UsualWork(Expectation expected)
             return false;
         }
 
-        // A poll continues with or without a request.
+        // A worker repeats its poll whether or not a request arrives, so a poll is no part of a request's work.
         bool hitsPoll = FindPoll(trial) is not null;
         ObservedCall[] work = !hitsPoll && FindRoutineCall(trial) is { } call ? [call, .. Writes] : Writes;
         RequestOutcome[] seconds = [.. References.Select(static one => one.Second).OfType<RequestOutcome>()];

@@ -6,7 +6,10 @@ namespace SimGraph.Rules.Comparison;
 /// <summary>What a trial shows about the background work that completes a request.</summary>
 internal static class Workers
 {
-    /// <summary>Identifies that work, whichever route has caused it: by the method of its worker, or else by the route.</summary>
+    /// <summary>
+    /// Identifies the background work by the method of its worker, so that routes that share a worker agree. Without a known method, the
+    /// route identifies it.
+    /// </summary>
     public static string PlaceOf(Evidence evidence)
     {
         ObservedCall? call = evidence.IsBackground ? evidence.FaultedCall : null;

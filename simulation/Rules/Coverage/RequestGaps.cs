@@ -1,6 +1,8 @@
 namespace SimGraph.Rules.Coverage;
 
-/// <summary>The reasons for which a request gets fewer trials or comparisons. Those of calls and rows stand where they arise.</summary>
+/// <summary>
+/// The reasons why a request gets fewer trials or comparisons. The gaps of calls and rows are declared beside their code.
+/// </summary>
 internal static class RequestGaps
 {
     public const string UseSimulator = "Run simgraph test --faults.";

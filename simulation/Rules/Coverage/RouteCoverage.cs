@@ -50,7 +50,8 @@ internal sealed record RouteCoverage(Route Route)
         group tried.Text by aspect into texts
         select $"{texts.Key}: {string.Join(" · ", texts)}";
 
-    // Two kinds of files send a route a request without reaching it: one that shows a status 500, and one that changes nothing.
+    // Returns the coverage of a route that no generated request has reached. Generated files may still send it a request that gets status
+    // 500 or changes nothing, but the trials of such requests finish no pass.
     /// <summary>Returns the coverage if no generated request has reached the route. The trials of such requests finish no pass.</summary>
     public RouteCoverage AsUnreached() => this switch
     {

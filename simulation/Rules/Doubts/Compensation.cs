@@ -42,7 +42,7 @@ internal sealed class Compensation : Doubt
                 : null;
         }
 
-        // A handler that refunds the balance takes the payment for failed, although the bank has received it.
+        // A handler that refunds the balance assumes that the payment has failed, although the bank has received it.
         bool refundsArrivedCall = fault.Refunds && !fault.Regular.Calls.IsEmpty;
         return fault.MarksFailure && !refundsArrivedCall ? "what the error handler has written cancels the other changes" : null;
     }

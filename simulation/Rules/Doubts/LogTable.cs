@@ -65,7 +65,8 @@ internal sealed class LogTable : DoubtAboutChanges
     {
         if (evidence.Fault is not { } fault)
         {
-            // If a sequence refuses the second request, its row is no harmless trace, but the very thing that should be refused.
+            // If the second of two requests in sequence is refused, its row is no harmless log entry: it is what the refusal should
+            // prevent.
             return evidence.Overlap is { AcceptsTooMany: false };
         }
 

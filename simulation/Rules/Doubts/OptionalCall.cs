@@ -24,7 +24,7 @@ internal sealed class OptionalCall : Doubt
         {
             Harm.Loss => isOutsideDatabase,
 
-            // To do without a call is one thing, and to send it twice another.
+            // The doubt excuses a call that is missing, but not one that is sent twice.
             Harm.Remains => isOutsideDatabase && LookupCall.ChangesSentAgainByRetry(evidence).IsEmpty,
 
             // The rows are as usual, so this write has changed nothing that matters to them.

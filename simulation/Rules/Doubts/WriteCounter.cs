@@ -22,7 +22,7 @@ internal sealed class WriteCounter : DoubtAboutChanges
             bool rowIsToggled = breach.Difference.Where(other => other.Subject == change.Subject)
                 .Has(other => other.IsUpdate && !evidence.Expected.Twice.At(other).Any());
 
-            // One request may also find the row up to date, and so not write it at all.
+            // A request may also find the row up to date, and so not write it at all.
             bool hasOneWriter = evidence.Trial.First.Calls.Count(change.MayBeMadeBy) == 1;
             return IsConcurrencyToken(change, evidence.Expected)
                 || ((rowIsToggled || hasOneWriter) && evidence.Expected.MayBeVersion(change));

@@ -103,7 +103,7 @@ internal sealed class CellText(Cell cell, IReadOnlyList<Cell> others, SecretScop
             return $"{cell.Column?.OldName ?? cell.Old} → {cell.Column?.NewName ?? cell.New}";
         }
 
-        // The growth of a secret number reveals it only if it began or ended at zero.
+        // The difference between two secret numbers reveals one of them only if the other is zero.
         bool hasNumbers = Values.NumberOf(cell.Old) is not (null or 0) && Values.NumberOf(cell.New) is not (null or 0);
         if (hasNumbers && Values.GrowthOf(cell) is { } growth)
         {

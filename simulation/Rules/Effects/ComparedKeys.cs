@@ -44,7 +44,7 @@ internal sealed partial class ComparedKeys
             }
         }
 
-        // Beside a change that lives longer, a key that expires only assists, as a session or a rate limit does.
+        // If the request also makes a longer-lived change, a key that expires is only auxiliary, like a session or a rate limit.
         KeyLife longest = Array.Exists(all, KeyUsage.WritesElsewhere) ? KeyLife.Permanent : _data.Values.DefaultIfEmpty().Max();
         _rewrittenForDays = [.. _data.Keys.Where(pattern => _data[pattern] == KeyLife.Days)];
         _data = _data.Where(pattern => pattern.Value == longest).ToDictionary();

@@ -171,7 +171,7 @@ internal sealed class EffectReader
         }
     }
 
-    /// <summary>Chooses a mask by the form of a value that no two references have written.</summary>
+    /// <summary>Chooses a mask by the form of a value, if no two fault-free executions have written that value for comparison.</summary>
     private Mask Guess(Change change, Cell cell)
     {
         if (_hasSingleExecution && change.Row?.Kind != RowChangeKind.Updated)

@@ -64,7 +64,7 @@ internal sealed record EscapedException(string Check, string Source, Exception E
         return $"{Exception.GetType().Name} in {place}";
     }
 
-    // A token wraps the exceptions of its callbacks, and those have the frames of the program.
+    // A cancellation token wraps the exceptions of its callbacks. Only the inner exception has the frames of the program.
     private static EscapedException? OfCallback(Exception exception, StackTrace trace)
     {
         Exception thrown = (exception as AggregateException)?.InnerException ?? exception;

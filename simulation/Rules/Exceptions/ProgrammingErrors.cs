@@ -12,7 +12,7 @@ internal static class ProgrammingErrors
     /// <summary>Whether a database has aborted a transaction because of another.</summary>
     public static bool IsConflict(Exception exception) => SqlClassOf(exception) == "40";
 
-    // With these classes, the SQL standard blames the statement: its data, a constraint, a conflict of transactions, or its syntax.
+    // With these classes of SQLSTATE, the SQL standard blames the statement: its data, a constraint, a conflict, or its syntax.
     public static bool IsRejectedStatement(Exception exception) => SqlClassOf(exception) is "22" or "23" or "40" or "42";
 
     private static string? SqlClassOf(Exception exception) => Members.Is(exception, "System.Data.Common.DbException")

@@ -10,7 +10,7 @@ internal sealed class RequestEvents(Action<EscapedException> escaped)
 {
     private const int WrongMethod = 405, ServerError = 500;
 
-    // The unfinished requests whose exceptions a page has reported. It may also store them as handled.
+    // The unfinished requests whose exceptions an error page has reported. The page may also mark them as handled.
     private readonly List<object?> _shown = [];
 
     public static bool IsWanted(string name) => name == WebHooks.EndRequest.Name || name == WebHooks.Unhandled.Name

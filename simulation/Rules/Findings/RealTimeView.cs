@@ -34,7 +34,9 @@ internal sealed class RealTimeView(RequestFinding finding, RequestVerdict report
     public RequestMessage? Partner =>
         finding.Plan.Partners.ElementAtOrDefault(finding.Trial.Partner ?? -1) is { Role: not PartnerRole.FreshCopy } other ? other : null;
 
-    /// <summary>That of the database which is the most likely to be kept. The copies of a request reach those of workers too.</summary>
+    /// <summary>
+    /// The lifetime of the longest-lived database that the trial uses. The copies of a request also reach the databases of workers.
+    /// </summary>
     public DatabaseLifetime Lifetime =>
         AllCalls.Where(static call => IsVisible(call) || (call.Protocol.IsSql && call.Writes)).Min(static call => call.Lifetime);
 

@@ -55,7 +55,9 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     /// <remarks>A witnessed error is never left to one with an assumption, which a team may let pass.</remarks>
     public bool Explains(RequestFinding other) => (Verdict.IsWitnessed || !other.Verdict.IsWitnessed) && SharesRepairWith(other);
 
-    /// <summary>Whether another finding with its cause is a second bug, and not the same one near a limit.</summary>
+    /// <summary>
+    /// Whether another finding with the same cause is a second bug, and not a consequence of this one at a limit of the data.
+    /// </summary>
     public bool LeavesOpen(RequestFinding other) =>
         Verdict.LeavesOpen(other.Verdict) && !IsConsequence(other) && !other.IsConsequence(this);
 
@@ -93,7 +95,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
             where !IsConsequence(other) && !LeavesOpen(other) && !other.LeavesOpen(this)
             select other.Verdict.Rule.Name;
 
-        // A baseline may list the error with an assumption in whose place a witnessed one is shown.
+        // A finding with a witness may be shown in place of an error that needs an assumption, and a baseline may still list the latter.
         IEnumerable<string> displaced =
             from other in all.Where(one => one.SharesRepairWith(this)).Append(members.MaxBy(static one => one.Verdict.Gravity)!)
             where Verdict.IsWitnessed && !other.Verdict.IsWitnessed && other.Verdict.Cause != Verdict.Cause
@@ -113,7 +115,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
 
     private bool SharesRepairWith(RequestFinding other)
     {
-        // A warning never stands for an error.
+        // A warning is never shown in place of an error.
         if (other.Verdict.IsError && !Verdict.IsError)
         {
             return false;
@@ -171,7 +173,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
     private bool IsOfHeldRoute(RequestFinding pair) =>
         pair.Trial.IsOfPartner && !Trial.IsOfPartner && Plan.Route != pair.Plan.Route && Verdict.Covers(pair.Verdict);
 
-    // Two writes without a transaction may be parted by a swallowed exception, or by a crash. One transaction repairs both.
+    // A swallowed exception or a crash can separate two writes that have no transaction. One transaction repairs both findings.
     private bool LeavesSameState(RequestFinding other)
     {
         if (other.Verdict is not { IsError: false, HalfDoneState: not null } warning)
@@ -184,7 +186,7 @@ internal sealed record RequestFinding(RequestPlan Plan, TrialResult Result, Requ
             return false;
         }
 
-        // Of two equally grave findings, only one may explain the other, or neither would be reported.
+        // Of two equally severe findings, only one may explain the other. Otherwise neither would be reported.
         int order = Verdict.Gravity.CompareTo(warning.Gravity);
         return order == 0 ? string.CompareOrdinal(Verdict.Cause, warning.Cause) < 0 : order > 0;
     }

@@ -8,12 +8,13 @@ using SimGraph.Rules.Search.Targets;
 
 namespace SimGraph.Rules.Generation;
 
-// Starting an application costs more than the first pass of a route. So the host of the search also executes that pass, and what the
-// search has seen of a file takes the place of its first run. Like any batch, this only clears trials and yields suspects.
+// Starting an application costs more than the first pass of trials on a route. So the host that searches for requests also executes that
+// pass, and what the search has observed of a file replaces the file's first run. As in any batch, a trial here can only pass or become a
+// suspect.
 //
-// A suspected error needs a new host, so the search must pause for it. Its next run sends the same requests again, and skips the first
-// passes that have been done. That is expensive, and no route should wait for the confirmations of others. So it pauses only twice: for
-// the first error, and before its long turns.
+// Confirming a suspected error needs a new host, so the search must pause. Its next run sends the same requests again, and skips the first
+// passes that are done. That is expensive, and no route should wait for the confirmations of others. So the search pauses only twice: for
+// the first error, and before it gives the hard routes more attempts.
 //
 // A generated file runs alone only to supply the second request of an overlap, to confirm a status 500, and at the very end, to show the
 // work that it leaves behind.
@@ -139,7 +140,7 @@ internal sealed class FirstPasses(SequenceRunner runner, TrialSearchOptions opti
             return;
         }
 
-        // The keys and tokens of the rival differ from those that it had when it was observed.
+        // The competing request now has other keys and tokens than when it was observed.
         RequestMessage[] partners = [.. job.Plan.Partners.Zip(rivals, static (observed, current) => current.InPlaceOf(observed))];
 
         // A trial may end the run before the call returns.

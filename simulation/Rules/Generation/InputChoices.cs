@@ -40,8 +40,8 @@ internal sealed class InputChoices(StepCatalog catalog)
         return [.. all.Take(isLeftOut ? 0 : beforeOmission).Append(InputValue.Omitted).Union(all)];
     }
 
-    // The client chooses the key of a row whose insertion has failed. The key of another row may be free in the search, whose sequences
-    // are never restored, and taken in the file's own run.
+    // If the insertion of a row has failed, the client chooses its key. The key of another row is no safe choice: it may be free during the
+    // search, which never resets the database's sequences, and taken when the file runs alone.
     private static bool IsOfNewRow(RouteInput input, Attempt? refused) =>
         input is { Kind: InputKind.Integer, References: null } && InputNames.IsKey(input) && refused is not null
         && refused.Exchange.Calls.Where(static call => call.IsError).SelectMany(TableNames.FullNamesFilledBy)

@@ -10,7 +10,7 @@ internal sealed record InputValue(string Text, RequestStep? Source = null)
     /// <summary>Stands for 1 or 2, by the user.</summary>
     public const string UserNumber = "«number»";
 
-    /// <summary>Stand for three letters and for four digits that differ between all steps, because many values must be unique.</summary>
+    /// <summary>Placeholders for three letters and for four digits, which differ in each step because many values must be unique.</summary>
     public const string Letters = "«letters»", Digits = "«digits»";
 
     public static InputValue Omitted { get; } = new(string.Empty);

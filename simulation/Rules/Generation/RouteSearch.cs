@@ -141,7 +141,7 @@ internal sealed class RouteSearch
             return 0;
         }
 
-        // A refusal of the very value that has been changed may hide all other complaints.
+        // A refusal of the value that has just been changed may hide the errors of all other inputs.
         bool blamesChange = attempt.Blamed.Any(input => attempt.Step[input] != previous.Step[input]);
         return (attempt.Statements.Length - previous.Statements.Length) switch
         {

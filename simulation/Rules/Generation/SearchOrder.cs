@@ -134,8 +134,8 @@ internal sealed class SearchOrder(
         return catalog.Count > before;
     }
 
-    // A row of the application's own making is in a state that it can really have, so the routes that may create it come first.
-    // Those with longer paths usually act on an existing row.
+    // A row that the application has created itself is in a state that can really occur, so the routes that may create it come first.
+    // Routes with longer paths usually act on an existing row.
     private bool CreateRow(SearchedRoute entity) =>
         _needs.RelatedTo(entity).Except(entities).Where(static route => route is { Shape.Method: "POST", Successes: [] })
             .OrderBy(static route => route.Shape.Template.Length).Take(Creators).Any(route => Round([route], LongTurn))

@@ -130,7 +130,7 @@ internal sealed partial class SecondRequests(SequenceRunner runner, InputChoices
             : step;
     }
 
-    // The rows that exist already come first, because each new one moves a minimum further away.
+    // Existing rows come first, because each new row takes the table further from a minimum that a rule may protect.
     private IEnumerable<RequestStep> ForOtherRows(RequestStep own, RouteInput key)
     {
         IEnumerable<InputValue> existing = choices.For(own, key, refused: null)
@@ -139,7 +139,7 @@ internal sealed partial class SecondRequests(SequenceRunner runner, InputChoices
         return existing.Take(1).Concat(Following(own[key])).Take(RowsMax).Select((value, number) => WithKey(own, key, value, number));
     }
 
-    // Of three guards, one must stay. So the first leaves beforehand, and the two others compete.
+    // For example, one of three administrators must stay. The first resigns beforehand, and the other two then compete.
     private IEnumerable<RequestStep> UntilRefusal(RequestStep own, IEnumerable<RequestStep> rivals)
     {
         List<RequestStep> before = [];

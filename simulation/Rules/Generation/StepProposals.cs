@@ -72,7 +72,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
                 .Take(Math.Max(1, input.Examples.Count - 1))
             select step.With(input, value);
 
-        // Each of these would be a gap, so their number has no limit.
+        // An input that no request delivers is reported as a gap, so all of these variants are tried.
         IEnumerable<RequestStep> withUnusual =
             from input in step.Route.Inputs
             where input is { IsUnusual: true, IsExpected: true }
@@ -131,7 +131,7 @@ internal sealed partial class StepProposals(StepCatalog catalog)
             .. Priced(Unlikely, writers.Select(writer => refused.Step.After(writer.Step.ForOtherUser()))),
             .. Priced(Possible, [refused.Step.After(creators)]),
 
-            // The last row of its kind may have to stay.
+            // The application may refuse to remove the last row of a kind.
             .. Priced(Possible, from one in refused.Step.Sources() where one.Route!.Writes select refused.Step.After(one.Again())),
         ];
     }

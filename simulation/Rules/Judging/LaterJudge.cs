@@ -12,7 +12,7 @@ namespace SimGraph.Rules.Judging;
 /// <summary>Revises a verdict by the time after its trial.</summary>
 internal sealed class LaterJudge(RequestJudge judge, TrialResult trial)
 {
-    // A surplus that takes more sizes than this comes from periodic work.
+    // If the extra changes take more distinct sizes than this, they come from periodic work.
     private const int SizesMax = 2;
 
     private Effect Once => judge.Expected.Once;
@@ -25,7 +25,9 @@ internal sealed class LaterJudge(RequestJudge judge, TrialResult trial)
     /// <summary>The changes that show that the work is under way, such as a job in the state "running".</summary>
     private Effect Unfinished => Early.Without(Once);
 
-    /// <summary>Returns null if the difference ends. A worker that ends elsewhere, or a client's retry, gives another verdict.</summary>
+    /// <summary>
+    /// Returns null if the difference disappears in time. A worker that ends in another state, or a client's retry, changes the verdict.
+    /// </summary>
     public RequestVerdict? Revise(RequestVerdict verdict)
     {
         RequestOutcome[] states = [.. trial.Later.Select(WithoutOtherTables)];

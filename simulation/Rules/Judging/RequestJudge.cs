@@ -35,7 +35,7 @@ internal sealed class RequestJudge(RequestPlan plan, params string[] filledInTri
     /// <param name="testFailure">See <see cref="Evidence.TestFailure"/>.</param>
     public RequestVerdict? Judge(TrialResult trial, string? testFailure = null)
     {
-        // After a repair, the successor may be refused, and then has no references.
+        // After a repair of the application, the follow-up request may be refused, and then has no fault-free executions.
         bool lacksReference = trial.Trial.IsSwap && plan.References.All(usual => usual.Trial.Partner != trial.Trial.Partner);
         if (!trial.IsInjected || trial.IsVoid || lacksReference)
         {

@@ -100,7 +100,9 @@ internal sealed record RequestVerdict(RequestRule Rule, bool IsError)
     /// <summary>The lines that name its rule and its repair.</summary>
     public IReadOnlyList<string> Advice => [$"Rule: {Rule.Name}. {Rule.Claim}", $"Repair: {Repair}"];
 
-    /// <summary>The gravest trial of a cause shows it. At the same rank, lasting damage is graver than a clean failure.</summary>
+    /// <summary>
+    /// Orders the verdicts of one cause; the most severe is reported. At equal severity, lasting damage counts more than a clean failure.
+    /// </summary>
     public (bool IsError, bool IsMajor, bool IsLasting) Gravity => (IsError, !IsMinor, StaysHalfDone);
 
     /// <summary>Whether another error with its cause is about other data, so that it remains after the repair of this one.</summary>

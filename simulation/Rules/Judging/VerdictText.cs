@@ -194,7 +194,7 @@ internal sealed class VerdictText(Evidence evidence, Ruling ruling)
             return false;
         }
 
-        // What a crash has left is an error if it refuses the client for good.
+        // What a crash leaves behind is an error if the client is then refused permanently.
         bool isRefusedAfterCrash = evidence.Trial is { Trial.Kind.KillsHost: true, Second: { } retry } && !Statuses.IsSuccess(retry.Status);
         return isRefusedAfterCrash || ruling.Pending is not null;
     }

@@ -14,7 +14,7 @@ internal sealed class PrivateTables
     /// <summary>Remembers the tables that a call writes, and returns the call.</summary>
     public ObservedCall Note(ObservedCall call)
     {
-        // The requests before the one that is tried have ended before the rows were marked.
+        // The test's earlier requests do not count, because they have ended before the rows were saved for comparison.
         if (call is { Protocol.IsSql: true, Owner: < CallOwners.FirstListed })
         {
             (Bookkeeping.Includes(call) ? _ofBookkeeping : _ofApplication).UnionWith(TableNames.FullNamesWrittenBy(call));

@@ -25,7 +25,7 @@ internal static class RequestValues
         return values;
     }
 
-    /// <summary>Gives the values at some places a fresh one of the same form. Each number gives another.</summary>
+    /// <summary>Replaces the values at some places by new ones of the same form. Each number gives other values.</summary>
     public static RequestMessage WithFresh(RequestMessage message, IReadOnlyList<string> places, int number)
     {
         // A request may have its key twice, as in the path and in the body.

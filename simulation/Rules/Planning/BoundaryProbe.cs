@@ -57,7 +57,7 @@ internal sealed class BoundaryProbe(RequestTrial trial, RequestPlan plan)
             return result;
         }
 
-        // The test's own state needs no second screening.
+        // If the boundary is where the test has left the data, that state has been screened already.
         bool isNew = _successes > (trial.State!.IsEdited ? 0 : 1), isInRows = isNew && again is not null && IsAccepted(again);
         if (isNew && !isInRows)
         {

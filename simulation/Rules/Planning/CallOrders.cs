@@ -62,7 +62,7 @@ internal static class CallOrders
 
     private static bool IsOfFirstOwner(ObservedCall call, RequestTrial trial) => call.Owner == trial.Owner && !call.IsOfReplica;
 
-    // A worker is always running, so its turn begins at the held call.
+    // A worker is always running, so it counts as the second actor only from the held call on.
     private static bool IsOfSecondActor(ObservedCall call, RequestTrial trial, ObservedCall held) =>
         (call.Owner, call.IsOfReplica) == (trial.SecondOwner, trial.UsesReplica)
             && (call.Owner != CallOwners.Background || call.Step > held.Step);
@@ -81,7 +81,7 @@ internal static class CallOrders
 
     private static IEnumerable<RequestTrial> HoldSecond(RequestTrial order, ActorCalls first, ActorCalls second)
     {
-        // A second actor that waits for a lock of the first cannot be held at any later call.
+        // If the second actor waits for a lock of the first, it reaches no later call at which it could be held.
         Footprint held = first.All[first.Held];
         int overtaking = second.All.TakeWhile(one => one.Call.Fault is null && one.Call.Step <= held.Call.ReleaseStep).Count();
         int index = second.LastSwitch(overtaking, first.All[first.Held..]);

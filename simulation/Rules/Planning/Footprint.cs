@@ -3,8 +3,8 @@ using SimGraph.Rules.Outcomes;
 
 namespace SimGraph.Rules.Planning;
 
-// Two calls commute unless one writes what the other uses. Where a call does not show what it uses, it stands for its whole server. That
-// errs toward more orders.
+// Two calls commute unless one writes what the other uses. A call that does not show what it uses is taken to use all data of its server,
+// which may add orders but loses none.
 /// <summary>The tables or keys that a call reads and writes.</summary>
 internal sealed class Footprint
 {

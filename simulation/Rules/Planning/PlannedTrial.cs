@@ -49,7 +49,7 @@ internal sealed record PlannedTrial(RequestTrial Trial, Pass Pass)
         };
     }
 
-    // The remaining parts of a trial only say where and for how long it interferes.
+    // The other members of a trial only say at which call, and for how long, it interferes.
     private bool HasSameActorsAndFault(RequestTrial other) =>
         (other.Kind, other.State, other.Partner, other.IsBackground, other.Sender, other.FurtherRequest)
             == (Trial.Kind, Trial.State, Trial.Partner, Trial.IsBackground, Trial.Sender, Trial.FurtherRequest);

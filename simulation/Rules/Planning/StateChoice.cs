@@ -56,7 +56,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? second, Act
         (EffectPart Amount, decimal Steps)[] guesses =
             [.. from amount in amounts.Parts from steps in StepsLeft(amount) orderby steps select (amount, steps)];
 
-        // Neither of two checkouts can be repeated, so only an edit leads to the last item.
+        // Neither of two checkouts can be repeated, so only an edit of the row can bring the stock down to its last item.
         if (HasRival)
         {
             return [.. from guess in guesses.Take(1) select Edited(state, guess.Amount, guess.Steps - 1) with { Count = 2 }];
@@ -126,7 +126,7 @@ internal sealed class StateChoice(Expectation expected, Expectation? second, Act
             from token in Usual.Tokens where Usual.Calls.Any(call => call.SentToken == token.Hash) select token.Lifetime;
         TimeSpan longest = ofTimers.Where(static time => time < BeyondMonth).Append(BeyondDay).Max();
 
-        // Rows with many different deadlines need no state for each, so one stands for all that are less than twice as long.
+        // Rows may have many different deadlines. To limit the number of states, one covers all lifetimes that are less than twice as long.
         return
             from lifetime in ofTokens.Concat(ofKeys).Concat(ofRows).Append(longest).Order()
             where lifetime < BeyondMonth

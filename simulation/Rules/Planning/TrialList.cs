@@ -35,7 +35,7 @@ internal static class TrialList
             ];
         }
 
-        // Each distinct write has its turn before a read or a later round of a loop.
+        // Each distinct write is tried before any read, and before any later round of a loop.
         return
         [
             .. InState(all, selection).OrderBy(trial => (trial.Occurrence, !Transactions.Changes(HeldCallOf(trial, selection.Usual))))
@@ -113,7 +113,8 @@ internal static class TrialList
     private static bool ShowsPlainCause(RequestTrial trial) =>
         trial is { Kind: UndisturbedTrial } or { Kind: OverlapTrial, HasWriter: true, IsOfPartner: true };
 
-    // Near a boundary, a failed call does what it does anywhere. After a lifetime, the request makes calls that have had no fault yet.
+    // Near a boundary of the data, a failed call has its usual effect, so it is not tried again. After an entry has expired, the request
+    // makes new calls, which have had no fault yet.
     private static IEnumerable<RequestTrial> InState(IEnumerable<RequestTrial> trials, TrialSelection selection) =>
         from trial in trials
         where selection.Plan.State?.Kind switch
@@ -148,7 +149,7 @@ internal static class TrialList
             .Where(trial => !needless.Contains(trial));
     }
 
-    // The held actor has committed something that keeps its copy back, and that may expire.
+    // The held actor has committed something, such as a lease, that blocks the second request and may expire.
     private static bool MayHoldLease(TrialResult result)
     {
         bool isWithCopy = result.Trial is { IsOrder: true, HasTwoLocalRequests: true, Partner: null, SecondSwitch: null };

@@ -15,7 +15,7 @@ internal static class WorkerTrials
             return [];
         }
 
-        // The rules need the control in order to know what the worker does with two jobs.
+        // The rules need this fault-free execution in order to know what the worker does with two waiting jobs.
         RequestTrial[] controls =
             [.. selection.Plan.References.Select(static one => one.Trial).Where(static one => one.Kind is BacklogDelayTrial)];
         IEnumerable<RequestTrial> duringWork =

@@ -54,7 +54,7 @@ internal sealed class LateUse : RequestRule
 
     private static bool Counts(RequestError error, Evidence evidence)
     {
-        // Only the slow task reports an exception that occurs even without a fault. In other trials, it would hide the later rules.
+        // An exception that occurs even without a fault is reported only by SlowTaskTrial. In other trials, it would hide the later rules.
         if (IsUsual(error, evidence))
         {
             return error.IsOfDisposedObject && evidence.Kind is SlowTaskTrial;

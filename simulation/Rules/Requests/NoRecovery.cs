@@ -60,7 +60,7 @@ internal sealed class NoRecovery : RequestRule
             return isSkipped || !Statuses.IsSuccess(retry.Status);
         }
 
-        // If a part of the effect is there, those remains are the cause: see PartialWrite.
+        // If a part of the effect is committed, that part is the cause, and the rule PartialWrite reports it.
         if (!fault.Regular.IsEmpty && !fault.Regular.Is(evidence.Once))
         {
             return false;

@@ -34,7 +34,7 @@ internal sealed class PartialWrite : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        // A request that has succeeded, or that has left nothing but a record of its failure, has no remains.
+        // There is no partial write if the request has succeeded, or has left nothing but a record of its failure.
         if (evidence.Fault is not { MayHaveFailed: true, Regular.IsEmpty: false } fault)
         {
             return null;
@@ -57,7 +57,7 @@ internal sealed class PartialWrite : RequestRule
             return CheckTemporaryRemains(fault);
         }
 
-        // No design can intend remains that lock the client out for good.
+        // No design can intend that the changes of a failed request lock the client out permanently.
         Harm harm = evidence.StaysRefusedAfterCrash ? Harm.Defect : Harm.Remains;
         return new Breach(harm, fault.Retried?.DifferenceTo(evidence.Once) ?? fault.Regular) { Site = SiteOf(evidence, fault) };
     }

@@ -87,7 +87,7 @@ internal static class RequestRules
         RequestRule[] rules = evidence.Kind is UndisturbedTrial ? OfUndisturbed : OfOneHost;
         Ruling[] rulings = [.. rules.Select(rule => Apply(rule, evidence)).OfType<Ruling>()];
 
-        // The first error names the finding, but must not hide that a later one is witnessed.
+        // The first error names the finding. If a later error has a witness, and so needs no assumption, the finding must still say that.
         string? witness = rulings.Select(static ruling => ruling.Witness).OfType<string>().FirstOrDefault();
         return rulings.MinBy(static ruling => (!ruling.IsError, ruling.IsMinor)) is { } first ? first with { Witness = witness } : null;
     }

@@ -2,7 +2,10 @@ using SimGraph.Rules.Calls;
 
 namespace SimGraph.Rules.Rows;
 
-/// <summary>The committed rows of one database. Its methods block, and throw <see cref="DatabaseException"/>.</summary>
+/// <summary>
+/// The committed rows of one database, and a saved state of them, called the mark. Its methods block, and throw
+/// <see cref="DatabaseException"/>.
+/// </summary>
 internal interface IMarkedDatabase
 {
     string Name { get; }

@@ -18,7 +18,8 @@ internal sealed class Batches
 
     private readonly List<string> _tests = [];
 
-    // Only requests with equal keys share a batch. So the missed items of two batches do not mix, whichever of them ends first.
+    // Only requests with equal keys share a batch. So the requests that two batches have not reached are never joined, and the result does
+    // not depend on which batch ends first.
     private readonly List<(RequestSearch Search, object Key)> _waiting = [];
 
     public void Add(IEnumerable<ObservedTest> tests, IEnumerable<RequestSearch> searches, bool areLast)
@@ -55,7 +56,7 @@ internal sealed class Batches
 
     private static ScreenReport? ReportOf(SearchRun batch, int item) => (batch.Result.Report as BatchReport)?.Items[item];
 
-    // A trial may have damaged the host. The next batch is shorter, so this ends.
+    // A trial may have damaged the host before the batch reached these requests. Each further batch is shorter, so the repetition ends.
     private void RequeueMissed(SearchRun batch, RequestSearch[] items)
     {
         RequestSearch[] missed = [.. items.Where((_, index) => ReportOf(batch, index) is null)];

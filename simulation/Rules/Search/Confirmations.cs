@@ -125,7 +125,7 @@ internal sealed class Confirmations(TrialLog log, bool isFile)
         log.Count(result, plan, own.Finding?.Verdict, isDecided: !report.Gaps.Contains(RequestGaps.CacheNotChecked));
         if (suspect.Expected is { } expected && new RequestJudge(plan).Judge(result with { Later = [] })?.Cause == expected.Cause)
         {
-            // Screening was right, whatever the following hour has changed.
+            // The suspicion of screening was right, even if the following hour has repaired the data.
             _attempts.Remove((expected.Cause, expected.IsError));
         }
     }

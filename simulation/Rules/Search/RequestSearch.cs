@@ -88,7 +88,7 @@ internal sealed class RequestSearch
         {
             _partners = _others.PartnersOf(Target);
 
-            // Trials refer to their partner by its position, so the rival stays the first.
+            // Trials refer to their partner by its position, so the competing request of a generated file stays the first partner.
             RequestMessage[] messages = _rival is null ? [.. _partners.Messages]
                 : [_rival, .. _partners.Messages.Where(one => (one.Route, one.Role) != (_rival.Route, _rival.Role))];
             RequestPlan plan = state.Job.Plan with { Partners = messages };
@@ -123,7 +123,7 @@ internal sealed class RequestSearch
         (TrialResult Result, Suspect? Suspect)[] judged = [.. report.Trials.Select(one => (one, Suspect.Of(one, judge.Judge(one), judge)))];
         Suspect[] errors = [.. judged.Select(static one => one.Suspect).OfType<Suspect>().Where(static one => one.Pass == Pass.First)];
 
-        // The rival may not meet the request when it runs alone, so their overlaps are repeated then.
+        // An overlap with the competing request of a generated file may end differently on a host of its own, so it is repeated there.
         IEnumerable<TrialResult> passed = from one in judged where one.Suspect is null select one.Result;
         TrialResult[] cleared = [.. passed.Where(result => result.Trial.Partner is null && !HasStandstill(result.Trial))];
         Array.ForEach(cleared, result => Log.Count(result, plan, verdict: null, isDecided: true));
@@ -131,7 +131,7 @@ internal sealed class RequestSearch
         _states[0].ContinueAfterBatch(report, cleared, errors);
         UpdateLog();
 
-        // A standstill is reported as a second trial, which only the first can show again.
+        // A worker that has ended is reported as a second trial. That trial can be found again only by repeating the first.
         bool HasStandstill(RequestTrial trial) => report.Trials.Count(other => other.Trial with { FurtherRequest = default } == trial) > 1;
     }
 

@@ -6,7 +6,7 @@ internal enum RouteUrgency
     /// <summary>Its latest search has failed the command.</summary>
     Failed,
 
-    /// <summary>Its simultaneous copies have.</summary>
+    /// <summary>The latest run of its simultaneous copies has failed the command.</summary>
     Raced,
 
     /// <summary>It is new, or its code has changed since its latest complete search.</summary>

@@ -25,7 +25,7 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
     /// <summary>The pass of its next screening; null if it needs none.</summary>
     public Pass? Due => _remaining.Select(one => (Pass?)one.PassAfter(Failed)).Append(_unlisted).Min();
 
-    // A suspicion that its own run has refuted postpones nothing.
+    // The trials whose errors count as known. A suspicion that its confirmation has refuted is not among them, and so postpones no trial.
     private IEnumerable<RequestTrial> Failed => from error in _errors where log.HasError(error.Cause) select error.Trial;
 
     // After a false suspicion, the next screening tries all remaining trials. Otherwise each further false one would cost a screening.
@@ -40,7 +40,8 @@ internal sealed class StateProgress(ScreenJob first, TrialLog log)
         Job = Job with { Batch = BatchResult.Of(report, cleared) };
         _unlisted = errors is not [] || report.EndedAt is not null ? Pass.First : Pass.Second;
 
-        // The rival's file must run alone first. So its overlaps wait for pass 2, unless an error shows only with the rival.
+        // A generated file may end with a second request that competes with this one. That request is known only after the file has run
+        // alone, so overlaps with it wait for pass 2, unless they are needed to show a suspected error.
         bool needsRival = errors.GroupBy(static one => one.Expected?.Cause).Any(static same => same.All(HasPartner));
         if (report.EndedAt is null && !needsRival)
         {

@@ -31,7 +31,7 @@ internal sealed record Suspect(ConfirmJob Job, Pass Pass)
             return null;
         }
 
-        // A run costs as much as the first pass of another route, so only an error gets one at once.
+        // A confirmation costs as much as the first pass of another route, so only a suspected error is confirmed at once.
         Pass earliest = verdict switch
         {
             { IsError: true } => Pass.First,

@@ -106,7 +106,7 @@ internal sealed class TrialLog(Route route)
             return;
         }
 
-        // The own run of a trial overrules its screening.
+        // The run that confirms a trial overrules its screening.
         FailedInRealTime.RemoveAll(known => known.Trial == result.Trial);
         if (verdict is not null && RealTimeTrials.Include(result.Trial))
         {

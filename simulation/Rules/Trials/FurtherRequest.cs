@@ -10,7 +10,10 @@ internal enum FurtherRequest
 {
     None,
 
-    /// <summary>A copy that must do the usual work, with the rows of the trial. A job that fails forever still blocks its queue.</summary>
+    /// <summary>
+    /// A copy of the request, sent with the rows that the trial has left. It must cause the usual work, which a job that fails forever
+    /// would block.
+    /// </summary>
     InSequence,
 
     /// <summary>The same with restored rows, because a second copy would be refused, or would have nothing to do.</summary>

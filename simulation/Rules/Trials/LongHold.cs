@@ -1,6 +1,6 @@
 namespace SimGraph.Rules.Trials;
 
-/// <summary>For what a call stays held beyond the usual <see cref="RequestTrial.HoldTime"/>.</summary>
+/// <summary>Why a call stays held for longer than the usual <see cref="RequestTrial.HoldTime"/>.</summary>
 internal enum LongHold
 {
     None,

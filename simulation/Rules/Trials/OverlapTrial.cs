@@ -51,7 +51,7 @@ internal sealed class OverlapTrial : HeldCallTrial
     // nothing in common with those of the second request. All further orders are derived from these.
     private IEnumerable<RequestTrial> FirstSwitches(TrialSelection selection, ActorPair pair)
     {
-        // A kept load can become stale only after its query.
+        // A cached result can become stale only after the query that has loaded it.
         ObservedCall[] calls =
             [.. selection.Usual.CallsOf(CallOwners.Request).Where(call => selection.IsAwaited(call) && FollowsLoad(call))];
 
@@ -60,7 +60,7 @@ internal sealed class OverlapTrial : HeldCallTrial
             pair.KeptLoad is null ? [] : [.. calls.Where(static call => call.Protocol.Role == ServerRole.Cache).Skip(1)];
         return
         [
-            // Storing it in memory needs no call.
+            // Storing the result in memory needs no call.
             .. At(CallPart.Answer, call => call == pair.KeptLoad),
             .. At(CallPart.Request, call => calls.Contains(call)),
 

@@ -67,8 +67,8 @@ internal sealed record RequestTrial
     public CallPart Part { get; init; }
 
     /// <summary>
-    /// Whether requests without faults follow, which alone are then judged. One fault can lose its own job and also end the worker, and
-    /// these two defects have different repairs. So screening reports a standstill as a second trial, which has this value.
+    /// Whether requests without faults follow the trial; only those are then judged. One fault can lose its own job and also end the
+    /// worker, and these two defects have different repairs. So screening reports the ended worker as a second trial, which has this value.
     /// </summary>
     public FurtherRequest FurtherRequest { get; init; }
 

@@ -40,7 +40,7 @@ internal sealed class SchedulerCalls
         Receipt,
     }
 
-    /// <summary>Whether it is the first write of the package after the user's work, which begins to record that work as done.</summary>
+    /// <summary>Whether it is the package's first write after the user's job, with which it begins to record the job as done.</summary>
     public bool IsReceipt(ObservedCall call) => _roles.GetValueOrDefault(call) == Role.Receipt;
 
     /// <summary>Whether another actor may get its turn at this call.</summary>

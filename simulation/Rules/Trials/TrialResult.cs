@@ -54,7 +54,9 @@ internal sealed record TrialResult(RequestTrial Trial, RequestOutcome First)
 
     public IReadOnlyList<Control> Controls { get; init; } = [];
 
-    /// <summary>Whether it shows nothing, because its state could not be reached, or the caller gave up during a long hold.</summary>
+    /// <summary>
+    /// Whether the trial is meaningless, because its state could not be reached, or the caller timed out while its call was held.
+    /// </summary>
     public bool IsVoid { get; init; }
 
     /// <summary>After how much of a long hold the application's own timeout has ended the call; null if it has not.</summary>

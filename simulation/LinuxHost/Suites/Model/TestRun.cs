@@ -48,7 +48,9 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     /// <summary>Null unless its job is a single trial.</summary>
     internal ConfirmJob? Confirmation => Job as ConfirmJob;
 
-    /// <summary>With a moment, only the work of stopped objects is judged, and not the test.</summary>
+    /// <summary>
+    /// If set, an object is stopped early at this moment. Only the work of stopped objects is then judged, and not the test.
+    /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StopMoment? Stop { get; init; }
 
@@ -76,7 +78,9 @@ internal sealed record TestRun(IReadOnlyList<TestMethod> Tests, ulong Seed)
     /// <summary>The choices that are made as in a quiet run, whatever the seed.</summary>
     public TestChoice Quiet { get; init; }
 
-    /// <summary>Whether the result has events, stacks and source lines. This is slow, and does not change the run.</summary>
+    /// <summary>
+    /// Whether the run is described: its result then has events, stacks and source lines. This is slow, and does not change the run.
+    /// </summary>
     [JsonIgnore]
     public bool IsDescribed { get; init; }
 

@@ -24,7 +24,7 @@ internal sealed class NewHostCheck(IApplication application, RestoredTrials tria
             return null;
         }
 
-        // These remain if the new host ends the process.
+        // These gaps are noted first, so that they are reported even if the new host ends the process.
         gaps.OfHosts = RequestGaps.NewHostFails;
         gaps.Freeze();
         int databases = application.Status.Databases;

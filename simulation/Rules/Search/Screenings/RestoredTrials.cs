@@ -117,7 +117,7 @@ internal sealed class RestoredTrials(IApplication application, RequestPlan plan)
             .Any(order => order.All(second => second.Status == status && second.Calls.Length == calls.Length));
     }
 
-    // Time cannot be taken back, so none passes before a refusal has proved to last.
+    // Virtual time cannot be turned back, so the trials wait for a rate limiter only after a refusal has proved to last.
     private TrialResult Execute(RequestTrial trial)
     {
         TrialResult result = application.Execute(trial, Plan);

@@ -112,11 +112,12 @@ internal sealed class RequestTargets
     private static bool PrecedesLast(RequestTarget one) =>
         one is { Test.IsGenerated: true, IsPreparation: false } && one.Test.Report.Requests[^1].Number == one.Request.Number + 1;
 
-    // An early request has cheaper runs. But in a generated file, only the last but one has a rival.
+    // An early request of a test has cheaper runs. But in a generated file, only the last but one has a competing request.
     private static (bool, int, int, bool, int) OrderOf(RequestTarget one) =>
         (one.IsPreparation, -one.Shape.Length, -one.ChangedColumns, !PrecedesLast(one), one.Test.IsGenerated ? 0 : one.Request.Number);
 
-    // Neither kind stands for the other: the user knows which values matter, and only a generated file has a rival user.
+    // A request of the user does not replace a generated one, or the reverse: the user knows which values matter, and only a generated file
+    // has a competing request of a second user.
     private static IEnumerable<RequestTarget> ToSearch(IEnumerable<RequestTarget> route)
     {
         ILookup<bool, RequestTarget> byOrigin = route.ToLookup(static one => one.Test.IsGenerated);

@@ -22,7 +22,7 @@ internal sealed class StopTimesOut : StopRule
     {
         bool hasTimedOut = stop.Outcome is StopOutcome.ReachedLimit or StopOutcome.GaveUp;
 
-        // A time limit is the right answer to a peer that says nothing.
+        // A timeout is the correct reaction to a peer that has stopped responding.
         return hasTimedOut && stop.Peer != PeerFault.Silent ? StopWords.OfWait(stop, "times out") : null;
     }
 }

@@ -17,7 +17,7 @@ internal static class FailureDetail
             return known;
         }
 
-        // The stacks of a run that does not end show where it was by chance.
+        // A run that does not end is stopped at an arbitrary point, so its stacks do not identify the cause.
         bool hasCulprit = violation.Class is not (ViolationClass.Liveness or ViolationClass.Harness);
         string?[] parts =
         [

@@ -10,7 +10,7 @@ internal sealed class BlockedThreads(IReadOnlyList<(HostedThread Thread, StackTr
 {
     public IEnumerable<StackTrace> Stacks => all.Select(static one => one.Stack);
 
-    /// <summary>A thread of the program must not call it unsimulated, because the other threads do that themselves.</summary>
+    /// <summary>Do not call this inside <c>Caller.Unsimulated</c>: each blocked thread enters that itself to read its stack.</summary>
     public static BlockedThreads Of(HostedProcess process, bool hasLines) =>
         new([.. process.Waiting.ToArray().Select(thread => (thread, Caller.Threads.StackOf(thread, hasLines)))]);
 

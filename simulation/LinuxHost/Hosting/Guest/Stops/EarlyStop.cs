@@ -161,7 +161,7 @@ internal sealed class EarlyStop
         Invoke(Caller.Unsimulated(static () => typeof(IAsyncDisposable).GetMethod(nameof(IAsyncDisposable.DisposeAsync))));
     }
 
-    // The moment lists no tokens. But it lists a null that the test has passed for a nullable token.
+    // The arguments of a StopMoment omit cancellation tokens, except a null that the test has passed for a nullable one.
     private bool IsToken(ParameterInfo parameter, MethodInfo method) => parameter.ParameterType == typeof(CancellationToken)
         || (parameter.ParameterType == typeof(CancellationToken?) && method.GetParameters().Length > _arguments.Length);
 

@@ -21,7 +21,7 @@ internal interface IStopHarness
     /// <summary>The full name of its class. The work of that class is not blamed on a stop.</summary>
     string Class { get; }
 
-    /// <summary>Whether this run either lists the moments for further stops, or tries one.</summary>
+    /// <summary>Whether this run lists the moments at which an object could be stopped early, or tries one of them.</summary>
     bool HasMoments { get; }
 
     StopMoment? Moment { get; }

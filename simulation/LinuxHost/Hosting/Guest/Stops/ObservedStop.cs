@@ -37,13 +37,13 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     /// <summary>A second call that the simulator has made while this one was pending.</summary>
     public OwnerCall? Second { get; set; }
 
-    /// <summary>Null unless the run is described.</summary>
+    /// <summary>The stack of its call; null unless the run collects stacks for a report.</summary>
     public StackTrace? Stack { get; init; }
 
     /// <summary>The thread that has called it.</summary>
     public required HostedThread Thread { get; init; }
 
-    /// <summary>Its arguments for another run; null if they cannot be copied, or if the run has no moments.</summary>
+    /// <summary>Its arguments for another run; null if they cannot be copied, or if the run neither lists nor tries early stops.</summary>
     public StopArgument?[]? Arguments { get; set; }
 
     /// <summary>Whether its arguments are known. Any further ones are those of an overload that it calls.</summary>
@@ -122,15 +122,18 @@ internal sealed class ObservedStop(WorkOwner owner, OwnerCall call, TimeSpan beg
     /// <summary>Whether its caller awaits the remaining work separately.</summary>
     public bool IsWorkAwaited { get; set; }
 
-    /// <summary>Whether it can no longer lead to a finding. Read it unsimulated.</summary>
+    /// <summary>Whether it can no longer lead to a finding. Read it inside <c>Caller.Unsimulated</c>.</summary>
     public bool HasEndedCleanly =>
         this is { Ended: not null, Activity: null, HasTimedOut: false, Timeout: null, Owner.IsHost: false }
         && !Left.Any(static work => work.IsAlive);
 
-    /// <summary>Whether an argument may have selected a part of the work: of two equal tasks, one has ended. Read it unsimulated.</summary>
+    /// <summary>
+    /// Whether an argument may have selected a part of the work: of two equal tasks, one has ended. Read it inside
+    /// <c>Caller.Unsimulated</c>.
+    /// </summary>
     public bool HasEndedOnlyPart => _hadEndedOnlyPart ?? (MayHaveKey && Found.GroupBy(static work => work.Code).Any(HasPartlyEnded));
 
-    /// <summary>Whether it has thrown an exception, or can answer "not stopped yet". Read it unsimulated.</summary>
+    /// <summary>Whether it has thrown an exception, or can answer "not stopped yet". Read it inside <c>Caller.Unsimulated</c>.</summary>
     public bool ReportsTimeout => call.HasFailed || call.Result is Task<bool> { IsCompletedSuccessfully: true, Result: false }
         || owner.Type.GetMethods(Members.OfInstance).Any(method => method.Name == call.Method && method.ReturnType == typeof(bool));
 

@@ -77,7 +77,8 @@ internal sealed class OwnerCall(string method, OwnerCall? caller, long number)
     /// <summary>Until the call completes, all its waits lead to the same moment for a stop.</summary>
     public void OnWait(string place)
     {
-        // Libraries wait all the time in the context of a host, so only the work that its calls leave gives it moments.
+        // Libraries wait all the time in the context of a host. So a host is stopped early only at the waits of work that its calls have
+        // left.
         if (IsOfHost)
         {
             return;

@@ -23,12 +23,12 @@ internal sealed class StartedWork(object handle, MemberInfo code, OwnerCall call
 
     public TimeSpan At { get; init; }
 
-    /// <summary>Null unless the run is described.</summary>
+    /// <summary>The stack of its start; null unless the run collects stacks for a report.</summary>
     public StackTrace? Stack { get; init; }
 
     public bool IsTimer => handle is not (Task or HostedThread);
 
-    /// <summary>Uses reflection, so a thread of the program must read it unsimulated.</summary>
+    /// <summary>Uses reflection, so a thread of the program must read it inside <c>Caller.Unsimulated</c>.</summary>
     public bool IsAlive => handle switch
     {
         Task task => !task.IsCompleted && AsyncFrame.In(task) is not [{ State: IAsyncDisposable, IsAwaiting: false }],

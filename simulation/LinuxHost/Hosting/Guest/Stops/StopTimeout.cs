@@ -19,7 +19,7 @@ internal sealed record StopTimeout(StopOutcome Outcome, StartedWork? Work, Obser
     /// <summary>Whether the work was still alive when it had had time to unwind after the stop.</summary>
     public bool HasWorkSurvived { get; set; }
 
-    /// <summary>Whether the stop has ended the work in another way. Read it unsimulated.</summary>
+    /// <summary>Whether the stop has ended the work in another way. Read it inside <c>Caller.Unsimulated</c>.</summary>
     public bool HasEndedWork =>
         Work is { IsAlive: false } && !HasWorkSurvived && Awaited!.State is not (WorkState.NeverBegan or WorkState.HasFailed);
 }

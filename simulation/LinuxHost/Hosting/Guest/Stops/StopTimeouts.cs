@@ -25,7 +25,7 @@ internal sealed class StopTimeouts(HostedProcess process, OwnCode own, WorkLedge
 
     private TimeSpan Now => process.Machine.World.Now;
 
-    // Under a fault, a time limit of a service does what it is meant for.
+    // Under a fault, a timeout of a service is the intended reaction, and no defect.
     private bool IsDisturbed => ledger.Harness is null && (process.Shared.Causes.Latest is not null || process.Timing.HasStalled);
 
     /// <summary>Receives each call while a stop is pending. A wait has ended when its thread calls again, or its timer fires.</summary>

@@ -58,7 +58,7 @@ internal sealed class StopWatcher
 
     private TimeSpan Now => _process.Machine.World.Now;
 
-    /// <summary>An object that another one stops may rely on that order, so it gets no moments.</summary>
+    /// <summary>An object that another one stops may rely on that order, so it is never stopped early.</summary>
     public StopMoment[] Moments() =>
     [
         .. _stops.Where(static stop => stop is { Call.Caller: null or { IsOfHost: true }, Owner.HasWorked: true })

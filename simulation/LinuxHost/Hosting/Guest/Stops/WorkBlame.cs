@@ -6,7 +6,7 @@ using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;
 
-/// <summary>Chooses the work that a finding about one stop names. Call it unsimulated.</summary>
+/// <summary>Chooses the work that a finding about one stop names. Call it inside <c>Caller.Unsimulated</c>.</summary>
 internal sealed class WorkBlame(OwnCode own, WorkLedger ledger, ObservedStop stop)
 {
     private readonly StartedWork[] _alive = ledger.AliveAfter(stop);

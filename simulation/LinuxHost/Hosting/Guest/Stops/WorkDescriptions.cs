@@ -8,7 +8,7 @@ using SimGraph.Rules.Stops.Evidence;
 
 namespace SimGraph.Hosting.Guest.Stops;
 
-/// <summary>Describes a stop and its work as steps with source lines. Call it unsimulated.</summary>
+/// <summary>Describes a stop and its work as steps with source lines. Call it inside <c>Caller.Unsimulated</c>.</summary>
 internal sealed class WorkDescriptions(HostedProcess process, OwnCode own, WorkLedger ledger)
 {
     private TimeSpan Now => process.Machine.World.Now;
@@ -69,7 +69,7 @@ internal sealed class WorkDescriptions(HostedProcess process, OwnCode own, WorkL
         return Of(stop, work, new StopStep(Now, text, place)) with { State = state };
     }
 
-    /// <summary>Returns the line at which an async method waits; null unless the run is described.</summary>
+    /// <summary>Returns the line at which an async method waits; null unless the run collects stacks for a report.</summary>
     public string? AwaitOf(object task)
     {
         using var source = new AwaitLines(process.Command.Program);

@@ -39,18 +39,22 @@ internal sealed class WorkLedger(HostedProcess process, OwnCode own, IStopHarnes
         }
     }
 
-    /// <summary>Returns the living work that a stop should have ended, the latest first. Call it unsimulated.</summary>
+    /// <summary>
+    /// Returns the living work that a stop should have ended, the latest first. Call it inside <c>Caller.Unsimulated</c>.
+    /// </summary>
     public StartedWork[] AliveAfter(ObservedStop stop) =>
         [.. _work.Where(work => stop.Covers(stop.Owner.IsHost ? work.HostCall : work.Call.Origin) && work.IsAlive).Reverse()];
 
-    /// <summary>Returns the living work that a completed call has left. Call it unsimulated.</summary>
+    /// <summary>Returns the living work that a completed call has left. Call it inside <c>Caller.Unsimulated</c>.</summary>
     public StartedWork[] LeftBy(OwnerCall call) =>
         [.. _work.Where(work => (work.Call.Origin == call || work.HostCall == call) && work.IsAlive)];
 
-    /// <summary>Returns all living work that a call of an object has led to, also that of pending calls. Call it unsimulated.</summary>
+    /// <summary>
+    /// Returns all living work that the calls of an object have started, also the pending calls. Call it inside <c>Caller.Unsimulated</c>.
+    /// </summary>
     public StartedWork[] AliveWithin(WorkOwner owner) => [.. _work.Where(work => work.Call.IsWithin(owner) && work.IsAlive)];
 
-    /// <summary>Call it unsimulated.</summary>
+    /// <summary>Call it inside <c>Caller.Unsimulated</c>.</summary>
     public bool HasLivingWork(WorkOwner owner) => _work.Exists(work => work.Call.Owner == owner && work.IsAlive);
 
     /// <summary>Returns the module of the nearest of the user's methods on the stack.</summary>

@@ -24,12 +24,12 @@ internal sealed record FailPolicy
     /// <summary>Whether a limit must not leave tests or requests untried, and no run may have a gap.</summary>
     public bool Incomplete { get; init; }
 
-    /// <summary>The largest margin that fails; null if none does.</summary>
+    /// <summary>A test fails the command if a thread delay of at most this length makes it fail; null if no such test does.</summary>
     public TimeSpan? Margin { get; init; }
 
     public TestFinding Apply(TestFinding finding) => finding with { IsForbidden = Forbids(finding), IsTolerated = Tolerates(finding) };
 
-    // An error never passes where the same finding would fail as a warning.
+    // An error is never tolerated if the same finding would fail the command as a warning.
     private bool Tolerates(TestFinding finding) =>
         OnlyWitnessed && !AllErrors && finding.IsAssumed && !Forbids(finding with { Rank = FindingRank.Warning });
 

@@ -99,7 +99,7 @@ internal sealed class FindingReview(ITestAssembly assembly, SuiteOptions options
             findings[index] = findings[index] with { Passing = PassingTestRun.Find(assembly, findings[index], cancellation) };
         }
 
-        // A failure that was seen only once, not even again during its shrinking, may be one of the simulator.
+        // A failure that was seen only once, and not again while it was shrunk, may come from a defect of the simulator.
         int[] first = [.. Flaky(findings).OrderBy(index => findings[index].Order)
             .Where((index, place) => place < options.Confirmations || findings[index] is { Smallest: null, Failures: 1, Runs: > 1 })];
         ParallelRunner.For(first.Length, options.Jobs, next => Confirm(first[next]), cancellation);

@@ -129,7 +129,7 @@ internal sealed record SuiteReport(IReadOnlyList<TestTotals> Tests, IReadOnlyLis
 
     private int RoutesWith(GapKind kind) => Search?.Coverage.Count(route => route.Gaps.Any(gap => gap.Kind == kind)) ?? 0;
 
-    // No other shard or campaign makes up for these.
+    // What was left out here, and no other shard or campaign will try.
     private IEnumerable<string> Omissions()
     {
         if (RoutesWith(GapKind.Unreadable) is > 0 and int routes)

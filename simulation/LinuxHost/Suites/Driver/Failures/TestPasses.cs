@@ -17,7 +17,7 @@ internal sealed class TestPasses : IShrinkPasses
     private static readonly TestChoice[] OfMachine =
         [TestChoice.TimeZone, TestChoice.Culture, TestChoice.Date, TestChoice.Memory, TestChoice.Pool, TestChoice.Timers];
 
-    // A quiet run has to make these choices too, so it can fail because of them.
+    // Even the run with seed 0 has to make these choices, so they can be the cause of its failure.
     private static readonly TestChoice[] Arbitrary = [TestChoice.Randomness, TestChoice.HashOrder, TestChoice.Order];
 
     private ShrinkLoop _loop = null!;
@@ -52,7 +52,7 @@ internal sealed class TestPasses : IShrinkPasses
 
     private static Interruption AsSwitch(Interruption interruption) => interruption with { Stall = TimeSpan.Zero };
 
-    // Only orders have more than two tests. They have the quiet seed, so the command of the seed also repeats a shorter order.
+    // Only runs that vary the order of tests have more than two. They use seed 0, so the same command also repeats a shorter order.
     private void RemoveTests()
     {
         Halving.Reduce(Smallest.Tests, Attempt, () => Smallest is { IsParallel: false, Seed: TestRun.QuietSeed } && _loop.CanContinue);
@@ -66,7 +66,7 @@ internal sealed class TestPasses : IShrinkPasses
 
     private List<TestChoice> Reduce()
     {
-        // The rank comes first, in case the runs are not enough for the rest.
+        // Whether the failure needs a stall decides its severity. So that is tried first, in case the limit of runs ends the shrinking.
         if (Kept.Count > 0 && !Try([]) && Kept.Any(IsStall) && !Try([.. Kept.Select(AsSwitch)]))
         {
             // Switches cannot replace the stalls. Try the stalls alone, and if they do not suffice, the other interruptions alone.
@@ -102,7 +102,8 @@ internal sealed class TestPasses : IShrinkPasses
             : [.. Arbitrary.Where(CanAvoidFailure).Take(1)];
     }
 
-    // An order has no source lines. So this looks for a seed whose switches cause the same failure in the quiet order.
+    // A different order of ready work has no source line to show. So this looks for a seed that causes the same failure by thread switches
+    // alone.
     private bool ReplaceOrderWithSwitches()
     {
         for (ulong seed = 1; seed <= SeedsForSwitches; seed++)

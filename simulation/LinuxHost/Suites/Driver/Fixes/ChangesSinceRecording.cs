@@ -15,7 +15,9 @@ internal sealed class ChangesSinceRecording(IReadOnlyList<string> modules, Input
     /// <summary>Those of the <see cref="Modules"/> that belong to the tested programs.</summary>
     public IReadOnlyList<string> Code { get; } = [.. modules.Where(ProgramIdentity.IsOfProgram)];
 
-    /// <summary>Those of this machine. One that is among the <see cref="Modules"/> may hide the failure.</summary>
+    /// <summary>
+    /// How the servers of this machine differ from their images. A difference that is among the <see cref="Modules"/> may hide the failure.
+    /// </summary>
     public IReadOnlyList<ServerDifference> Lacks { get; init; } = [];
 
     private bool HasOtherFiles => recorded?.Files is not null && current.Files is not null && recorded.Files != current.Files;

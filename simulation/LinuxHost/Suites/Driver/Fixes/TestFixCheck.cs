@@ -120,7 +120,8 @@ internal sealed class TestFixCheck(KnownFailure known, ITestAssembly assembly, S
         return StillFails("the recorded run fails as before.", FindingReview.Shrink(assembly, found, options, cancellation));
     }
 
-    // Seeds may never hit the schedule that the search of a bound has found. They follow, because an edit can move it to a higher bound.
+    // Random seeds may never hit the schedule that the search with a preemption bound has found, so that search is repeated. Seeds follow
+    // it, because after an edit the failure may need more preemptions.
     private FixAnswer? SearchSchedules(CancellationToken cancellation)
     {
         if (known.Run?.Preemptions is not { } bound)

@@ -27,7 +27,7 @@ internal static partial class AssemblyVersions
         var result = new StringBuilder();
         for (int at = 0; at < blob.Length;)
         {
-            // The length of a name depends on its version, so it is left out too.
+            // The encoded length of a name depends on its version, so it is left out too.
             (int start, int length) = StringAt(blob, at);
             bool isName = start + length <= blob.Length && QualifiedName.IsMatch(text.AsSpan(start, length));
             result.Append(isName ? $"\"{RemoveFrom(text.Substring(start, length))}\"" : text.AsSpan(at, 1));

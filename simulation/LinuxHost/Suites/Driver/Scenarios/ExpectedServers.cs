@@ -44,7 +44,7 @@ internal sealed class ExpectedServers
             return shared.Outcome;
         }
 
-        // The first pass of a campaign is its own probe.
+        // The first run of a test in a campaign is quiet, so it serves as the probe itself.
         if (!isWatched && run is { Seed: TestRun.QuietSeed, Tests: [var only], NeedsRecording: false }
             && (!_ofTests.ContainsKey(only.Name) || run.SeesRealPaths))
         {

@@ -43,7 +43,7 @@ internal sealed class TestPaths
             return shared;
         }
 
-        // The first pass of a campaign is its own probe.
+        // The first run of a test in a campaign is quiet, so it serves as the probe itself.
         if (!isWatched && run is { Seed: TestRun.QuietSeed, Tests: [var only], NeedsRecording: false, Interruptions: null }
             && !_needsRealPaths.ContainsKey(only.Name))
         {

@@ -37,7 +37,7 @@ internal sealed class TestRunScenario : HostedScenario, IPlannedScenario
 
     Type IPlannedScenario.PlanType => typeof(TestPlan);
 
-    // Tests run in a few warm processes, so precompiling takes minutes and saves each command only seconds. Their user has to ask for it.
+    // Tests run in a few reused processes, so precompiling, which takes minutes, saves each command only seconds. It is off by default.
     protected override bool Precompiles => false;
 
     protected override Assembly GuestAssembly => typeof(TestRunScenario).Assembly;

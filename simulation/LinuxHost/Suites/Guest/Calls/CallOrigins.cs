@@ -51,7 +51,9 @@ internal sealed class CallOrigins
         }
     }
 
-    /// <summary>Whether a library that has shown no loop so far is taken to have none. That saves a stack walk at each wake-up.</summary>
+    /// <summary>
+    /// Whether to assume that a library which has not yet sent from a loop of its own never does. That saves a stack walk at each wake-up.
+    /// </summary>
     public bool KnowsLoops { get; set; }
 
     /// <summary>Returns an earlier call with the same origin as a call of a copy; null if its stack must be walked.</summary>

@@ -187,7 +187,7 @@ internal sealed class Deployment(ObservedProcess process, GapLog gaps, Applicati
         return HasFailed ? null : host;
     }
 
-    // A table that is empty without pending work, as an outbox is, does not show its reset in the rows.
+    // A new host may reset the database. The rows do not show that for a table that is empty anyway, such as an idle outbox.
     private void NoteReset(ObservedCall call)
     {
         if (Caller.Unsimulated(() => call.Protocol.IsSql && call.Statements.Any(static sql => sql.Facts.Deletes))

@@ -10,7 +10,9 @@ namespace SimGraph.Hosting.Suites.Guest.Faults;
 // A direct request is a method that the test calls, and that cannot be copied. The test's own call is the only execution of the run, so
 // its fault is armed when that call begins. The job runs when the call has ended, and asks for the outcome.
 
-/// <summary>An application in the simulator whose request is direct. Create it as the program, when that request begins.</summary>
+/// <summary>
+/// An application in the simulator whose request is direct. Create it on a thread of the program, when that request begins.
+/// </summary>
 internal sealed class DirectApplication : IApplication
 {
     private readonly ObservedProcess _process;

@@ -16,7 +16,8 @@ internal sealed class FurtherRequests(ObservedProcess process, HeldRequest held,
     // With a pause of a minute, these reads cover more than a day.
     private const int SteadyReads = 1600;
 
-    // Each wait ends within this multiple of the one before. So steady reads outlast a fixed expiry that those waits have met.
+    // Each pause is at most this multiple of the one before. So steady reads for that long outlast any fixed expiry that the pauses have
+    // met.
     private const int ReadsBeyondExpiry = 40;
 
     // What outlasts the last of these pauses counts as permanent.
@@ -24,7 +25,9 @@ internal sealed class FurtherRequests(ObservedProcess process, HeldRequest held,
 
     private UsualWork Work => field ??= new(new Expectation(held.Plan, partner: null));
 
-    /// <summary>Returns a second trial that shows a standstill after a screened one, or may show it; null if the host works.</summary>
+    /// <summary>
+    /// Returns a second trial that shows, or may show, that a screened trial has ended a worker; null if the host still works.
+    /// </summary>
     public TrialResult? FindStandstill(TrialResult trial)
     {
         if (!trial.IsInjected)

@@ -47,7 +47,7 @@ internal sealed class HeldRequest(ObservedProcess process, string test, RequestJ
     /// <summary>Whether the test has received the response of that execution.</summary>
     public bool HasTestContinued { get; set; }
 
-    /// <summary>Those of its latest copies.</summary>
+    /// <summary>The addresses to which its latest copies were sent.</summary>
     public SentUrls Urls { get; set; } = new();
 
     public bool Is(ObservedRequest request)

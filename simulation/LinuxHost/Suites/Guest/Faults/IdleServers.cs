@@ -12,7 +12,7 @@ namespace SimGraph.Hosting.Suites.Guest.Faults;
 /// <summary>Makes the waits of a run cheap.</summary>
 internal sealed class IdleServers(ObservedProcess process, Shortcuts shortcuts)
 {
-    // A server may finish the work of a request by itself, such as the expiry of a key. So at first, it only takes naps.
+    // A server may finish the work of a request by itself, such as the expiry of a key. So for this time, it only pauses briefly.
     private static readonly TimeSpan TimeOfNaps = TimeSpan.FromSeconds(61), Nap = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan AwakeTime = TimeSpan.FromMilliseconds(50), LongSleep = TimeSpan.FromSeconds(10);
 

@@ -10,10 +10,12 @@ using SimGraph.Rules.Trials;
 
 namespace SimGraph.Hosting.Suites.Guest.Faults;
 
-// Screening runs unsimulated, like all logic of the simulator, so that its caches cannot change the run. Each method here returns to the
-// program for as long as it talks to the application.
+// Screening runs inside Caller.Unsimulated, like all logic of the simulator, so that its caches cannot change the run. Each method here
+// leaves that scope for as long as it talks to the application.
 
-/// <summary>An application in the simulator. Create it as the program, and use it unsimulated on the same thread.</summary>
+/// <summary>
+/// An application in the simulator. Create it on a thread of the program, and use it there inside <c>Caller.Unsimulated</c>.
+/// </summary>
 internal sealed class SimulatedApplication(ObservedProcess process, HeldRequest held, RequestCopies copies) : IApplication
 {
     // These fill the lazy tables of the application, which must not count as its static state.

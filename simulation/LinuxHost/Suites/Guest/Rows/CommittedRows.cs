@@ -7,7 +7,10 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Suites.Guest.Rows;
 
-/// <summary>Compares and restores the rows of all databases that a test process uses. Its methods block a thread of that process.</summary>
+/// <summary>
+/// Compares and restores the rows of all databases that a test process uses. The saved rows are called the mark. Its methods block a thread
+/// of that process.
+/// </summary>
 internal sealed class CommittedRows
 {
     private const string LockRemedy = "End each transaction before the next request, also after an error.";

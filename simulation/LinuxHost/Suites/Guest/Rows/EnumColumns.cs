@@ -49,7 +49,7 @@ internal sealed partial class EnumColumns
     [GeneratedRegex("(?:ies|y|(?<=s|x|ch|sh)es?|(?<!s)s)$")]
     private static partial Regex Ending { get; }
 
-    /// <summary>Call it unsimulated. The assemblies are read once, and only if a column has an integer.</summary>
+    /// <summary>Call it inside <c>Caller.Unsimulated</c>. The assemblies are read once, and only if a column has an integer.</summary>
     public static List<RowChange> AddNames(List<RowChange> rows, string program) => rows.ConvertAll(row =>
         row.Columns.Any(MayBeEnum) ? ByProgram.GetOrAdd(program, static path => new EnumColumns(OwnFiles(path))).AddNames(row) : row);
 

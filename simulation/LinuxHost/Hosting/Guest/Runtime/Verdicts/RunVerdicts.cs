@@ -154,7 +154,7 @@ internal sealed class RunVerdicts
         {
             Violation = violation with { Sections = [.. violation.Sections, .. stops, .. waits] },
 
-            // Where the limit strikes depends on the real machine, so the hash would never repeat.
+            // The step at which a real-time limit ends a run depends on the machine, so the hash of such a run would never repeat.
             Hash = violation.Name == UnfinishedRun.EndlessRun ? 0 : result.Hash,
         };
     }

@@ -29,7 +29,9 @@ internal sealed class Combinations
     public IEnumerable<PrerequisiteSeries> Prerequisites() =>
         _runnable.Where(Fails).Select(test => new PrerequisiteSeries(test.Test, CandidatesBefore(test)));
 
-    /// <summary>Orders use the quiet seed, so that a failure is caused by the order and not by the schedule.</summary>
+    /// <summary>
+    /// Runs that vary the order of tests use seed 0, which interrupts no thread. So the order causes a failure, and not the schedule.
+    /// </summary>
     public IEnumerable<CombinedSeries> Orders()
     {
         // The tests of a class can also share a fixture, a file or an environment variable.

@@ -8,7 +8,7 @@ namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 /// <param name="Count">Their number.</param>
 internal sealed record FailureTally(TestRun Run, TestRunResult Result, int Count = 1)
 {
-    /// <summary>Whether the run has a stall, or a time zone or culture of the seed.</summary>
+    /// <summary>Whether the run delays a thread, or has a time zone or culture that the seed has chosen.</summary>
     public bool IsUnusual { get; private init; } =
         TestEnvironment.Of(Run).IsAbroad || Result.Interruptions.Any(static interruption => interruption.Stall > TimeSpan.Zero);
 

@@ -6,7 +6,7 @@ using SimGraph.Hosting.Suites.Model;
 
 namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 
-/// <summary>The tests that wait for their quiet run.</summary>
+/// <summary>The tests that wait for their first run. That run is quiet: it has seed 0, an ideal machine and no interruptions.</summary>
 internal sealed class FirstRuns
 {
     private const double RecentYield = 0.25;
@@ -68,8 +68,8 @@ internal sealed class FirstRuns
     }
 
     /// <summary>
-    /// Counts a run as soon as those of the earlier tests of its group have been counted. If these show that one job would have put the
-    /// test into a shared run, its own run has only warmed up a process.
+    /// Counts a run once the runs of the earlier tests of its group have been counted. Those may show that, with a single worker, the test
+    /// would have shared their run. Its own run is then discarded, so that the result does not depend on <c>--jobs</c>.
     /// </summary>
     /// <param name="test">The test whose quiet run has ended.</param>
     /// <param name="count">Counts its result, or sets it aside.</param>

@@ -51,7 +51,7 @@ internal sealed class FurtherSeries(ITestAssembly assembly, SoloSeries[] tests, 
         }
     }
 
-    /// <summary>A run that does not repeat itself voids what the bounded searches of its tests have covered.</summary>
+    /// <summary>If two equal runs differ, the search with a preemption bound proves nothing for their tests.</summary>
     public void Retract(TestRun run) =>
         Array.ForEach(Array.FindAll(Bounded, one => run.Tests.Contains(one.Origin.Test)), static one => one.Retract());
 

@@ -113,7 +113,8 @@ internal sealed class RequestSearches
             return;
         }
 
-        // Without a deadline, the findings must not depend on earlier commands, as that order does. One test with a request then suffices.
+        // The order of the first runs depends on earlier commands, and without a deadline the findings must not. So only one test with a
+        // request is taken early.
         IEnumerable<SoloSeries> ended = hasDeadline ? order.Where(HasRun) : _tests.TakeWhile(HasRun);
         foreach (SoloSeries test in ended.Except(_admitted))
         {

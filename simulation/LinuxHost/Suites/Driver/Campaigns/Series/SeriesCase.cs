@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Suites.Driver.Campaigns.Series;
 /// <summary>The run of a series, as the <see cref="Explorer"/> takes it.</summary>
 internal sealed record SeriesCase(long Position, SeriesRun Tried) : RunCase((ulong)Position)
 {
-    // The search for requests is long, and may end at a limit of real time.
+    // The search for requests is never run twice: it is long, and may end at a limit of real time.
     public override bool MayRunTwice => !Tried.Tests.IsSearch;
 
     public override ScenarioOutcome Run(IScenario scenario, ScenarioRequest request) =>

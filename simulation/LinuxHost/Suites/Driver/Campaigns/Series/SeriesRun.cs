@@ -34,7 +34,9 @@ internal sealed class SeriesRun(RunSeries series, SeriesShare? share, TimeProvid
     /// <summary>The time of the first execution. A series is not charged for a repetition.</summary>
     public TimeSpan? Elapsed { get; private set; }
 
-    /// <summary>Its time so far, which is negative unless it is a trial.</summary>
+    /// <summary>
+    /// Its time so far: positive for a trial, and otherwise negative. The sum shows which of the two kinds has had more time.
+    /// </summary>
     public TimeSpan SignedTime => (Elapsed ?? Age) * (IsTrial ? 1 : -1);
 
     /// <summary>Whether it has ended without a result.</summary>

@@ -241,7 +241,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
         }
     }
 
-    // A test that has passed has its own quiet run among the seeds, as time permits.
+    // A test that has passed in a shared run still gets a run of its own with seed 0, as time permits.
     private void Separate(SharedSeries shared)
     {
         foreach (SoloSeries test in shared.Tests.Where(one => one.Quiet is null || options.Selects(one.Test)))

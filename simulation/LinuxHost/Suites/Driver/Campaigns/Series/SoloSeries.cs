@@ -33,7 +33,7 @@ internal sealed class SoloSeries(TestMethod test, SuiteOptions options, TestMemo
 
     public bool AlwaysFails { get => field && Runs > 0; private set; } = true;
 
-    /// <summary>Whether it has passed in the time zone or culture of a seed.</summary>
+    /// <summary>Whether it has passed in a time zone or culture that a seed has chosen.</summary>
     public bool PassesAbroad { get; private set; }
 
     public TestMemory Memory => memory;

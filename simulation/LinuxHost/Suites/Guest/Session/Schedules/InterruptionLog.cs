@@ -106,7 +106,7 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
 
     public void OnInterrupt(Strand strand, TimeSpan stall, ThreadCall? call, object? subject)
     {
-        // A stall decides the rank, so it is always listed.
+        // A stall decides the severity of the finding, so it is always listed.
         if (_episodes.Count >= LinesMax && stall == TimeSpan.Zero)
         {
             _unlisted++;
@@ -180,7 +180,8 @@ internal sealed class InterruptionLog(Func<(long Events, TimeSpan At, long Step)
     {
         SourceAccess? next = episode.Next;
 
-        // A change by another thread matters most, then a data race, and then one of what the thread is about to use again.
+        // The most telling conflict is a change by another thread, then a data race, and then an access to what this thread is about to use
+        // again.
         (SourceAccess? own, SourceAccess? other) = episode.Before.Append(next).OfType<SourceAccess>()
             .SelectMany(one => episode.Meanwhile.Where(one.ConflictsWith).Select(rival => (Own: one, Other: rival)))
             .OrderBy(pair => (pair.Other.Verb is "read" or "called", !_races.Contains(($"{pair.Own}", $"{pair.Other}"))))

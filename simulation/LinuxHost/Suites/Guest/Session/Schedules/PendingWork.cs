@@ -59,7 +59,7 @@ internal sealed class PendingWork(ThreadTimeline timeline)
         return [.. shown.Select(static work => $"when the test failed, {work.Text}")];
     }
 
-    /// <summary>It is pending until its strand continues, or until its timer ends.</summary>
+    /// <summary>It is pending until its thread or work item continues, or until its timer ends.</summary>
     private sealed record Work(Strand? Strand, ThreadEvent Event, string Text)
     {
         public object? Timer { get; init; }

@@ -61,7 +61,7 @@ internal sealed class TestSchedule : IThreadSchedule
         var strand = new Strand((parent ?? _root).NextChildId()) { IsCreatedInTest = _session.IsInTest };
         if (strand.IsCreatedInTest && parent is not null)
         {
-            // A quiet run may end before the new strand starts.
+            // A run without interruptions may end before the new thread or work item starts.
             _usesThreads = true;
             _log?.OnFork(parent, strand);
         }

@@ -92,7 +92,7 @@ internal sealed class ExceptionCauses(IReadOnlyList<ExceptionOrigin> origins, Fu
                 ? Of(handled, replacements - 1) : null);
     }
 
-    // The work has not met the fault itself, but reports what a server, a token or another thread has met.
+    // The work was not hit by the fault itself, but passes on the error of a server, a cancellation token or another thread.
     private FaultMark? OfReport(ExceptionOrigin origin)
     {
         Exception exception = origin.Exception;

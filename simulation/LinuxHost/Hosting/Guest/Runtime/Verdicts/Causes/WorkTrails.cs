@@ -177,7 +177,7 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
         List<(Type, FaultMark?)> clients = [];
         foreach (PeerCauses peer in Causes.Peers.FindAll(static peer => peer.Clients.Count > 0))
         {
-            // An answer that has arrived is what the server meant to say, however late it is.
+            // A complete response has the content that the server intended, so a delay does not explain an exception about it.
             FaultMark? fault = Current.Answer is { } answer && answer.Server == peer.Machine
                 ? peer.Outage?.Since(answer.At) ?? FaultSearch.OfAnswer(Causes, peer.Machine, countsDelays: false)
                 : peer.Outage ?? FaultSearch.OfCall(Causes, peer, lately);
