@@ -1,6 +1,7 @@
 using System.Data.Common;
 using System.Diagnostics;
 using Microsoft.EntityFrameworkCore;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Ownership;
 using SimGraph.Rules.Calls;

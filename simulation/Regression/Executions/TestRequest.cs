@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Contracts;
 using SimGraph.Regression.Hosts;
 using SimGraph.Regression.Ownership;
 using SimGraph.Rules.Outcomes;
@@ -27,7 +28,7 @@ internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, 
             throw new InconclusiveException("The host has stopped during the trials. If the test has a timeout, make it longer.");
         }
 
-        WebMessage copy = (message.Method, message.Url, [.. message.Headers], Convert.FromBase64String(message.Body));
+        var copy = new WebMessage(message.Method, message.Url, [.. message.Headers], Convert.FromBase64String(message.Body));
         _ = SendAsync();
 
         // The scheduler owns this task: it waits for the response.

@@ -101,12 +101,12 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
         }
 
         IReadOnlyList<ObservedCall> calls = _scheduler.Calls;
-        var outcome = new RequestOutcome(own.Response!.Value.Status)
+        var outcome = new RequestOutcome(own.Response!.Status)
         {
-            OtherStatus = other?.Response!.Value.Status,
+            OtherStatus = other?.Response!.Status,
             Answer = ContentOf(own),
             OtherAnswer = ContentOf(other),
-            IsAnonymous = own.Response.Value.IsAnonymous,
+            IsAnonymous = own.Response.IsAnonymous,
             Errors = [.. ErrorsOf(own), .. ErrorsOf(other)],
             Step = _reportedCalls,
             Calls = [.. calls.Skip(_reportedCalls)],

@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.WebRunner;
 

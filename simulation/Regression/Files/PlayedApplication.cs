@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.DependencyInjection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Regression.Databases;
 using SimGraph.Rules.HttpFiles;
 using SimGraph.Rules.Rows;
@@ -22,10 +23,15 @@ internal sealed class PlayedApplication : IWebApplication, IAsyncDisposable
     public PlayedApplication(ReferencedProject project, Isolation isolation)
     {
         (_project, _isolation) = (project, isolation);
-        _host = new IsolatedHost(project, isolation, (
-            Own: [project.Assembly], IsSearch: false, project.CreatesOwnSchema, [.. isolation.Options.SqlScripts.Select(project.Find)],
-            Replaced: isolation.Replaced.Enqueue, Mailed: (name, text) => _mail.Enqueue((name, text)),
-            WithheldSettings: [.. isolation.Options.Settings.Keys], PrepareDatabase: static prepare => prepare()));
+        _host = new IsolatedHost(project, isolation, new ApplicationSetup([project.Assembly])
+        {
+            CreatesOwnSchema = project.CreatesOwnSchema,
+            SqlScripts = [.. isolation.Options.SqlScripts.Select(project.Find)],
+            WithheldSettings = [.. isolation.Options.Settings.Keys],
+            Replaced = isolation.Replaced.Enqueue,
+            Mailed = (name, text) => _mail.Enqueue((name, text)),
+            PrepareDatabase = static prepare => prepare(),
+        });
     }
 
     public DateTimeOffset Now => DateTimeOffset.UtcNow;
@@ -41,9 +47,9 @@ internal sealed class PlayedApplication : IWebApplication, IAsyncDisposable
     {
         _mail.Clear();
         List<Snapshot> before = _databases.ConvertAll(static database => database.Read());
+        var message = new WebMessage(request.Method, request.Path, request.Headers, request.Body);
 #pragma warning disable VSTHRD002 // The thread of the player has nothing else to do.
-        (int status, string[] headers, byte[] body) =
-            RequestSender.SendAsync(_server, request.Method, request.Path, request.Headers, request.Body).GetAwaiter().GetResult();
+        (int status, string[] headers, byte[] body) = RequestSender.SendAsync(_server, message).GetAwaiter().GetResult();
 #pragma warning restore VSTHRD002
         return new Exchange(request, status, new(headers, body))
         {

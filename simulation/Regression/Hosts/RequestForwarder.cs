@@ -2,6 +2,7 @@ using System.Net;
 using System.Security.Claims;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Regression.Calls;
 using SimGraph.Rules.Routes;
 using SimGraph.TestRunner.Web;

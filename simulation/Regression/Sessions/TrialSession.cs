@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Regression.Calls;
 using SimGraph.Regression.Databases;
 using SimGraph.Regression.Executions;
@@ -102,7 +103,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
         interceptor = new(application, server.Services, server.CreateHandler, arrival =>
             arrival.Message is not null && _choice.MayChoose(context.Request.Method)
                 ? ForwardInTurnAsync(arrival, new RequestForwarder(context, interceptor!, hosts, events))
-                : arrival.Continue((_, status, _) => _choice.List(new(Number: 0, RequestForwarder.RouteOf(context)) { Status = status })));
+                : arrival.Continue(end => _choice.List(new(Number: 0, RequestForwarder.RouteOf(context)) { Status = end.Status })));
         return interceptor.HandleAsync(context);
     }
 
@@ -128,7 +129,7 @@ internal sealed class TrialSession(string route, TrialOptions options, TestHosts
 
     private async Task<WebAnswer> ForwardAndSearchAsync(WebArrival arrival, RequestForwarder forwarder)
     {
-        WebMessage message = arrival.Message!.Value;
+        WebMessage message = arrival.Message!;
         string? worker = WorkerIn((IServiceProvider)forwarder.Host.Services);
         var before = new SavedState(forwarder.Host.SaveSessions);
         using var effects = new SideEffects((IServiceProvider)forwarder.Host.Services, options, hosts, events);

@@ -34,7 +34,8 @@ public sealed class ArchitectureTests
         ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Posix", "SimGraph.Hosting.Native", "SimGraph.Rules"]),
         ("SimGraph.Hosting.Suites",
         ["SimGraph.Runtime", "SimGraph.Simulation", "SimGraph.Posix", "SimGraph.Hosting.Native", "SimGraph.Rules",
-        "SimGraph.Hosting"]),
+        "SimGraph.Hosting", "SimGraph.Hosting.Contracts"]),
+        ("SimGraph.Hosting.Contracts", []),
     ];
 
     private static readonly Dictionary<string, string[]> HostingLayers = new()

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using Npgsql;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.SqlServerStandIn;
 

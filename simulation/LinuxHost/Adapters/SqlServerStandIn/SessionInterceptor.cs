@@ -3,6 +3,7 @@ using System.Data.Common;
 using System.Transactions;
 using Microsoft.EntityFrameworkCore.Diagnostics;
 using Npgsql;
+using SimGraph.Hosting.Contracts;
 using SimGraph.SqlServerStandIn.Schema;
 
 namespace SimGraph.SqlServerStandIn;

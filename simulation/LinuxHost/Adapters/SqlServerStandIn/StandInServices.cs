@@ -6,6 +6,7 @@ using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Query;
 using Microsoft.EntityFrameworkCore.Storage;
 using Microsoft.Extensions.DependencyInjection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.SqlServerStandIn.Schema;
 
 namespace SimGraph.SqlServerStandIn;

@@ -3,6 +3,7 @@
 
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.TestRunner.Aspire;
 using SimGraph.TestRunner.MSTest;
@@ -31,12 +32,12 @@ internal static class EntryPoint
     ];
 
     /// <param name="assembly">The test assembly.</param>
-    /// <param name="tests">The class, method and key of each test; none to list the tests.</param>
+    /// <param name="tests">The tests to run; none to list the tests.</param>
     /// <param name="isParallel">Whether the tests run at the same time.</param>
-    /// <param name="report">Receives the notifications of the <see cref="Session"/>.</param>
-    public static void Run(Assembly assembly, string[][] tests, bool isParallel, Action<string, string?[]> report)
+    /// <param name="reports">Receives the results.</param>
+    public static void Run(Assembly assembly, TestKey[] tests, bool isParallel, ITestReports reports)
     {
-        var session = new Session(report);
+        var session = new Session(reports);
         if (FrameworkOf(assembly) is not { } framework)
         {
             session.Refuse($"{assembly.GetName().Name} uses none of xunit, NUnit, MSTest and TUnit");
@@ -54,7 +55,7 @@ internal static class EntryPoint
             ITestEngine engine = framework.Create(assembly, session);
             if (tests is not [])
             {
-                engine.Run(Array.ConvertAll(tests, static test => new TestMethod(test[0], test[1]) { Key = test[2] }), isParallel);
+                engine.Run(Array.ConvertAll(tests, static one => new TestMethod(one.Class, one.Method) { Key = one.Key }), isParallel);
             }
             else if (List(engine, framework, session) == 0 && framework.AgeProblem(assembly) is { } problem)
             {

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using SimGraph.Hosting.Contracts;
 using SimGraph.WebRunner.Metadata;
 using SimGraph.WebRunner.Observation;
 
@@ -21,10 +22,20 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
     private readonly JsonSerializerOptions _json = new() { TypeInfoResolver = new DefaultJsonTypeInfoResolver() };
     private CancellationToken _stopping;
 
-    public ApplicationControl Control =>
-        (Start, ObserveAsync, DescribeRoutes, _settings.Missing, Settings,
-            () => _stopping.IsCancellationRequested, () => Cache?.Count > 0, () => Cache?.Clear(), Dispose,
-            OnOpening, _settings.Suspects);
+    public ApplicationControl Control => new()
+    {
+        Start = Start,
+        Stop = Dispose,
+        HasStopped = () => _stopping.IsCancellationRequested,
+        Send = SendAsync,
+        DescribeRoutes = DescribeRoutes,
+        Settings = Settings,
+        MissingSettings = _settings.Missing,
+        SuspectSettings = _settings.Suspects,
+        HasCachedEntries = () => Cache?.Count > 0,
+        ClearCaches = () => Cache?.Clear(),
+        OnOpening = OnOpening,
+    };
 
     private MemoryCache? Cache => Services.GetService<IMemoryCache>() as MemoryCache;
 
@@ -58,7 +69,7 @@ internal sealed class ApplicationFactory<TProgram>(ApplicationSetup setup) : Web
         _schema.OnOpening((DbConnection)connection);
     }
 
-    private Task<(int, string[], byte[])> ObserveAsync(string method, string path, string[] headers, byte[] body) => setup.IsSearch
-        ? Inputs.ObserveAsync(() => RequestSender.SendAsync(Server, method, path, headers, body))
-        : RequestSender.SendAsync(Server, method, path, headers, body);
+    private Task<ApplicationResponse> SendAsync(WebMessage message) => setup.IsSearch
+        ? Inputs.ObserveAsync(() => RequestSender.SendAsync(Server, message))
+        : RequestSender.SendAsync(Server, message);
 }

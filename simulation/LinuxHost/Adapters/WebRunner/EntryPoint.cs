@@ -1,3 +1,5 @@
+using SimGraph.Hosting.Contracts;
+
 namespace SimGraph.WebRunner;
 
 /// <summary>The only method that the simulator calls by its name.</summary>

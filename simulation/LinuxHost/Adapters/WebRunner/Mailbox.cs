@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Text.RegularExpressions;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.WebRunner;
 
@@ -8,7 +9,7 @@ namespace SimGraph.WebRunner;
 internal partial class Mailbox : DispatchProxy
 #pragma warning restore CA1852
 {
-    private ApplicationSetup _setup;
+    private ApplicationSetup _setup = null!;
 
     [GeneratedRegex(@"^I\w*(Email|Mail|Sms|Smtp)(Sender|SenderService|Service|Services|Client|Provider|er)(`1)?$")]
     private static partial Regex Sender();

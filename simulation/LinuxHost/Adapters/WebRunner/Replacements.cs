@@ -10,6 +10,7 @@ using Microsoft.AspNetCore.Session;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.WebRunner;
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Data.Common;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.Configuration;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.WebRunner;
 

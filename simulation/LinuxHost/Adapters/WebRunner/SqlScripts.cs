@@ -2,6 +2,7 @@ using System.Data;
 using System.Data.Common;
 using System.Text.RegularExpressions;
 using System.Transactions;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.WebRunner;
 

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using Microsoft.EntityFrameworkCore.Migrations.Operations;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.SqlServerStandIn.Schema;
 

@@ -1,6 +1,7 @@
 using Microsoft.EntityFrameworkCore.Metadata;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Migrations.Operations;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.SqlServerStandIn.Schema;
 

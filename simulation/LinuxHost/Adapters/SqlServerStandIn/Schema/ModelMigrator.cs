@@ -5,6 +5,7 @@ using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.EntityFrameworkCore.Migrations.Operations;
 using Microsoft.EntityFrameworkCore.Storage;
 using Npgsql;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.SqlServerStandIn.Schema;
 

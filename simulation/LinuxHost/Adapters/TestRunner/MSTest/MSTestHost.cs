@@ -56,7 +56,7 @@ internal sealed class MSTestHost(Session session, bool isParallel) : IRunContext
         TestMethod test = MethodOf(testResult.TestCase);
         foreach (TestResultMessage output in testResult.Messages.Where(static output => output.Text is { Length: > 0 }))
         {
-            session.Print(output.Text!);
+            session.Print(output.Text);
         }
 
         switch (testResult.Outcome)

@@ -1,12 +1,13 @@
 using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.TestRunner.Web;
 
 /// <summary>Reads the clocks that an application has registered. A test may have frozen one, so that nothing expires.</summary>
 internal sealed class ClockServices(IServiceCollection registered)
 {
-    public (string Name, string Time)[] Read(IServiceProvider services)
+    public ClockServiceTime[] Read(IServiceProvider services)
     {
         using IServiceScope scope = services.CreateScope();
         return
@@ -15,7 +16,7 @@ internal sealed class ClockServices(IServiceCollection registered)
                where type is { IsAbstract: true, ContainsGenericParameters: false }
                let times = type.GetMethods().Where(TellsTime).Select(method => Read(scope.ServiceProvider, type, method)).ToArray()
                where times.Any(static time => time is not null)
-               select (type.Name, string.Concat(times)),
+               select new ClockServiceTime(type.Name, string.Concat(times)),
         ];
     }
 

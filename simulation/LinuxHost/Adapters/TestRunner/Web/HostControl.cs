@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.TestRunner.Web;
 
@@ -21,9 +22,9 @@ internal sealed class HostControl(IServiceProvider services)
     }
 
     /// <summary>The first call must precede the stop.</summary>
-    public (Type Class, bool HasEnded)[] Workers()
+    public WorkerStatus[] Workers()
     {
         _workers ??= [.. services.GetServices<IHostedService>().OfType<BackgroundService>()];
-        return Array.ConvertAll(_workers, static worker => (worker.GetType(), worker.ExecuteTask is not { IsCompleted: false }));
+        return Array.ConvertAll(_workers, static one => new WorkerStatus(one.GetType(), one.ExecuteTask is not { IsCompleted: false }));
     }
 }

@@ -6,10 +6,11 @@ using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Primitives;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.TestRunner.Web;
 
-/// <summary>The first middleware of a host. It passes each request to the simulator, and sends the copies that this asks for.</summary>
+/// <summary>The first middleware of a host. It passes each request to the simulator, and executes copies for it.</summary>
 internal sealed class RequestInterceptor(
     RequestDelegate application, IServiceProvider services, Func<HttpMessageHandler> connect, Func<WebArrival, Task> handle)
 {
@@ -21,10 +22,10 @@ internal sealed class RequestInterceptor(
 
     public Action<WebHandler>? AddRoute { get; set; }
 
-    public WebHostParts Parts => (
-        services, _stopping, (message, enter, cancellation) => SendAsync(original: null, message, enter, cancellation),
+    public WebHostParts Parts => new(
+        services, (message, enter, cancellation) => SendAsync(original: null, message, enter, cancellation),
         new HostControl(services).StopAsync, new HostControl(services).Workers,
-        () => services.GetService<ClockServices>()?.Read(services) ?? [], () => _pages?.Sessions?.Save(_stopping));
+        () => services.GetService<ClockServices>()?.Read(services) ?? [], () => _pages?.Sessions?.Save(_stopping), _stopping);
 
     public async Task HandleAsync(HttpContext context)
     {
@@ -37,10 +38,11 @@ internal sealed class RequestInterceptor(
         if (AddRoute is { } add)
         {
             AddRoute = null;
-            RouteNames.HandlersOf(services).ForEach(one => add((one.Method, RouteNames.NameOf(one, services), one.Classes())));
+            RouteNames.HandlersOf(services).ForEach(one =>
+                add(new WebHandler(new WebRoute(one.Method, RouteNames.NameOf(one, services)), one.Classes())));
         }
 
-        await handle((
+        await handle(new WebArrival(
             IsStream(context) ? null : await ReadAsync(context.Request), report => ContinueAsync(context, report),
             (message, enter, cancellation) => SendAsync(context.Response, message, enter, cancellation),
             context.RequestAborted, _stopping));
@@ -58,7 +60,7 @@ internal sealed class RequestInterceptor(
         byte[] bytes = body.ToArray();
         request.Body = new MemoryStream(bytes, writable: false);
         string[] headers = [.. request.Headers.SelectMany(static header => header.Value, static (one, value) => $"{one.Key}:{value}")];
-        return (request.Method, request.GetEncodedUrl(), headers, bytes);
+        return new WebMessage(request.Method, request.GetEncodedUrl(), headers, bytes);
     }
 
     private static async Task RelayAsync(HttpResponse original, HttpResponseMessage response, byte[] body)
@@ -81,7 +83,7 @@ internal sealed class RequestInterceptor(
         }
     }
 
-    private async Task ContinueAsync(HttpContext context, Action<WebRoute, int, string[]> report)
+    private async Task ContinueAsync(HttpContext context, Action<WebCompletion> report)
     {
         int status = StatusCodes.Status500InternalServerError;
         List<string> notes = _pages?.Begin() ?? [];
@@ -93,7 +95,7 @@ internal sealed class RequestInterceptor(
         }
         finally
         {
-            report(RouteNames.Of(context), status, [.. notes]);
+            report(new WebCompletion(RouteNames.Of(context), status, [.. notes]));
         }
     }
 
@@ -135,14 +137,16 @@ internal sealed class RequestInterceptor(
             using HttpResponseMessage response = await client.SendAsync(request, CancellationToken.None);
             byte[] body = await response.Content.ReadAsByteArrayAsync(CancellationToken.None);
             string? location = response.Headers.NonValidated.TryGetValues("Location", out var values) ? values.ToString() : null;
-            return (denial ?? GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body, isAnonymous, [.. notes],
+            return new WebAnswer(
+                denial ?? GrpcCalls.StatusOf(response), location, isGrpc ? GrpcCalls.ToJson(body) : body, isAnonymous, [.. notes],
                 () => RelayAsync(original!, response, body));
         }
 #pragma warning disable CA1031 // TestServer throws the handler's exception where a real server answers 500.
         catch (Exception exception)
 #pragma warning restore CA1031
         {
-            return (StatusCodes.Status500InternalServerError, null, [], IsAnonymous: false, Notes: [], () => Task.FromException(exception));
+            return new WebAnswer(
+                StatusCodes.Status500InternalServerError, null, [], IsAnonymous: false, Notes: [], () => Task.FromException(exception));
         }
     }
 }

@@ -10,6 +10,7 @@ using Microsoft.AspNetCore.Mvc.RazorPages;
 using Microsoft.AspNetCore.Mvc.RazorPages.Infrastructure;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.TestRunner.Web;
 
@@ -26,13 +27,13 @@ internal static class RouteNames
            select handler,
     ];
 
-    public static (string Method, string Pattern) Of(HttpContext context)
+    public static WebRoute Of(HttpContext context)
     {
         HttpRequest request = context.Request;
         IExceptionHandlerFeature? failure = context.Features.Get<IExceptionHandlerFeature>();
         if ((failure?.Endpoint ?? context.GetEndpoint()) is not { } endpoint || PathOf(endpoint) is not { } path)
         {
-            return (request.Method, request.Path.Value ?? string.Empty);
+            return new WebRoute(request.Method, request.Path.Value ?? string.Empty);
         }
 
         // A page falls back to its unnamed handler, such as OnPost, if no handler has the requested name.
@@ -42,7 +43,7 @@ internal static class RouteNames
 
         // Listing the endpoints of minimal APIs compiles them again, so a request avoids that if it can.
         bool mayHaveSelector = handler?.Traits.Any(static trait => trait.Value is not []) == true;
-        return (request.Method, mayHaveSelector ? NameOf(handler!, context.RequestServices) : path);
+        return new WebRoute(request.Method, mayHaveSelector ? NameOf(handler!, context.RequestServices) : path);
 
         bool IsRequested(Handler one) => one.PageHandler!.Name!.Equals(
             (failure?.RouteValues ?? request.RouteValues)["handler"] as string ?? request.Query["handler"].FirstOrDefault(),

@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Text;
 using Microsoft.Extensions.Http;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.TestRunner.Web;
 

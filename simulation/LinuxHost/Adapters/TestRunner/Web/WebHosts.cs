@@ -6,23 +6,18 @@ using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Http;
+using SimGraph.Hosting.Contracts;
 
 namespace SimGraph.TestRunner.Web;
 
 /// <summary>Adds a <see cref="RequestInterceptor"/> to each host of the process that serves the application under test.</summary>
-internal sealed class WebHosts(
-    Func<WebArrival, Task> handle, Action<WebHandler>? addRoute, Action<WebHostParts> addHost, StubbedClients clients)
+internal sealed class WebHosts(WebReports reports)
     : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>, IStartupFilter
 {
+    private readonly StubbedClients _clients = new(reports.BeginCall);
+
     /// <summary>The subscriptions end with the process.</summary>
-    /// <param name="handle">Receives each request in place of the application.</param>
-    /// <param name="addRoute">Receives all routes of a host at its first request.</param>
-    /// <param name="addHost">Receives each host, in the execution context of its start.</param>
-    /// <param name="beginCall">See <see cref="StubbedClients"/>.</param>
-    public static void Watch(
-        Func<WebArrival, Task> handle, Action<WebHandler>? addRoute, Action<WebHostParts> addHost,
-        Func<string, byte[]?, StubCall> beginCall) =>
-        DiagnosticListener.AllListeners.Subscribe(new WebHosts(handle, addRoute, addHost, new StubbedClients(beginCall)));
+    public static void Watch(WebReports reports) => DiagnosticListener.AllListeners.Subscribe(new WebHosts(reports));
 
     public void OnNext(DiagnosticListener value)
     {
@@ -39,7 +34,7 @@ internal sealed class WebHosts(
             builder.ConfigureServices((_, services) =>
             {
                 services.Insert(0, ServiceDescriptor.Singleton<IStartupFilter>(this));
-                services.Insert(0, ServiceDescriptor.Singleton<IHttpMessageHandlerBuilderFilter>(clients));
+                services.Insert(0, ServiceDescriptor.Singleton<IHttpMessageHandlerBuilderFilter>(_clients));
                 services.Insert(0, ServiceDescriptor.Singleton(new ClockServices(services)));
                 PageWatch.AddTo(services);
             });
@@ -60,8 +55,11 @@ internal sealed class WebHosts(
         {
             app.Use(inner =>
             {
-                var interceptor = new RequestInterceptor(inner, app.ApplicationServices, connect, handle) { AddRoute = addRoute };
-                addHost(interceptor.Parts);
+                var interceptor = new RequestInterceptor(inner, app.ApplicationServices, connect, reports.Handle)
+                {
+                    AddRoute = reports.AddRoute,
+                };
+                reports.AddHost(interceptor.Parts);
                 return interceptor.HandleAsync;
             });
         }

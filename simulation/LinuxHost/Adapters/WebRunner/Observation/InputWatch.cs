@@ -2,6 +2,7 @@ using System.Reflection;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Rules.Endpoints;
 using SimGraph.TestRunner.Web;
 
@@ -25,11 +26,12 @@ internal sealed class InputWatch(Assembly[] own, JsonSerializerOptions json)
         new MinimalApiHooks(this).Register(services);
     }
 
-    public async Task<(int, string[], byte[])> ObserveAsync(Func<Task<(int, string[], byte[])>> send)
+    public async Task<ApplicationResponse> ObserveAsync(Func<Task<ApplicationResponse>> send)
     {
         _latest = null;
-        (int status, string[] headers, byte[] body) = await send();
-        return (status, _latest is null ? headers : [.. headers, $"{InputReceipt.Header}:{JsonSerializer.Serialize(_latest, json)}"], body);
+        ApplicationResponse response = await send();
+        return _latest is null ? response
+            : response with { Headers = [.. response.Headers, $"{InputReceipt.Header}:{JsonSerializer.Serialize(_latest, json)}"] };
     }
 
     /// <summary>Call it after the middleware, whose lookups concern all routes. An error page does not replace the first handler.</summary>
@@ -52,8 +54,8 @@ internal sealed class InputWatch(Assembly[] own, JsonSerializerOptions json)
             return await handle();
         }
 
-        (string, string) route = RouteNames.Of(context);
-        if (Array.Find(Shapes, one => (one.Method, one.Pattern) == route) is { } shape)
+        WebRoute route = RouteNames.Of(context);
+        if (Array.Find(Shapes, one => one.Method == route.Method && one.Pattern == route.Pattern) is { } shape)
         {
             ArgumentValues.AddTo(lookups.Receipt, shape, argumentOf);
         }

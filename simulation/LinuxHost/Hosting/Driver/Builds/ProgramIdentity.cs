@@ -15,6 +15,9 @@ namespace SimGraph.Hosting.Driver.Builds;
 /// <summary>Identifies the build of hosted programs by a version of every assembly in their folders, or a hash of native code.</summary>
 internal static partial class ProgramIdentity
 {
+    // Like the adapters that use it, it is no part of an identity. A change of its records also changes the simulator that uses them.
+    private const string Contracts = "SimGraph.Hosting.Contracts";
+
     /// <summary>The result covers both the simulator and the programs.</summary>
     public static BuildIdentity Of(IEnumerable<string> machines, Assembly? simulator = null)
     {
@@ -24,6 +27,7 @@ internal static partial class ProgramIdentity
             modules.Add(module.Key, module.Value);
         }
 
+        modules.Remove(Contracts);
         var own = new OwnAssemblies();
 
         // A folder is an image, whose digest is in the plan.

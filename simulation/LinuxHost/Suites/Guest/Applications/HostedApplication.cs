@@ -1,4 +1,5 @@
 using SimGraph;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Plans;
 using SimGraph.Hosting.Suites.Guest.Faults;
@@ -204,12 +205,15 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
         return exchange;
     }
 
+    private Task<ApplicationResponse> SendAsync(HttpMessage request) =>
+        control.Send(new WebMessage(request.Method, request.Path, request.Headers, request.Body));
+
 #pragma warning disable VSTHRD002 // The main thread of the process has nothing else to do.
     private void SendHeld(HttpMessage request, HeldRequest held)
     {
         Action returnToMark = process.Rows.SetMarkAside();
         process.Requests.NextToHold = held;
-        control.Send(request.Method, request.Path, request.Headers, request.Body).Wait();
+        SendAsync(request).Wait();
         process.Requests.NextToHold = null;
         returnToMark();
     }
@@ -224,8 +228,7 @@ internal sealed class HostedApplication(ObservedProcess process, ApplicationCont
         mail.Clear();
         process.Session.Observer.Hangs.Restart();
         int previous = process.Requests.Latest.Owner;
-        Task<(int Status, string[] Headers, byte[] Body)> answer =
-            control.Send(request.Method, request.Path, request.Headers, request.Body);
+        Task<ApplicationResponse> answer = SendAsync(request);
         if (!answer.Wait(TimeLimit))
         {
             process.Hosted.WaitUntil(() => !process.Requests.IsHolding, "the trials of its request");

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Model.Programs;
 using SimGraph.Hosting.Model.Violations;
@@ -90,7 +91,7 @@ internal sealed class HttpEngine
         }
 
         ApplicationControl control = Create(application);
-        _observed.Opening +=  control.OnOpening;
+        _observed.Opening += control.OnOpening;
         if (!TryStart(control))
         {
             return;
@@ -125,9 +126,16 @@ internal sealed class HttpEngine
         var create = Caller.Unsimulated(() => Load(Runner[0]).GetType("SimGraph.WebRunner.EntryPoint", throwOnError: true)!
             .GetMethod("Create")!.CreateDelegate<Func<ApplicationSetup, ApplicationControl>>());
         own = [application, .. own.Where(one => one != application)];
-        return create((
-            own, IsSearch, _suite.CreatesOwnSchema, [.. _suite.SqlScripts], OnReplaced, (name, text) => _mail.Add((name, text)),
-            [.. _suite.WithheldSettings], _observed.Rows.Prepare));
+        return create(new ApplicationSetup(own)
+        {
+            IsSearch = IsSearch,
+            CreatesOwnSchema = _suite.CreatesOwnSchema,
+            SqlScripts = [.. _suite.SqlScripts],
+            WithheldSettings = [.. _suite.WithheldSettings],
+            Replaced = OnReplaced,
+            Mailed = (name, text) => _mail.Add((name, text)),
+            PrepareDatabase = _observed.Rows.Prepare,
+        });
 
         Assembly Load(string name) => process.Assemblies.LoadFromAssemblyName(new AssemblyName { Name = name });
     }

@@ -1,4 +1,5 @@
 using System.Text;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Rules.Calls;
@@ -24,7 +25,7 @@ internal sealed class StubCalls(CallWatch watch)
         if (request is null || !watch.Origins.MayOwn || Describe(request, string.Empty) is not { } call
             || watch.Add(call with { Server = server, Effect = null }) is not { } entry)
         {
-            return (Task.FromResult<int?>(null), static (_, _) => Task.CompletedTask);
+            return new StubCall(Task.FromResult<int?>(null), static (_, _) => Task.CompletedTask);
         }
 
         if (entry.Fault is not null)
@@ -32,7 +33,7 @@ internal sealed class StubCalls(CallWatch watch)
             watch.Client.Report(entry);
         }
 
-        return (TransmitAsync(entry, CallPart.Request), AnswerAsync);
+        return new StubCall(TransmitAsync(entry, CallPart.Request), AnswerAsync);
 
         Task AnswerAsync(int status, string body)
         {

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Sqlite;
@@ -46,7 +47,7 @@ internal sealed class Deployment(ObservedProcess process, GapLog gaps, Applicati
     /// <summary>Returns the application's background services that have, or have not, ended.</summary>
     public string[] Workers(bool haveEnded)
     {
-        (Type Class, bool HasEnded)[] all = Current.Parts?.Workers() ?? [];
+        WorkerStatus[] all = Current.Parts?.Workers() ?? [];
         return Caller.Unsimulated(() => all.Where(one => one.HasEnded == haveEnded && process.Code.IsOfApplication(one.Class))
             .Select(static one => StartedWork.NameOf(one.Class)).ToArray());
     }
@@ -54,11 +55,11 @@ internal sealed class Deployment(ObservedProcess process, GapLog gaps, Applicati
     /// <summary>Returns the name of a clock that does not advance during a wait; null if there is none.</summary>
     public string? FindFrozenClock()
     {
-        (string Name, string Time)[] before = Read();
+        ClockServiceTime[] before = Read();
         process.Sleep(ClockTick);
-        return Array.Find(Read(), clock => before.Contains(clock)).Name;
+        return Array.Find(Read(), clock => before.Contains(clock))?.Name;
 
-        (string Name, string Time)[] Read() => Current.Parts is { Stopping.IsCancellationRequested: false } parts ? parts.Clocks() : [];
+        ClockServiceTime[] Read() => Current.Parts is { Stopping.IsCancellationRequested: false } parts ? parts.Clocks() : [];
     }
 
     /// <summary>Stops the current host as SIGTERM does.</summary>
@@ -137,7 +138,7 @@ internal sealed class Deployment(ObservedProcess process, GapLog gaps, Applicati
     {
         host.Draining = request;
         Task? stop = null;
-        Task begun = RunInAsync(host, () => stop = host.Parts!.Value.Stop(host.Main is not null));
+        Task begun = RunInAsync(host, () => stop = host.Parts!.Stop(host.Main is not null));
         return () => begun.IsCompleted && (host.Main?.HasEnded ?? stop?.IsCompleted ?? true);
     }
 

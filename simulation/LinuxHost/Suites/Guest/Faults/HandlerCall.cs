@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Suites.Model;
 using SimGraph.Rules.Coverage;
@@ -62,7 +63,7 @@ internal sealed record HandlerCall(ResolvedService Service, MethodInfo Method, o
     }
 
     public static WebAnswer AnswerOf(int status, string text) =>
-        (status, null, System.Text.Encoding.UTF8.GetBytes(text), IsAnonymous: false, Notes: [], static () => Task.CompletedTask);
+        new(status, null, System.Text.Encoding.UTF8.GetBytes(text), IsAnonymous: false, Notes: [], static () => Task.CompletedTask);
 
     private static object? Await(object? result)
     {

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Reflection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Patching;
 using SimGraph.Hosting.Suites.Guest.Calls;

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Patching;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Hosting.Suites.Guest.Hosts;

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Suites.Guest.Hosts;
 using SimGraph.Rules.Outcomes;

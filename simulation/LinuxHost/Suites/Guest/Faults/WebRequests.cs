@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Suites.Guest.Calls;
 using SimGraph.Rules.Coverage;
@@ -23,9 +24,9 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
         }
 
         var watch = Caller.Unsimulated(() => runner.GetType("SimGraph.TestRunner.Web.WebHosts", throwOnError: true)!.GetMethod("Watch")!
-            .CreateDelegate<Action<Func<WebArrival, Task>, Action<WebHandler>?, Action<WebHostParts>, Func<string, byte[]?, StubCall>>>());
+            .CreateDelegate<Action<WebReports>>());
         process.Rows.SaveSessions = process.Hosts.SaveSessions;
-        watch(HandleAsync, targets is [] ? AddRoute : null, process.Hosts.OnPipeline, new StubCalls(process.Calls).Begin);
+        watch(new WebReports(HandleAsync, targets is [] ? AddRoute : null, process.Hosts.OnPipeline, new StubCalls(process.Calls).Begin));
     }
 
     // The driver keeps the listed requests of all tests in memory. RequestTargets reports the gap if it needs an omitted body.
@@ -48,7 +49,7 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
     private static Route RouteOf(WebRoute route) => Route.OfHttp(route.Method, route.Pattern);
 
     private void AddRoute(WebHandler handler) => process.Requests.AddRoute(
-        RouteOf((handler.Method, handler.Pattern)), Caller.Unsimulated(() => handler.Classes.Any(process.Hosted.OwnCode.Contains)));
+        RouteOf(handler.Route), Caller.Unsimulated(() => handler.Classes.Any(process.Hosted.OwnCode.Contains)));
 
     private Task HandleAsync(WebArrival arrival)
     {
@@ -56,7 +57,7 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
         process.Calls.Host.Value = process.Hosts.Find(arrival.HostStopping)?.Life;
         if (process.Requests.IsHolding || !process.Session.IsInTest)
         {
-            return arrival.Continue(static (_, _, _) => { });
+            return arrival.Continue(static _ => { });
         }
 
         if (process.Requests.NextToHold is { } searched)
@@ -70,8 +71,9 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
             return _timeout is null ? HoldAsync(() => Finish(held, arrival)) : HoldInBatchAsync(held, arrival);
         }
 
-        return arrival.Continue((route, status, notes) =>
+        return arrival.Continue(completion =>
         {
+            (WebRoute route, int status, string[] notes) = completion;
             int meaning = notes is [] ? status : Caller.Unsimulated(() => new PageNotes(notes).MeaningOf(status, HasWritten));
             request = request with { Route = RouteOf(route), Status = meaning, Notes = notes };
             process.Requests.List(owner, WithMessage(request, arrival.Message));
@@ -96,7 +98,7 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
         {
             process.Calls.Owner.Value = CallWatch.Unobserved;
 
-            // The sender of an .http file has had a mark of its own.
+            // The sender of an .http file has saved the rows for itself. The trials save them anew.
             process.Rows.Close();
             if (execute() is { } continuation)
             {
@@ -124,12 +126,12 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
         return held.HasTestContinued ? copies.LatestAnswer?.Relay : null;
     }
 
-    // Screening leaves the rows as they were, so the original request can follow it.
+    // The trials of a batch restore the rows, so the original request can follow it.
     private async Task HoldInBatchAsync(HeldRequest held, WebArrival arrival)
     {
         _timeout!.Cancel();
         await HoldAsync(() => ScreenInBatch(held, arrival)).ConfigureAwait(false);
-        await arrival.Continue(static (_, _, _) => { }).ConfigureAwait(false);
+        await arrival.Continue(static _ => { }).ConfigureAwait(false);
     }
 
     private Func<Task>? ScreenInBatch(HeldRequest held, WebArrival arrival)
@@ -148,7 +150,7 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
 
     private void ScreenOnSharedHost(HeldRequest held, WebArrival arrival)
     {
-        // An idle host is watched only once.
+        // How long the background work of a host needs is measured only for its first request.
         held.Background.Settling = _previousItem.Host == arrival.HostStopping ? _previousItem.Settling : TimeSpan.Zero;
         process.Fakes.Forget();
         process.Calls.ForgetGaps();
@@ -160,7 +162,7 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
 
     private RequestCopies CopiesOf(HeldRequest held, WebArrival arrival)
     {
-        WebMessage original = arrival.Message!.Value;
+        WebMessage original = arrival.Message!;
         return new RequestCopies(process, held, SendAsync, arrival.HostStopping)
         {
             Original = new RequestMessage(original.Method, original.Url, original.Headers, Convert.ToBase64String(original.Body)),
@@ -171,5 +173,5 @@ internal sealed class WebRequests(ObservedProcess process, IReadOnlyList<HeldReq
     }
 
     private static WebMessage MessageOf(RequestMessage message) =>
-        (message.Method, message.Url, [.. message.Headers], Convert.FromBase64String(message.Body));
+        new(message.Method, message.Url, [.. message.Headers], Convert.FromBase64String(message.Body));
 }

@@ -1,3 +1,4 @@
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Calls;
 using SimGraph.Hosting.Guest.Runtime.Threads;
 using SimGraph.Rules.Stops.Evidence;

@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Runtime.Rewriting;
 using SimGraph.Hosting.Patching;
@@ -84,7 +85,7 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
         var create = Caller.Unsimulated(() => Process.Assemblies.LoadFromAssemblyName(new AssemblyName { Name = Library })
             .GetType($"{Library}.EntryPoint", throwOnError: true)!.GetMethod("Create")!
             .CreateDelegate<Func<StandInReports, StandInCalls>>());
-        return create((
+        return create(new StandInReports(
             Replaced: OnReplaced,
             Omitted: (name, tables) => _omitted.Add(new OmittedPart(name, tables)),
             Refused: OnRefused,

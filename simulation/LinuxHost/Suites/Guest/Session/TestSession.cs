@@ -1,4 +1,5 @@
 using System.Reflection;
+using SimGraph.Hosting.Contracts;
 using SimGraph.Hosting.Guest.Runtime.Files;
 using SimGraph.Hosting.Guest.Runtime.Processes;
 using SimGraph.Hosting.Guest.Stops;
@@ -12,7 +13,7 @@ using SimGraph.Simulation.Kernel;
 namespace SimGraph.Hosting.Suites.Guest.Session;
 
 /// <summary>Follows one <see cref="TestRun"/> inside the child process, and builds its result.</summary>
-internal sealed class TestSession : IStopHarness
+internal sealed class TestSession : IStopHarness, ITestReports
 {
     // A verdict explains or outweighs those after it.
     private static readonly TestVerdict[] BySeriousness =
@@ -40,6 +41,7 @@ internal sealed class TestSession : IStopHarness
     public TestSession(TestRun run, string runner, HostedProcess process)
     {
         (Run, _runner, Process) = (run, runner, process);
+        process.Assemblies.Shared = typeof(ITestReports).Assembly;
     }
 
     /// <summary>Raised on the main thread before any code of the tests, with the assembly of the runner.</summary>
@@ -125,10 +127,10 @@ internal sealed class TestSession : IStopHarness
         Assembly tests = Assembly = Process.Assemblies.LoadEntry(Process.Statics.Loaded);
         var run = Caller.Unsimulated(() => Process.Assemblies.LoadFromAssemblyPath(_runner)
             .GetType("SimGraph.TestRunner.EntryPoint", throwOnError: true)!.GetMethod("Run")!
-            .CreateDelegate<Action<Assembly, string[][], bool, Action<string, string?[]>>>());
+            .CreateDelegate<Action<Assembly, TestKey[], bool, ITestReports>>());
         Starting?.Invoke(Caller.Unsimulated(() => run.Method.Module.Assembly));
-        string[][] methods = [.. Run.Tests.Select(static test => new[] { test.Class, test.Method, test.Key })];
-        (Engine ?? (_ => run(tests, methods, Run.IsParallel, Receive)))(tests);
+        TestKey[] methods = [.. Run.Tests.Select(static test => new TestKey(test.Class, test.Method, test.Key))];
+        (Engine ?? (_ => run(tests, methods, Run.IsParallel, this)))(tests);
         _hasFinished = true;
         Finished?.Invoke();
     }
@@ -180,53 +182,49 @@ internal sealed class TestSession : IStopHarness
         return result with { PassedOnSharedServers = [.. _sharing.Intersect(_passed).Except(_failed).OfType<string>()] };
     }
 
-    // The names are those of the methods of the runner's class Session.
-    private void Receive(string notification, string?[] values)
-    {
-        switch (notification, values)
-        {
-            case ("Found", [{ } type, { } method, { } key, var group, var order, var traits]):
-                _found.Add(new(type, method) { Key = key, ParallelGroup = group, IsOrdered = order is not null, Traits = traits });
-                break;
-            case ("Began", [var name]) when Find(name) is { } test:
-                Begin(test);
-                break;
-            case ("Ended", [var name]) when Find(name) is { } test && _running.Contains(test):
-                End(test);
-                break;
-            case ("Passed", [var name, var row]):
-                _rows++;
-                _passedRows.AddRange(row is null ? [] : [new PassedRow(row, Process.Machine.World.Now)]);
-                Report(TestVerdict.Passed, string.Empty, string.Empty, name);
-                break;
-            case ("Skipped", [var name, var reason]):
-                Report(TestVerdict.Skipped, string.Empty, reason ?? string.Empty, name);
-                break;
-            case ("Failed", [var name, var type, var text, var stack]):
-                if (name is not null)
-                {
-                    _rows++;
-                }
+    void ITestReports.Found(TestKey test, string? parallelGroup, bool isOrdered, string? traits) =>
+        _found.Add(new(test.Class, test.Method) { Key = test.Key, ParallelGroup = parallelGroup, IsOrdered = isOrdered, Traits = traits });
 
-                Report(TestVerdict.Failed, TestFailureText.Of(type, text, stack), name);
-                break;
-            case ("Print", [{ } text]):
-                Process.Descriptors.Console(ProcessDescriptors.StandardError)?.WriteLine(text.TrimEnd('\n'));
-                break;
-            case ("Lacks", [{ } reason]):
-                Observer.Outside.OnRefused(reason);
-                break;
-            case ("Omits", [{ } resource, { } reason, .. var ports]):
-                Observer.Outside.Resources.Add(resource, reason, [.. ports.OfType<string>().Select(int.Parse)]);
-                break;
-            case ("Awaits", [{ } resource]):
-                Observer.Outside.Resources.OnAwaited(resource);
-                break;
-            case ("Refuse", [{ } reason]):
-                Report(TestVerdict.NotSimulated, "refused", reason);
-                break;
+    void ITestReports.Began(string test)
+    {
+        if (Find(test) is { } method)
+        {
+            Begin(method);
         }
     }
+
+    void ITestReports.Ended(string test)
+    {
+        if (Find(test) is { } method && _running.Contains(method))
+        {
+            End(method);
+        }
+    }
+
+    void ITestReports.Passed(string test, string? row)
+    {
+        _rows++;
+        _passedRows.AddRange(row is null ? [] : [new PassedRow(row, Process.Machine.World.Now)]);
+        Report(TestVerdict.Passed, string.Empty, string.Empty, test);
+    }
+
+    void ITestReports.Skipped(string test, string? reason) => Report(TestVerdict.Skipped, string.Empty, reason ?? string.Empty, test);
+
+    void ITestReports.Failed(string? test, string? exceptionType, string? message, string? stack)
+    {
+        _rows += test is null ? 0 : 1;
+        Report(TestVerdict.Failed, TestFailureText.Of(exceptionType, message, stack), test);
+    }
+
+    void ITestReports.Print(string text) => Process.Descriptors.Console(ProcessDescriptors.StandardError)?.WriteLine(text.TrimEnd('\n'));
+
+    void ITestReports.Lacks(string reason) => Observer.Outside.OnRefused(reason);
+
+    void ITestReports.Omits(string resource, string reason, int[] ports) => Observer.Outside.Resources.Add(resource, reason, ports);
+
+    void ITestReports.Awaits(string resource) => Observer.Outside.Resources.OnAwaited(resource);
+
+    void ITestReports.Refuse(string reason) => Report(TestVerdict.NotSimulated, "refused", reason);
 
     public void Begin(TestMethod test)
     {
@@ -245,5 +243,5 @@ internal sealed class TestSession : IStopHarness
         Ended?.Invoke(_latest = test);
     }
 
-    private TestMethod? Find(string? name) => Run.Tests.FirstOrDefault(test => test.Name == name);
+    private TestMethod? Find(string name) => Run.Tests.FirstOrDefault(test => test.Name == name);
 }

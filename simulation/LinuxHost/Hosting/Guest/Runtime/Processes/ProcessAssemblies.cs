@@ -14,7 +14,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Hosting.Guest.Runtime.Processes;
 
-/// <summary>Loads private copies of all assemblies except System.Private.CoreLib.</summary>
+/// <summary>Loads private copies of all assemblies except System.Private.CoreLib and <see cref="Shared"/>.</summary>
 internal sealed partial class ProcessAssemblies : AssemblyLoadContext
 {
     private const string CoreName = "System.Private.CoreLib";
@@ -64,6 +64,9 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
     /// <summary>The paths of assemblies that the simulator adds to those of the program.</summary>
     public IReadOnlyList<string> Added { get; set; } = [];
 
+    /// <summary>An assembly of the simulator whose types it exchanges with the process. It is neither copied nor rewritten.</summary>
+    public Assembly? Shared { get; set; }
+
     /// <summary>Receives true before an assembly is rewritten and loaded, and false afterwards.</summary>
     public Action<bool>? LoadListener { get; init; }
 
@@ -100,7 +103,7 @@ internal sealed partial class ProcessAssemblies : AssemblyLoadContext
         }
 
         // The runtime may load an assembly between a system call and the read of its errno.
-        return Caller.Unsimulated(() => LoadOrNoteMissing(assemblyName));
+        return Caller.Unsimulated(() => assemblyName.Name == Shared?.GetName().Name ? Shared : LoadOrNoteMissing(assemblyName));
     }
 
     // The runtime would look for a full path among the real files. The patched TryLoad translates it.
