@@ -18,7 +18,7 @@ internal static class StopReport
     public static string Of(StopSubject subject, StopPlan plan, Violation violation)
     {
         // The mutants of a trial are switched on only around its own runs.
-        string report = (MutantTrial.Current is null ? Show(subject, plan, violation)?.ToReport().ToString() : null) ?? violation.Message;
+        string report = (MutantTrial.Current is null ? Show(subject, plan, violation)?.ToString() : null) ?? violation.Message;
         return $"{report}\nThe plan, shrunk by FsCheck: {plan}";
     }
 
@@ -40,7 +40,7 @@ internal static class StopReport
         return true;
     }
 
-    private static ShownFailure? Show(StopSubject subject, StopPlan plan, Violation violation)
+    private static FailureReport? Show(StopSubject subject, StopPlan plan, Violation violation)
     {
         var scenario = new StopScenario(subject, plan);
         var analysis = new FailureAnalysis(scenario, Profiles.Swarm, static path => RepeatCommand.OfRecording(path, Test))

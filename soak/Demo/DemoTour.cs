@@ -26,7 +26,7 @@ internal sealed class DemoTour(ulong from, string folder, Terminal terminal)
             throw new InvalidOperationException($"none of {Seeds} seeds shows the planted bug");
         }
 
-        ShownFailure shown = Shrink(found);
+        FailureReport shown = Shrink(found);
         Say(string.Empty);
         ReportView.Write(shown, terminal);
         Say("""
@@ -69,7 +69,7 @@ internal sealed class DemoTour(ulong from, string folder, Terminal terminal)
         return report;
     }
 
-    private ShownFailure Shrink(ViolationGroup found)
+    private FailureReport Shrink(ViolationGroup found)
     {
         DemoScenario scenario = DemoScenario.Buggy;
         var original = FailingCase.Of(found.FirstSeed, scenario.Plan(new ScenarioRequest { Seed = found.FirstSeed }));
@@ -82,7 +82,7 @@ internal sealed class DemoTour(ulong from, string folder, Terminal terminal)
         {
             Abort = terminal.Interrupted,
         };
-        ShownFailure? shown = analysis.Record(smallest, Path.Join(folder, scenario.Name), found.First);
+        FailureReport? shown = analysis.Record(smallest, Path.Join(folder, scenario.Name), found.First);
         terminal.Interrupted.ThrowIfCancellationRequested();
         return shown switch
         {

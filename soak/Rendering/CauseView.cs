@@ -11,7 +11,7 @@ internal static class CauseView
         string end = report.IsFinished ? string.Empty : "; ended before everything was tried";
         var failure = new FailureReport(report.Run!)
         {
-            More = report.Runs == 0 && report.IsFinished ? []
+            Notes = report.Runs == 0 && report.IsFinished ? []
                 : [new("tried", $"{Quantity.Count(report.Runs, "run")} in {Quantity.Time(report.Elapsed)}{end}")],
         };
         foreach (string line in (string[])[string.Empty, .. failure.Lines(), string.Empty, .. CauseText.Of(report)])

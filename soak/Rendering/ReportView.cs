@@ -8,7 +8,7 @@ namespace SimGraph.Soak.Rendering;
 /// <summary>Prints the report of a failure. Lines are never wrapped, so that they can be copied.</summary>
 internal static class ReportView
 {
-    public static void Write(ShownFailure shown, Terminal terminal) => Write(shown.ToReport().ToFinding(), terminal);
+    public static void Write(FailureReport shown, Terminal terminal) => Write(shown.ToFinding(), terminal);
 
     public static void Write(Finding finding, Terminal terminal)
     {
@@ -27,7 +27,7 @@ internal static class ReportView
     }
 
     /// <summary>Prints what <c>--verbose</c> adds to a report.</summary>
-    public static void WriteDetails(ShownFailure shown, IReadOnlyList<KeyValuePair<string, string>> options, Terminal terminal)
+    public static void WriteDetails(FailureReport shown, IReadOnlyList<KeyValuePair<string, string>> options, Terminal terminal)
     {
         ViolationView.WritePlace(shown.Run.Violation!, terminal);
         ViolationView.WriteOptions(options, terminal);
@@ -35,7 +35,7 @@ internal static class ReportView
     }
 
     /// <summary>Prints the last output of the programs, which replaces the story of a run without events.</summary>
-    public static void WriteOutput(ShownFailure shown, Terminal terminal) => WriteText(
+    public static void WriteOutput(FailureReport shown, Terminal terminal) => WriteText(
         shown.Run.Violation!.Sections.Where(static section => section.Kind == SectionKind.Output)
             .SelectMany(static section => section.ToString().TrimStart().Split('\n')),
         terminal);

@@ -82,8 +82,8 @@ internal static class SuiteView
         WriteFindings([FindingText.Describe(finding) with { Command = string.Empty }], terminal);
 
     /// <summary>Prints a replayed failure. One of tests looks as it does in the report of its campaign.</summary>
-    public static void WriteReplay(ShownFailure shown, TestFinding? ofTests, Terminal terminal) => ReportView.Write(
-        ofTests is null ? shown.ToReport().ToFinding() : FindingText.Describe(ofTests) with { Notes = shown.Notes }, terminal);
+    public static void WriteReplay(FailureReport shown, TestFinding? ofTests, Terminal terminal) => ReportView.Write(
+        ofTests is null ? shown.ToFinding() : FindingText.Describe(ofTests) with { Notes = shown.Notes }, terminal);
 
     private static ILookup<FindingRank, TestFinding> RanksOf(SuiteReport report) =>
         WithLeaksMerged(ColumnGroups.Join(report.Findings.Where(static one => !one.IsAccepted && !one.IsMinor)))

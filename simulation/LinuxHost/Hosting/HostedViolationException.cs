@@ -8,7 +8,7 @@ namespace SimGraph.Hosting;
 /// </summary>
 public sealed class HostedViolationException : Exception
 {
-    internal HostedViolationException(ShownFailure shown, ulong seed, string output)
+    internal HostedViolationException(FailureReport shown, ulong seed, string output)
         : base(MessageOf(shown, output)) => (Seed, Violation, Output) = (seed, shown.Run.Violation!.Name, output);
 
     /// <summary>The seed of the failed run.</summary>
@@ -21,8 +21,8 @@ public sealed class HostedViolationException : Exception
     public string Output { get; }
 
     // A run that was killed has lost its events.
-    private static string MessageOf(ShownFailure shown, string output) =>
-        shown.Run.Events.Count > 0 || output.Length == 0 ? $"{shown.ToReport()}"
-            : $"{shown.ToReport()}\n\nThe programs printed:\n"
+    private static string MessageOf(FailureReport shown, string output) =>
+        shown.Run.Events.Count > 0 || output.Length == 0 ? $"{shown}"
+            : $"{shown}\n\nThe programs printed:\n"
                 + string.Join('\n', output.Split('\n').Select(static line => StoryText.Printable(line, int.MaxValue)));
 }

@@ -221,22 +221,22 @@ public sealed class HostedWorld
         if (report is { Runs: > 0, Violations: [], Shortcoming: { } shortcoming })
         {
             var inconclusive = new Violation(ViolationClass.Harness, HostedChecks.Inconclusive, shortcoming, 0, TimeSpan.Zero);
-            ShownFailure shown = analysis.ShowViolation(new FoundFailure(inconclusive, fromSeed, CommandsOf(scenario, fromSeed)));
+            FailureReport shown = analysis.ShowViolation(ViolationGroup.OfRun(inconclusive, fromSeed, CommandsOf(scenario, fromSeed)));
             throw new HostedViolationException(shown, fromSeed, string.Empty);
         }
 
         if (report.Violations is [var first, ..])
         {
             // The exception has the output of the original run, also if its message shows a smaller one.
-            (string output, ShownFailure? original) = await ObserveAsync(first.FirstSeed, given: null, first.Case, cancellationToken);
-            ShownFailure Show()
+            (string output, FailureReport? original) = await ObserveAsync(first.FirstSeed, given: null, first.Case, cancellationToken);
+            FailureReport Show()
             {
-                FoundFailure found = analysis.Keep(first, CommandsOf(scenario, first.FirstSeed), PathOf(first.FirstSeed, first.Hash));
+                ViolationGroup found = analysis.Keep(first, CommandsOf(scenario, first.FirstSeed), PathOf(first.FirstSeed, first.Hash));
                 return !first.Case.IsPlain ? analysis.Show(found)
                     : analysis.ShowShrunk(found) ?? (original is null ? analysis.ShowViolation(found) : analysis.WithPage(original, found));
             }
 
-            ShownFailure shown = await Task.Run(Show, CancellationToken.None);
+            FailureReport shown = await Task.Run(Show, CancellationToken.None);
             throw new HostedViolationException(shown, first.FirstSeed, output);
         }
     }
@@ -257,11 +257,11 @@ public sealed class HostedWorld
 
     private async Task<string> RunOnceAsync(ulong seed, HostedCase? given, CancellationToken cancellationToken)
     {
-        (string output, ShownFailure? failure) = await ObserveAsync(seed, given, failed: null, cancellationToken);
+        (string output, FailureReport? failure) = await ObserveAsync(seed, given, failed: null, cancellationToken);
         return failure is null ? output : throw new HostedViolationException(failure, seed, output);
     }
 
-    private async Task<(string Output, ShownFailure? Failure)> ObserveAsync(
+    private async Task<(string Output, FailureReport? Failure)> ObserveAsync(
         ulong seed, HostedCase? given, RunCase? failed, CancellationToken cancellationToken)
     {
         bool hasFailed = failed is not null;

@@ -2,9 +2,11 @@
 // 20 are printed.
 
 using SimGraph.Simulation.Exploration;
+using SimGraph.Simulation.Exploration.Processes;
 using SimGraph.Simulation.Reports;
 using SimGraph.Soak.Commands.Arguments;
 using SimGraph.Soak.Rendering;
+using SimGraph.Soak.Results;
 using Spectre.Console;
 
 namespace SimGraph.Soak.Commands.Campaigns;
@@ -24,11 +26,11 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
     /// <summary>Returns the findings, also those that were too many to print.</summary>
     public IReadOnlyList<Finding> Write(CampaignReport report)
     {
-        ReportedFailure[] failures = [.. report.Violations.Select(group => ReportedFailure.Of(group, scenario, profile))];
+        ViolationGroup[] failures = [.. report.Violations.Select(Prepare)];
         var written = new List<Finding>();
         using var abort = new CancellationTokenSource();
         using CancellationTokenRegistration grace = terminal.Interrupted.Register(() => abort.CancelAfter(InterruptGrace));
-        foreach ((int index, ReportedFailure failure) in failures.Take(ReportsMax).Index())
+        foreach ((int index, ViolationGroup failure) in failures.Take(ReportsMax).Index())
         {
             var analysis = new FailureAnalysis(scenario, profile, path => RunCommands.OfTool(ReproduceCommand.For(path, scenario)))
             {
@@ -39,15 +41,15 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
             };
             bool getsStory = index < StoriesMax && !options.IsVerdictOnly && !abort.IsCancellationRequested;
             terminal.Out.WriteLine();
-            if (getsStory && terminal.IsInteractive && analysis.CanShrink(failure.Found))
+            if (getsStory && terminal.IsInteractive && analysis.CanShrink(failure))
             {
                 terminal.Console.MarkupLine($"[grey]Shrinking for {Quantity.Time(options.ShrinkTime)}. Ctrl-C ends it early.[/]");
             }
 
             terminal.Out.Flush();
-            ShownFailure shown = getsStory ? analysis.Show(failure.Found) : analysis.ShowViolation(failure.Found);
+            FailureReport shown = getsStory ? analysis.Show(failure) : analysis.ShowViolation(failure);
             Write(failure, shown);
-            written.Add(shown.ToReport().ToFinding() with { Subject = scenario.Name });
+            written.Add(shown.ToFinding() with { Subject = scenario.Name });
         }
 
         if (failures.Length > ReportsMax)
@@ -55,20 +57,41 @@ internal sealed class FailureReports(IScenario scenario, string profile, ReportO
             terminal.Out.WriteLine($"and {failures.Length - ReportsMax} more kinds");
         }
 
-        return [.. written, .. failures.Skip(ReportsMax).Select(rest => WithoutStory(rest.Found))];
+        return [.. written, .. failures.Skip(ReportsMax).Select(WithoutStory)];
     }
 
     /// <summary>Returns the findings at once, and prints nothing.</summary>
     public IReadOnlyList<Finding> WithoutStories(CampaignReport report) =>
-        [.. report.Violations.Select(group => WithoutStory(ReportedFailure.Of(group, scenario, profile).Found))];
+        [.. report.Violations.Select(Prepare).Select(WithoutStory)];
 
-    private Finding WithoutStory(FoundFailure found) => Finding.Of(found.Violation, scenario.Name) with { Command = found.Commands.Repeat };
-
-    private void Write(ReportedFailure failure, ShownFailure shown)
+    private ViolationGroup Prepare(ViolationGroup group)
     {
-        shown = shown.With("found by", failure.FoundBy).With("recording", failure.Artifact ?? $"none: {failure.ArtifactProblem}");
-        if (options.IsVerbose && scenario is IPlannedScenario && failure.Found is { IsRepeatable: true, Schedule: null }
-            && (shown.Recording ?? failure.Artifact) is { } recording)
+        RunCommands commands = group switch
+        {
+            { First.Name: ProcessComparison.ViolationName } => new(ReproduceCommand.ForComparison(scenario, profile, group.FirstSeed)),
+            { Case.IsPlain: true } => RunCommands.OfTool(ReproduceCommand.For(scenario, profile, group.FirstSeed)),
+            { ArtifactPath: { } path } => RunCommands.OfTool(ReproduceCommand.For(path, scenario)),
+            _ when Variant.OfSweep(group.Case) is { } sweep =>
+                RunCommands.OfTool(ReproduceCommand.ForVariant(scenario, profile, group.FirstSeed, sweep.ToString())),
+            _ => new RunCommands(string.Empty),
+        };
+        ViolationGroup found = group.ForReport(commands, Path.ChangeExtension(group.ArtifactPath, extension: null));
+
+        // Only the recording has the picks of a strategy.
+        return group.Case.Choices is null ? found
+            : group.ArtifactPath is { } recording ? found with { Schedule = RunArtifact.Load(recording) }
+            : found with { CanRunAgain = false };
+    }
+
+    private Finding WithoutStory(ViolationGroup found) => Finding.Of(found.First, scenario.Name) with { Command = found.Commands.Repeat };
+
+    private void Write(ViolationGroup failure, FailureReport shown)
+    {
+        string more = failure.Runs > 1 ? $", and {Quantity.Count(failure.Runs - 1)} more" : string.Empty;
+        shown = shown.With("found by", failure.Case.Describe() + more)
+            .With("recording", failure.ArtifactPath ?? $"none: {failure.ArtifactProblem}");
+        if (options.IsVerbose && scenario is IPlannedScenario && failure is { IsRepeatable: true, Schedule: null }
+            && (shown.Recording ?? failure.ArtifactPath) is { } recording)
         {
             shown = shown.With("shrink", ReproduceCommand.Shrink(recording, scenario));
         }

@@ -87,7 +87,7 @@ internal sealed class FixQuestion(HostedScenario scenario, RunArtifact artifact,
     {
         var check = new SystemFixCheck(scenario, artifact);
         Announce($"Searching again, with {Quantity.Count(check.Seeds, "seed")}.");
-        (FixAnswer answer, ShownFailure? failure) = check.Run(new RunCommands(command), terminal.Interrupted);
+        (FixAnswer answer, FailureReport? failure) = check.Run(new RunCommands(command), terminal.Interrupted);
         if (failure is not null)
         {
             ReportView.Write(failure, terminal);

@@ -202,7 +202,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     private int? WriteEnd(ScenarioOutcome outcome, Func<ScenarioRequest, ScenarioOutcome> repeat)
     {
         RunResult result = outcome.Result;
-        ShownFailure? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
+        FailureReport? failure = result.Violation is null ? null : FailureAnalysis.Present(_capture, outcome, _commands, path: null);
         TestFinding? ofTests = TestRecording.FindingOf(failure, (scenario as HostedScenario)?.Plans[0] as TestPlan);
         failure = ofTests is null ? failure : failure! with { Run = TestRecording.Of(ofTests, failure.Run.Break) };
         RecordedRun run = failure?.Run ?? _capture.ToRun(violation: null, _commands);
@@ -251,7 +251,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         return null;
     }
 
-    private void WriteFigures(ScenarioOutcome outcome, ShownFailure? failure)
+    private void WriteFigures(ScenarioOutcome outcome, FailureReport? failure)
     {
         RunResult result = outcome.Result;
         if (options.IsVerbose && failure is not null)

@@ -44,7 +44,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
 
         // An earlier test is source code, which stays until there is a new one.
         Parsing.RequireWritable(("--test", testFile));
-        (ShrinkReport report, ShownFailure? shown) = Search(artifactFolder);
+        (ShrinkReport report, FailureReport? shown) = Search(artifactFolder);
         if (shown is null && target.Scenario is HostedScenario { Warm: not null } hosted)
         {
             terminal.Out.WriteLine("The result fails only in a warm process, so the search starts again with new processes.");
@@ -81,7 +81,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
 
     /// <summary>Returns the test of a finding of <c>test --faults</c>, and saves the generated requests that it plays.</summary>
     /// <exception cref="UsageException">The finding has no such test.</exception>
-    private string MethodOf(ShownFailure shown, TestPlan plan)
+    private string MethodOf(FailureReport shown, TestPlan plan)
     {
         var scenario = (HostedScenario)target.Scenario;
         var quiet = new ScenarioRequest { Seed = TestRun.QuietSeed, Abort = terminal.Interrupted };
@@ -102,7 +102,7 @@ internal sealed class Shrink(FailingTarget target, ShrinkOptions options, Termin
         return $"{RegressionText.SourceOf(finding)}\n";
     }
 
-    private (ShrinkReport Report, ShownFailure? Shown) Search(string folder)
+    private (ShrinkReport Report, FailureReport? Shown) Search(string folder)
     {
         IPlannedScenario scenario = target.Scenario;
         using var progress = new SearchProgress(terminal);

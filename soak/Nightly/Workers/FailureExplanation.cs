@@ -90,10 +90,10 @@ internal sealed class FailureExplanation(IScenario scenario, WorkerRequest work)
         string path = Path.Combine(work.Folder, RunFileName.Of(_turn.Scenario, _wanted));
         string? replay = TrySave(recording, path + RunArtifact.Extension);
         string original = _turn.Variant.Method == Variant.Run ? CommandOfSeed : replay ?? CommandOfSeed;
-        var found = new FoundFailure(violation, _turn.FromSeed, RunCommands.OfTool(original))
+        ViolationGroup found = ViolationGroup.OfRun(violation, _turn.FromSeed, RunCommands.OfTool(original)) with
         {
-            Path = replay is null ? null : path,
-            Case = _case.PlanIn(scenario, _turn.Profile) is { } plan ? FailingCase.Of(_turn.FromSeed, plan) : null,
+            ReportPath = replay is null ? null : path,
+            GivenCase = _case.PlanIn(scenario, _turn.Profile) is { } plan ? FailingCase.Of(_turn.FromSeed, plan) : null,
             Schedule = _case.Choices is null ? null : recording,
         };
         var analysis = new FailureAnalysis(scenario, _turn.Profile, file => RunCommands.OfTool(ReproduceCommand.For(file, scenario)))
@@ -101,13 +101,13 @@ internal sealed class FailureExplanation(IScenario scenario, WorkerRequest work)
             ShrinkTime = _turn.Time!.Value,
             Jobs = work.Jobs,
         };
-        ShownFailure shown = analysis.Show(found);
+        FailureReport shown = analysis.Show(found);
         if (shown.Outcome?.Result is not { } result)
         {
             return new Diagnosis(string.Empty);
         }
 
-        if (found is { Schedule: null, Path: not null } && scenario is IPlannedScenario planned and not TestScenario
+        if (found is { Schedule: null, ReportPath: not null } && scenario is IPlannedScenario planned and not TestScenario
             && (shown.Smallest ?? analysis.CaseOf(found)) is var failing && RegressionTestFile.Supports(failing))
         {
             string test = $"{path}.cs";
@@ -116,7 +116,7 @@ internal sealed class FailureExplanation(IScenario scenario, WorkerRequest work)
         }
 
         // A later report can tell from a recording, and not from a seed, whether it still has the run that is shown.
-        Finding report = shown.ToReport().ToFinding();
+        Finding report = shown.ToFinding();
         if (shown.Recording is null && replay is not null)
         {
             report = report with { Command = replay, Notes = [new("original", original), .. report.Notes] };

@@ -19,7 +19,7 @@ public sealed partial class FailedPartTests
     [InlineData("indexer lacks a document")]
     public void The_story_has_the_logged_error_with_its_level_and_its_line(string message) => Assert.Matches(
         @"indexer CRITICAL Indexer: The queue is too long    FailedPartTests.IndexAsync \(FailedPartTests.cs:\d+\)",
-        Show(message).ToReport().ToString());
+        Show(message).ToString());
 
     [Fact]
     public void The_event_log_shows_the_level_of_each_line()
@@ -35,7 +35,7 @@ public sealed partial class FailedPartTests
     [InlineData("a document is missing in `indexer`.")]
     public void A_hang_shows_only_the_named_machine_with_its_state_and_its_chain_of_waits(string message)
     {
-        string report = Show(message).ToReport().ToString();
+        string report = Show(message).ToString();
 
         Assert.Contains("indexer: idle", report, StringComparison.Ordinal);
         Assert.DoesNotContain("writer-", report, StringComparison.Ordinal);
@@ -47,20 +47,20 @@ public sealed partial class FailedPartTests
 
     [Fact]
     public void A_stuck_task_is_shown_although_the_message_names_only_who_waits_for_it() =>
-        Assert.Contains("indexer main, since", Show("writer-a gets no answer").ToReport().ToString(), StringComparison.Ordinal);
+        Assert.Contains("indexer main, since", Show("writer-a gets no answer").ToString(), StringComparison.Ordinal);
 
     [Fact]
     public void A_leak_shows_no_waits_of_other_machines() => Assert.DoesNotContain(
-        "indexer main, since", Show("writer-a keeps a file", ViolationClass.Leak).ToReport().ToString(), StringComparison.Ordinal);
+        "indexer main, since", Show("writer-a keeps a file", ViolationClass.Leak).ToString(), StringComparison.Ordinal);
 
     [Fact]
     public void A_fault_is_not_deciding_if_the_run_fails_without_it() =>
         Assert.False(Show("a document cannot be found").Run.Story.IsDeciding);
 
-    private static ShownFailure Show(string message, ViolationClass kind = ViolationClass.Liveness)
+    private static FailureReport Show(string message, ViolationClass kind = ViolationClass.Liveness)
     {
         var scenario = new FunctionScenario("indexer", (world, harness) => PlayAsync(world, harness, message, kind), new());
-        var found = new FoundFailure(scenario.Run(new ScenarioRequest { Seed = 1 }).Result.Violation!, 1, new RunCommands("again"));
+        var found = ViolationGroup.OfRun(scenario.Run(new ScenarioRequest { Seed = 1 }).Result.Violation!, 1, new RunCommands("again"));
         return new FailureAnalysis(scenario, Profiles.Swarm, static path => new(path)).Show(found);
     }
 

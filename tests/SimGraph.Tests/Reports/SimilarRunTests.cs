@@ -56,9 +56,9 @@ public sealed class SimilarRunTests
                 world.Fail(ViolationClass.Safety, "forgot", "it always fails");
             }
         });
-        var found = new FoundFailure(scenario.Run(new ScenarioRequest { Seed = 1 }).Result.Violation!, 1, new RunCommands("again"));
+        var found = ViolationGroup.OfRun(scenario.Run(new ScenarioRequest { Seed = 1 }).Result.Violation!, 1, new RunCommands("again"));
 
-        IReadOnlyList<string> lines = new FailureAnalysis(scenario, "swarm", static path => new(path)).Show(found).ToReport().Lines();
+        IReadOnlyList<string> lines = new FailureAnalysis(scenario, "swarm", static path => new(path)).Show(found).Lines();
 
         Assert.Equal(claim, lines.SingleOrDefault(static line => line.Contains("fault", StringComparison.Ordinal))?.Trim());
         Assert.Equal(showsFault, lines.Any(static line => line.Contains("FAULT", StringComparison.Ordinal)));

@@ -3,7 +3,6 @@ using SimGraph.Simulation.Exploration.Shrinking;
 using SimGraph.Simulation.Exploration.Sweeps;
 using SimGraph.Simulation.Testing;
 using SimGraph.Simulation.Trace;
-using SimGraph.Soak.Commands.Campaigns;
 using SimGraph.Soak.Nightly.State;
 using SimGraph.Soak.Results;
 using Xunit;
@@ -67,7 +66,7 @@ public sealed class SweepTests
         ReplayReport replay = Replay.Run(_scenario, RunArtifact.Load(found.ArtifactPath!), new ScenarioRequest { Seed = 0 });
         Assert.True(replay is { HashCameBack: true, ViolationCameBack: true, Artifact.Violation.Name: SweepScenario.Check });
 
-        FailingCase failing = ReportedFailure.Of(found, _scenario, Profiles.Swarm).Found.Case!;
+        FailingCase failing = found.GivenCase!;
         ShrinkReport shrunk = new Shrinker(_scenario, failing, new ShrinkOptions { Jobs = 1 }).Run(TestContext.Current.CancellationToken)!;
         Assert.Equal(Crash, Assert.Single(((SweepScenario.SweptPlan)shrunk.Smallest.Plan).Triggers).Kind);
     }

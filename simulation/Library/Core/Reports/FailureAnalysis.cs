@@ -40,19 +40,19 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     /// <summary>Aborts the run that collects the events.</summary>
     public CancellationToken Abort { get; init; }
 
-    public ShownFailure Show(FoundFailure found) => ShowShrunk(found) ?? ShowOriginal(found);
+    public FailureReport Show(ViolationGroup found) => ShowShrunk(found) ?? ShowOriginal(found);
 
     /// <summary>For a campaign that saves no recordings: saves that of a run that its seed alone does not repeat.</summary>
-    public FoundFailure Keep(ViolationGroup group, RunCommands ofSeed, string? path)
+    public ViolationGroup Keep(ViolationGroup group, RunCommands ofSeed, string? path)
     {
-        var found = FoundFailure.Of(group, ofSeed, path);
+        ViolationGroup found = group.ForReport(ofSeed, path);
         if (group.Case.IsPlain)
         {
             return found;
         }
 
         RunArtifact? artifact = path is null || !group.CanRunAgain ? null
-            : Attempt(() => group.Case.Record(scenario, RequestOf(found.Seed, found.Violation), out _));
+            : Attempt(() => group.Case.Record(scenario, RequestOf(found.FirstSeed, found.First), out _));
         string? recording = artifact is null ? null : Attempt(() => artifact.SaveAs(path + RunArtifact.Extension));
         return found with
         {
@@ -61,15 +61,15 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
         };
     }
 
-    public bool CanShrink(FoundFailure found) => scenario is IPlannedScenario && found is { IsRepeatable: true, Path: not null }
-        && found.Schedule is null && ShrinkTime > TimeSpan.Zero && !StopShrinking.IsCancellationRequested;
+    public bool CanShrink(ViolationGroup found) => scenario is IPlannedScenario && ShrinkTime > TimeSpan.Zero
+        && found is { IsRepeatable: true, ReportPath: not null, Schedule: null } && !StopShrinking.IsCancellationRequested;
 
     /// <summary>Returns null if no smaller run was found, or if its recording cannot be saved.</summary>
-    public ShownFailure? ShowShrunk(FoundFailure found) => !CanShrink(found) ? null : Attempt(() =>
+    public FailureReport? ShowShrunk(ViolationGroup found) => !CanShrink(found) ? null : Attempt(() =>
     {
         if (Shrink(CaseOf(found)) is not { Accepted: > 0 } report
-            || DespiteInterrupt(() => Record(report.Smallest, $"{found.Path}-shrunk", report.Last.Result.Violation)) is not { } shown
-            || !IsSame(shown.Run.Violation, found.Violation))
+            || DespiteInterrupt(() => Record(report.Smallest, $"{found.ReportPath}-shrunk", report.Last.Result.Violation)) is not { } shown
+            || !IsSame(shown.Run.Violation, found.First))
         {
             return null;
         }
@@ -78,7 +78,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
             .With("shrinking", report.IsFinished ? null : "has ended at its time limit, so a simpler run may exist");
     });
 
-    public ShownFailure ShowOriginal(FoundFailure found)
+    public FailureReport ShowOriginal(ViolationGroup found)
     {
         if (!found.IsRepeatable)
         {
@@ -90,12 +90,12 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     }
 
     /// <summary>Shows a failure without running it again.</summary>
-    public ShownFailure ShowViolation(FoundFailure found) =>
-        new(new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.Seed)).ToRun(found.Violation, found.Commands));
+    public FailureReport ShowViolation(ViolationGroup found) =>
+        new(new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.FirstSeed)).ToRun(found.First, found.Commands));
 
     /// <summary>Returns the failing case of a scenario with plans.</summary>
-    public FailingCase CaseOf(FoundFailure found) =>
-        found.Case ?? FailingCase.Of(found.Seed, ((IPlannedScenario)scenario).Plan(RequestOf(found.Seed)));
+    public FailingCase CaseOf(ViolationGroup found) =>
+        found.GivenCase ?? FailingCase.Of(found.FirstSeed, ((IPlannedScenario)scenario).Plan(RequestOf(found.FirstSeed)));
 
     /// <summary>Searches for a smaller case of a scenario with plans. Returns null if the case does not fail.</summary>
     /// <param name="failing">The case.</param>
@@ -111,7 +111,7 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     /// <param name="path">The path of both files, without an extension.</param>
     /// <param name="expected">The violation of the case, if it is known.</param>
     /// <exception cref="ArtifactException">The recording cannot be written.</exception>
-    public ShownFailure? Record(FailingCase smallest, string path, Violation? expected = null)
+    public FailureReport? Record(FailingCase smallest, string path, Violation? expected = null)
     {
         var capture = new RunCapture(scenario, $"{RunCapture.TitleOf(scenario, profile, smallest.Seed)}, shrunk");
         RunArtifact artifact = RunRecorder.Record(
@@ -122,16 +122,17 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
         }
 
         string recording = artifact.SaveAs(path + RunArtifact.Extension);
-        var found = new FoundFailure(artifact.Violation, smallest.Seed, replay(recording)) { Case = smallest, Path = path };
+        ViolationGroup found =
+            ViolationGroup.OfRun(artifact.Violation, smallest.Seed, replay(recording)) with { GivenCase = smallest, ReportPath = path };
         return WithPage(Present(capture, outcome, found.Commands, path: null), found) with { Smallest = smallest, Recording = recording };
     }
 
     /// <summary>Writes the page of a failure. If failures are shrunk, it also shows the most similar passing run.</summary>
-    public ShownFailure WithPage(ShownFailure shown, FoundFailure found)
+    public FailureReport WithPage(FailureReport shown, ViolationGroup found)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(StopShrinking, StopVariants);
-        return shown.WithVariants(request => Repeat(found, request), found.Path is not null && ShrinkTime > TimeSpan.Zero, stop.Token)
-            .WithPage(found.Path);
+        bool findsSimilar = found.ReportPath is not null && ShrinkTime > TimeSpan.Zero;
+        return shown.WithVariants(request => Repeat(found, request), findsSimilar, stop.Token).WithPage(found.ReportPath);
     }
 
     /// <summary>Shows a failed run whose events have been collected.</summary>
@@ -139,9 +140,9 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     /// <param name="outcome">Its outcome, with a violation.</param>
     /// <param name="commands">The commands that repeat it.</param>
     /// <param name="path">The path of its page, without an extension; null to write none.</param>
-    public static ShownFailure Present(RunCapture capture, ScenarioOutcome outcome, RunCommands commands, string? path)
+    public static FailureReport Present(RunCapture capture, ScenarioOutcome outcome, RunCommands commands, string? path)
     {
-        var shown = new ShownFailure(capture.ToRun(outcome.Result.Violation, commands, outcome.Result)) { Outcome = outcome };
+        var shown = new FailureReport(capture.ToRun(outcome.Result.Violation, commands, outcome.Result)) { Outcome = outcome };
         return capture.IsTooLong ? shown.With("story", "none: the run has too many events") : shown.WithPage(path);
     }
 
@@ -165,25 +166,25 @@ internal sealed class FailureAnalysis(IScenario scenario, string profile, Func<s
     }
 
     // Ctrl-C in a terminal also ends the child process of a hosted run. A run that starts after it is not affected.
-    private ShownFailure? DespiteInterrupt(Func<ShownFailure?> show) =>
+    private FailureReport? DespiteInterrupt(Func<FailureReport?> show) =>
         show() ?? (StopShrinking.IsCancellationRequested && !Abort.IsCancellationRequested ? show() : null);
 
-    private ShownFailure? ShowRepeated(FoundFailure found)
+    private FailureReport? ShowRepeated(ViolationGroup found)
     {
-        var capture = new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.Seed));
-        ScenarioRequest request = capture.Attach(RequestOf(found.Seed, found.Violation));
+        var capture = new RunCapture(scenario, RunCapture.TitleOf(scenario, profile, found.FirstSeed));
+        ScenarioRequest request = capture.Attach(RequestOf(found.FirstSeed, found.First));
         ScenarioOutcome? outcome = Attempt(() => Repeat(found, request));
-        return IsSame(outcome?.Result.Violation, found.Violation) ? WithPage(Present(capture, outcome!, found.Commands, path: null), found)
+        return IsSame(outcome?.Result.Violation, found.First) ? WithPage(Present(capture, outcome!, found.Commands, path: null), found)
             : null;
     }
 
-    private ScenarioOutcome Repeat(FoundFailure found, ScenarioRequest view)
+    private ScenarioOutcome Repeat(ViolationGroup found, ScenarioRequest view)
     {
-        ScenarioRequest request = view with { Seed = found.Seed, Profile = profile };
+        ScenarioRequest request = view with { Seed = found.FirstSeed, Profile = profile };
         return found switch
         {
             { Schedule: { } schedule } => Replay.Run(scenario, schedule, request).Outcome,
-            { Case: { } given } => ((IPlannedScenario)scenario).Run(request with { Choices = given.CreateChoices() }, given.Plan),
+            { GivenCase: { } given } => ((IPlannedScenario)scenario).Run(request with { Choices = given.CreateChoices() }, given.Plan),
             _ => scenario.Run(request),
         };
     }

@@ -21,7 +21,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
     public void Run(ulong seed, long? breakAtStep)
     {
         ScenarioRequest request = RequestOf(seed, breakAtStep);
-        ShownFailure shown = Observe(
+        FailureReport shown = Observe(
             FormattableString.Invariant($"{test}, seed {seed}"), RepeatCommand.OfSeed(seed, test), request,
             view => scenario.Run(view with { Seed = seed, Profile = options.Profile }), () => Compare(request));
         Finish(shown, seed, planned => FailingCase.Of(seed, planned.Plan(request)));
@@ -44,7 +44,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         }
 
         ScenarioRequest request = RequestOf(artifact.Seed, breakAtStep) with { Profile = artifact.Profile };
-        ShownFailure shown = Observe(
+        FailureReport shown = Observe(
             Path.GetFileNameWithoutExtension(path), RepeatCommand.OfRecording(path, test), request,
             view => Replay.Run(scenario, artifact, view).Outcome, static () => null);
         Finish(shown, artifact.Seed, planned => new FailingCase(
@@ -56,7 +56,7 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
             $"{TestVariables.BreakName} is set, but no debugger is attached: start the test in a debugger, with the same variables")
         : new ScenarioRequest { Seed = seed, Profile = options.Profile, CaptureStacks = true, BreakAtStep = breakAtStep ?? long.MaxValue };
 
-    private ShownFailure Observe(
+    private FailureReport Observe(
         string title, RunCommands commands, ScenarioRequest request, Func<ScenarioRequest, ScenarioOutcome> run, Func<Violation?> check)
     {
         string path = TestFiles.PathOf(title);
@@ -80,17 +80,17 @@ internal sealed class SeedTest(IScenario scenario, SimulationTestOptions options
         }
 
         // Other runs would hit the user's breakpoints.
-        var shown = new ShownFailure(capture.ToRun(violation, commands, result));
+        var shown = new FailureReport(capture.ToRun(violation, commands, result));
         shown = Debugger.IsAttached ? shown : shown.WithVariants(run, options.ShrinkTime > TimeSpan.Zero, CancellationToken.None);
         return shown.WithPage(path).With("events", $"{path}.log");
     }
 
-    private void Finish(ShownFailure shown, ulong seed, Func<IPlannedScenario, FailingCase> caseOf)
+    private void Finish(FailureReport shown, ulong seed, Func<IPlannedScenario, FailingCase> caseOf)
     {
         if (shown.Run.Violation is { } violation)
         {
             string cause = CauseTime is { } time ? $"\n\n{string.Join('\n', Explain(caseOf, time))}\n" : string.Empty;
-            throw new SimulationFailedException($"{shown.ToReport()}{cause}", violation, seed);
+            throw new SimulationFailedException($"{shown}{cause}", violation, seed);
         }
 
         // A passing test has no other way to report the file paths.

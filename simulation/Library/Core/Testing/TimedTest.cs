@@ -115,15 +115,15 @@ internal sealed class TimedTest(IScenario scenario, SimulationTestOptions option
         // A single seed is not compared with another process.
         RunCommands commands = group.First.Name == ProcessComparison.ViolationName ? new(RepeatCommand.With(test))
             : RepeatCommand.OfSeed(group.FirstSeed, test);
-        FoundFailure found = analysis.Keep(group, commands, path);
-        ShownFailure shown = analysis.Show(found);
+        ViolationGroup found = analysis.Keep(group, commands, path);
+        FailureReport shown = analysis.Show(found);
         string? steps = scenario is IDescribedTest described
             ? described.DescribePlan((shown.Smallest ?? analysis.CaseOf(found)).Plan)
             : shown.Smallest is { Plan: not RandomFaultPlan { Faults: [], Triggers: [], Next: null } } smallest
                 ? RegressionTest.PlanOf(smallest).Trim() : null;
         string plan = steps is null ? string.Empty : $"\n\nThe plan:\n  {steps.Replace("\n", "\n  ", StringComparison.Ordinal)}";
         shown = gap is null ? shown : shown.With("not checked", gap);
-        return new SimulationFailedException($"{shown.ToReport()}{plan}{others}", shown.Run.Violation, group.FirstSeed);
+        return new SimulationFailedException($"{shown}{plan}{others}", shown.Run.Violation, group.FirstSeed);
     }
 
     private static string Seconds(TimeSpan time) => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s");

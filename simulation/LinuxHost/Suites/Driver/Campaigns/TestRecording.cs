@@ -20,7 +20,7 @@ internal static class TestRecording
     /// <param name="shown">The failure of the run.</param>
     /// <param name="plan">Its plan.</param>
     /// <param name="others">See <see cref="TestFinding.OtherTrials"/>.</param>
-    public static TestFinding? FindingOf(ShownFailure? shown, TestPlan? plan, params IEnumerable<FailedTrial> others)
+    public static TestFinding? FindingOf(FailureReport? shown, TestPlan? plan, params IEnumerable<FailedTrial> others)
     {
         if (plan is null || TestResults.Of(shown?.Outcome?.Result) is not { IsFailure: true } result)
         {

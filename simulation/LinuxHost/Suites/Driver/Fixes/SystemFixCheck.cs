@@ -22,7 +22,7 @@ internal sealed class SystemFixCheck(HostedScenario recorded, RunArtifact artifa
     /// <summary>Returns the answer, and the failure that has decided it.</summary>
     /// <param name="commands">The commands that a failure gets.</param>
     /// <param name="cancellation">Ends the runs.</param>
-    public (FixAnswer Answer, ShownFailure? Failure) Run(RunCommands commands, CancellationToken cancellation)
+    public (FixAnswer Answer, FailureReport? Failure) Run(RunCommands commands, CancellationToken cancellation)
     {
         HostedPlan plan = recorded.Plans[0];
         using var warm = new WarmPool(Console.Error.WriteLine);
@@ -47,7 +47,7 @@ internal sealed class SystemFixCheck(HostedScenario recorded, RunArtifact artifa
         cancellation.ThrowIfCancellationRequested();
         ViolationGroup? decisive = report.Violations.Concat(report.Accepted).FirstOrDefault();
         var analysis = new FailureAnalysis(scenario, artifact.Profile, _ => commands) { Abort = cancellation };
-        return (AnswerOf(report), decisive is null ? null : analysis.Show(FoundFailure.Of(decisive, commands, path: null)));
+        return (AnswerOf(report), decisive is null ? null : analysis.Show(decisive.ForReport(commands, path: null)));
     }
 
     private FixAnswer AnswerOf(CampaignReport report) => report switch
