@@ -181,13 +181,13 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                         operations += machine.Disk.OpportunitiesOf(kind) >= nth ? 1 : 0;
                         if (operations > 0 && (operations & (operations - 1)) == 0 && moments.Count < momentsMax)
                         {
-                            moments.Add(worlds.Capture(operations, machine, workload.Expectation));
+                            moments.Add(worlds.Capture(operations, machine, workload.CaptureExpectation()));
                         }
                     };
                     await machine.Process!.Exited;
                     machine.Disk.OperationLanding = null;
                     struck = machine.Disk.OpportunitiesOf(kind) >= nth;
-                    moments.Add(worlds.Capture(operations, machine, workload.Expectation));
+                    moments.Add(worlds.Capture(operations, machine, workload.CaptureExpectation()));
                 },
             },
             () => new($"with {kind} injected at eligible operation {nth}", workload));

@@ -10,10 +10,10 @@ internal interface IStorageWorkload
 {
     /// <summary>
     /// The content that must and may be found if the power fails now. It is immutable, and the same object as long as nothing changes. It
-    /// is read at every disk operation, so reading it must be O(1) (persistent collections, or a prefix of the plan). Data counts as
+    /// is captured at every disk operation, so that must take O(1) (persistent collections, or a prefix of the plan). Data counts as
     /// possible before its first write can begin, and as certain once the acknowledging call has returned.
     /// </summary>
-    object Expectation { get; }
+    object CaptureExpectation();
 
     /// <summary>The plan's operations in one line.</summary>
     string Operations { get; }

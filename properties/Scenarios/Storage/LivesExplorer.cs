@@ -87,7 +87,7 @@ internal sealed class LivesExplorer(WorldSeries worlds, ulong seed)
             await machine.StopAsync(StopTimeout);
         }
 
-        return worlds.Capture(operations, machine, workload.Expectation);
+        return worlds.Capture(operations, machine, workload.CaptureExpectation());
     }
 
     private bool Check(LifePlan plan, IStorageWorkload workload, Survivor survivor, CrashPoint end, int life)

@@ -16,14 +16,14 @@ internal static class Moments
         await WhenAsync(machine, () =>
         {
             operations++;
-            if (point is null && !ReferenceEquals(workload.Expectation, adopted))
+            if (point is null && !ReferenceEquals(workload.CaptureExpectation(), adopted))
             {
-                point = worlds.Capture(operations, machine, workload.Expectation);
+                point = worlds.Capture(operations, machine, workload.CaptureExpectation());
             }
 
             return point is not null;
         });
-        return point ?? worlds.Capture(operations, machine, workload.Expectation);
+        return point ?? worlds.Capture(operations, machine, workload.CaptureExpectation());
     }
 
     /// <summary>Waits until the condition holds as an operation is about to take effect, or until the machine's program ends.</summary>

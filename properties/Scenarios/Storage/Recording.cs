@@ -55,7 +55,7 @@ internal sealed class Recording(IStorageWorkload workload)
     private void Take(WorldSeries worlds, Machine machine)
     {
         _operations++;
-        object expectation = workload.Expectation;
+        object expectation = workload.CaptureExpectation();
         if (machine.Disk.Changes == _changes && ReferenceEquals(expectation, _expectation))
         {
             return;

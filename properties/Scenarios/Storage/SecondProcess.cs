@@ -33,7 +33,7 @@ internal sealed class SecondProcess(WorldSeries worlds, ulong seed)
                     if (runsToEnd)
                     {
                         await machine.Process!.Exited;
-                        moment = worlds.Capture(0, machine, workload.Expectation);
+                        moment = worlds.Capture(0, machine, workload.CaptureExpectation());
                     }
                     else
                     {

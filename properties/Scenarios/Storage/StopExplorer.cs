@@ -117,7 +117,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                     }
 
                     await machine.StopAsync(StopTimeout);
-                    end = worlds.Capture(operations, machine, workload.Expectation);
+                    end = worlds.Capture(operations, machine, workload.CaptureExpectation());
                 },
             },
             () => new(reached ? $"stop requested {How(hangs)}, at operation {nth}" : "before any stop was requested", workload));

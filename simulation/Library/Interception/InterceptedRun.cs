@@ -81,7 +81,7 @@ internal sealed class InterceptedRun : IInterception
     }
 
     /// <summary>The task of the running code, even in the callback of a timer.</summary>
-    public SimulatedTask Task => World.Scheduler.Current ?? Process.Incarnation.TimerTask;
+    public SimulatedTask EnsureTask() => World.Scheduler.Current ?? Process.Incarnation.EnsureTimerTask();
 
     public static IInterception Create(World world) => new InterceptedRun(world);
 

@@ -33,8 +33,6 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 
     private Route Route => target.Observed.Route;
 
-    private IEnumerable<RequestFinding> Findings => _search.Explain().Select(static cause => cause.Finding!);
-
     /// <summary>Blocks. Its results go into the report, even if it throws.</summary>
     public void Execute(RequestJournal journal, SideEffects effects, Action<TimeSpan> wait)
     {
@@ -67,7 +65,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
     {
         var observed = new ObserveReport { Requests = [.. Requests.Select(static one => one.Observed)] };
         _search.Add([new ObservedTest(TestRequest.TestName, observed)], areLast: true);
-        while (_search.Next(Findings.Any(report.Fails) ? Pass.Second : Pass.Last) is { } run)
+        while (_search.Next(Explain().Any(report.Fails) ? Pass.Second : Pass.Last) is { } run)
         {
             TestRequest request = requests.Single(one => one.Observed.Number == run.Job.Plan.Target);
             var application = new RealApplication(request, run.Job, _group, gaps, effects) { Wait = wait };
@@ -121,7 +119,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 
     private void AddResults()
     {
-        report.Findings.AddRange(Findings);
+        report.Findings.AddRange(Explain());
         foreach (TrialLog log in _search.Logs)
         {
             log.Add(_group.HasLateCall ? [LateCalls] : []);
@@ -147,4 +145,6 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
 
     private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown) =>
         (events.Listener.Value as Actor)?.OnThrown(thrown.Exception);
+
+    private IEnumerable<RequestFinding> Explain() => _search.Explain().Select(static cause => cause.Finding!);
 }

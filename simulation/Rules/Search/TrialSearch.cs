@@ -7,7 +7,8 @@ namespace SimGraph.Rules.Search;
 
 // This is the algorithm of `simgraph test --faults`, and the method Next shows it. The search executes nothing: its caller reports each
 // test that has run, asks for runs, and completes each with its result. Several runs may be under way, but only one for each request.
-// Inside a run, both a screening and a confirmation reach the application through IApplication.
+// A screening tries many faults in one run, and yields suspects. A confirmation repeats one suspect in a run of its own. Both reach the
+// application through IApplication.
 //
 // In a large application, no time limit suffices for all trials. So the search goes over all requests in passes, and the first pass has
 // the trials that find most defects. PlannedTrial assigns the passes, and RunOrder decides what runs next.
@@ -18,25 +19,16 @@ namespace SimGraph.Rules.Search;
 /// <summary>Finds the defects of the requests that tests send. Not thread-safe.</summary>
 internal sealed class TrialSearch(TrialSearchOptions options)
 {
-    private readonly Queue<(ObservedTest[] Tests, bool AreLast)> _unread = [];
-    private readonly RequestTargets _targets = new();
     private readonly RunOrder _order = new(options);
     private readonly Batches _batches = new();
     private IReadOnlyList<RequestCause> _causes = [];
     private int _explainedRuns;
 
     /// <summary>The requests of the tests so far.</summary>
-    public RequestTargets Targets => Observe();
+    public RequestTargets Targets { get; } = new();
 
     /// <summary>The searches of all shards.</summary>
-    public IReadOnlyList<RequestSearch> Requests
-    {
-        get
-        {
-            Observe();
-            return _order.All;
-        }
-    }
+    public IReadOnlyList<RequestSearch> Requests => _order.All;
 
     /// <summary>The logs of this shard.</summary>
     public IEnumerable<TrialLog> Logs => Requests.Select(static search => search.Log).Where(log => options.Owns(log.Route));
@@ -44,22 +36,30 @@ internal sealed class TrialSearch(TrialSearchOptions options)
     public IEnumerable<SearchRun> Confirmed => Requests.SelectMany(static search => search.Log.Confirmed);
 
     /// <summary>Takes tests that have run without faults. Until the last ones, only the first pass runs.</summary>
-    public void Add(ObservedTest[] tests, bool areLast) => _unread.Enqueue((tests, areLast));
+    public void Add(ObservedTest[] tests, bool areLast)
+    {
+        // Each distinct successful request of the new tests gets a search.
+        Array.ForEach(tests, Targets.Add);
+        HashSet<RequestTarget> chosen = new(_order.All.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
+        RequestSearch[] added =
+        [
+            .. from target in Targets.Distinct(chosen.Contains)
+               where !chosen.Contains(target) && options.IsWanted(target.Request.Route)
+               where areLast || !target.IsPreparation
+               select new RequestSearch(target, Targets, options),
+        ];
+        RequestSearch[] own = _order.Admit(added, areLast);
+        Array.ForEach(own, static search => search.TakeFirstPass(search.Target.FirstPass));
+        _batches.Add(tests, own, areLast);
+    }
 
     /// <summary>See <see cref="RunOrder.Turns"/>.</summary>
-    public IEnumerable<Turn> Turns(TimeSpan leadOfTrials, bool hasRaced)
-    {
-        Observe();
-        return _order.Turns(leadOfTrials, hasRaced);
-    }
+    public IEnumerable<Turn> Turns(TimeSpan leadOfTrials, bool hasRaced) => _order.Turns(leadOfTrials, hasRaced);
 
     /// <summary>Returns the next run; null if there is none, or none until a run or a test has ended.</summary>
     /// <param name="lastPass">Later passes wait.</param>
     public SearchRun? Next(Pass lastPass = Pass.Last)
     {
-        // Each distinct successful request of the new tests gets a search.
-        Observe();
-
         // The confirmed trials are joined into one finding for each cause.
         Explain();
 
@@ -89,27 +89,6 @@ internal sealed class TrialSearch(TrialSearchOptions options)
         }
 
         return _causes;
-    }
-
-    private RequestTargets Observe()
-    {
-        while (_unread.TryDequeue(out (ObservedTest[] Tests, bool AreLast) next))
-        {
-            Array.ForEach(next.Tests, _targets.Add);
-            HashSet<RequestTarget> chosen = new(_order.All.Select(static search => search.Target), ReferenceEqualityComparer.Instance);
-            RequestSearch[] added =
-            [
-                .. from target in _targets.Distinct(chosen.Contains)
-                   where !chosen.Contains(target) && options.IsWanted(target.Request.Route)
-                   where next.AreLast || !target.IsPreparation
-                   select new RequestSearch(target, _targets, options),
-            ];
-            RequestSearch[] own = _order.Admit(added, next.AreLast);
-            Array.ForEach(own, static search => search.TakeFirstPass(search.Target.FirstPass));
-            _batches.Add(next.Tests, own, next.AreLast);
-        }
-
-        return _targets;
     }
 
     private SearchRun? Screen(RequestSearch request, Pass pass)

@@ -36,7 +36,7 @@ internal sealed class TestCpuTimes(string file) : IDisposable
         try
         {
             TimeSpan duration = await test();
-            TimeSpan used = _clock.Elapsed - _counted;
+            TimeSpan used = _clock.Measure() - _counted;
             _counted += used;
             await _lines.WriteLineAsync(string.Create(CultureInfo.InvariantCulture, $"{used.TotalSeconds:F2}\t{name}"));
             return duration;

@@ -24,7 +24,7 @@ internal sealed partial class AuditWorkload(AuditPlan plan) : IStorageWorkload
     private int _refused;
     private bool _failed;
 
-    public object Expectation => _expectation;
+    public object CaptureExpectation() => _expectation;
 
     public string Operations => string.Join("; ", plan.Operations);
 

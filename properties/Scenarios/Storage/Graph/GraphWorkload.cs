@@ -31,7 +31,7 @@ internal sealed class GraphWorkload(GraphPlan plan) : IStorageWorkload
     private LsmSnapshot? _snapshot;
     private GraphState? _snapshotModel;
 
-    public object Expectation => _expectation;
+    public object CaptureExpectation() => _expectation;
 
     public string Operations => string.Join("; ", plan.Steps);
 

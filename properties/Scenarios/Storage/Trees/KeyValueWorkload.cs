@@ -21,7 +21,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
     private LsmReaders? _readers;
     private bool _failed;
 
-    public object Expectation => _expectation;
+    public object CaptureExpectation() => _expectation;
 
     public string Operations => string.Join("; ", plan.Tree.Operations);
 

@@ -27,17 +27,14 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
     // The content that a tree shows after failing during a replacement. Only a restart decides between the old and the new content.
     private TreeContent? _shown;
 
-    public object Expectation
+    public object CaptureExpectation()
     {
-        get
+        if (_tree is { } tree && tree.DurableSequence > _expectation.Certain)
         {
-            if (_tree is { } tree && tree.DurableSequence > _expectation.Certain)
-            {
-                _expectation = _expectation with { Certain = tree.DurableSequence };
-            }
-
-            return _expectation;
+            _expectation = _expectation with { Certain = tree.DurableSequence };
         }
+
+        return _expectation;
     }
 
     public string Operations => string.Join("; ", plan.Operations);

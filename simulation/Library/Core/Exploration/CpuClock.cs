@@ -11,20 +11,18 @@ internal sealed class CpuClock(bool countsChildren)
     private long _readAt = Stopwatch.GetTimestamp();
     private TimeSpan _elapsed;
 
-    public TimeSpan Elapsed
+    /// <summary>Reads the clock, and keeps the result for <see cref="HasReached"/>.</summary>
+    public TimeSpan Measure()
     {
-        get
-        {
-            // The time of a process that outlives its parent is lost, but the clock never goes back.
-            _readAt = Stopwatch.GetTimestamp();
-            _elapsed = new TimeSpan(Math.Max(_elapsed.Ticks, (Read(countsChildren) - _before).Ticks));
-            return _elapsed;
-        }
+        // The time of a process that outlives its parent is lost, but the clock never goes back.
+        _readAt = Stopwatch.GetTimestamp();
+        _elapsed = new TimeSpan(Math.Max(_elapsed.Ticks, (Read(countsChildren) - _before).Ticks));
+        return _elapsed;
     }
 
     /// <summary>Cheap enough for every run: it reads the clock only if all cores together can have reached the limit.</summary>
     public bool HasReached(TimeSpan? limit) =>
-        _elapsed >= limit || (_elapsed + (Stopwatch.GetElapsedTime(_readAt) * Environment.ProcessorCount) >= limit && Elapsed >= limit);
+        _elapsed >= limit || (_elapsed + (Stopwatch.GetElapsedTime(_readAt) * Environment.ProcessorCount) >= limit && Measure() >= limit);
 
     /// <summary>Returns the CPU time of a Linux process and its descendants.</summary>
     public static TimeSpan OfTree(int root) => new ProcessTree(root).CpuTime;

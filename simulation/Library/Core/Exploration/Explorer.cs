@@ -122,7 +122,7 @@ public sealed class Explorer
         }
 
         threads.ThrowIfFailed();
-        (TimeSpan wallTime, TimeSpan cpuTime) = (_clock.Elapsed, cpu.Elapsed);
+        (TimeSpan wallTime, TimeSpan cpuTime) = (_clock.Elapsed, cpu.Measure());
         long charged = _parts.Sum(static part => part.CpuTime.Ticks);
         double ShareOf(CampaignPart part) => charged == 0 ? 1.0 / _parts.Count : (double)part.CpuTime.Ticks / charged;
         return [.. _parts.Select(part => part.Finish(wallTime * ShareOf(part), cpuTime * ShareOf(part), cancellation))];
@@ -203,7 +203,7 @@ public sealed class Explorer
             return;
         }
 
-        TimeSpan now = cpu.Elapsed;
+        TimeSpan now = cpu.Measure();
         foreach ((_, CampaignPart part) in _running)
         {
             part.CpuTime += (now - _chargedUntil) / _running.Count;

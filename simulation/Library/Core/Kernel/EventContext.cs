@@ -23,7 +23,7 @@ internal sealed class EventContext : SynchronizationContext
         // A machine that demands an await for every call also demands a scope for every task.
         if (Process is { Machine.CallsAreAwaited: false })
         {
-            Process.TimerTask.Post(d, state);
+            Process.EnsureTimerTask().Post(d, state);
         }
         else
         {

@@ -72,7 +72,7 @@ internal sealed class SimulatedTask : SynchronizationContext, IStateMachinePoolO
     /// <summary>True if work that the task has started belongs to the process, as after <c>Task.Run</c>. It is not orphaned.</summary>
     internal bool MayBeOutlived { get; set; }
 
-    /// <summary>Whether it may outlive every stop, with all that it starts. See <see cref="Incarnation.OwnTask"/>.</summary>
+    /// <summary>Whether it may outlive every stop, with all that it starts. See <see cref="Incarnation.EnsureOwnTask"/>.</summary>
     internal bool BelongsToProcess { get; init; }
 
     StateMachinePool IStateMachinePoolOwner.StateMachines => Incarnation.World.Scheduler.StateMachines;

@@ -32,7 +32,7 @@ internal static class FileCalls
     /// </summary>
     public static ValueTask<long> StartAsync(FileOperation operation)
     {
-        SimulatedTask task = InterceptedRun.Current.Task;
+        SimulatedTask task = InterceptedRun.Current.EnsureTask();
         task.MayBeOutlived = true;
         using SimulatedTask.Interruption inContext = task.Enter();
         return Overlay.RunAsync(operation);

@@ -65,7 +65,8 @@ internal static class WatcherDetours
                 };
                 if (notify is not null)
                 {
-                    InterceptedRun.Current.Process.Incarnation.OwnTask.Post(_ => (IsEnabled(watcher) ? notify : null)?.Invoke(), null);
+                    InterceptedRun.Current.Process.Incarnation.EnsureOwnTask()
+                        .Post(_ => (IsEnabled(watcher) ? notify : null)?.Invoke(), null);
                 }
             }
         }

@@ -36,7 +36,7 @@ internal sealed unsafe class SqliteConnections : IDisposable
     public bool Simulates(RuntimeTypeHandle caller, string library, string function, nint first)
     {
         // An exception in a callback of SQLite would abort the real process. So a thread inside SQLite may finish its call.
-        RunThread self = Run.Baton.Self;
+        RunThread self = Run.Baton.EnsureSelf();
         _ = _files?.Ended == self || self.IsInCallback ? null : Run.Process.Program;
         _library = _library != 0 ? _library
             : InterceptedRun.Really(() => NativeLibrary.Load(library, Type.GetTypeFromHandle(caller)!.Assembly, null));

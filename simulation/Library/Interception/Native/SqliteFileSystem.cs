@@ -86,7 +86,7 @@ internal sealed unsafe class SqliteFileSystem
             return error;
         }
 
-        (SqliteFileSystem self, RunThread thread) = (run.Part<Own>().Value!, run.Baton.Self);
+        (SqliteFileSystem self, RunThread thread) = (run.Part<Own>().Value!, run.Baton.EnsureSelf());
         self._blocked.Add(thread);
         try
         {
@@ -232,7 +232,7 @@ internal sealed unsafe class SqliteFileSystem
     {
         // A pool keeps its connections, and so their files, until the process ends.
         Incarnation process = InterceptedRun.Current.Process.Incarnation;
-        using SimulatedTask.Interruption asProcess = process.OwnTask.Enter();
+        using SimulatedTask.Interruption asProcess = process.EnsureOwnTask().Enter();
         string path = name ?? Path.Join(Path.GetTempPath(), Path.GetRandomFileName());
         if ((flags & OpenMainDatabase) == 0)
         {

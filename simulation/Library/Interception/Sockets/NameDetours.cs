@@ -43,7 +43,7 @@ internal static class NameDetours
     private static Task<IPHostEntry> StartAsync(string name, AddressFamily family, CancellationToken token)
     {
         MachineProgram program = Run.Process.Program;
-        using SimulatedTask.Interruption asSystem = program.Incarnation.OwnTask.Enter();
+        using SimulatedTask.Interruption asSystem = program.Incarnation.EnsureOwnTask().Enter();
         return ResolveAsync(program, name is "" ? program.Machine.Name : name, family, token);
     }
 

@@ -90,13 +90,13 @@ internal sealed class SimulatedSocket : IDisposable
     // The kernel's own entries in the ledger would only repeat that of the socket.
     public SocketError Listen(int backlog)
     {
-        using SimulatedTask.Interruption asKernel = _process.Incarnation.OwnTask.Enter();
+        using SimulatedTask.Interruption asKernel = _process.Incarnation.EnsureOwnTask().Enter();
         return ErrorOf(Socket.Listen(backlog));
     }
 
     public SocketError Connect(ReadOnlySpan<byte> address)
     {
-        using SimulatedTask.Interruption asKernel = _process.Incarnation.OwnTask.Enter();
+        using SimulatedTask.Interruption asKernel = _process.Incarnation.EnsureOwnTask().Enter();
         return ErrorOf(Socket is UdpSocket udp ? udp.Connect(ToLinux(address)) : ((TcpSocket)Socket).Connect(ToLinux(address)));
     }
 
@@ -170,7 +170,7 @@ internal sealed class SimulatedSocket : IDisposable
     /// <summary>Starts an asynchronous operation. Those of one direction end in their order.</summary>
     public SocketError Start(SocketAsyncEventArgs args, bool writes, Attempt attempt, CancellationToken token)
     {
-        var operation = new Operation(this, args, writes, attempt, InterceptedRun.Current.Task);
+        var operation = new Operation(this, args, writes, attempt, InterceptedRun.Current.EnsureTask());
         SocketError error = token.IsCancellationRequested ? SocketError.OperationAborted
             : _pending.Exists(other => other.Writes == writes) ? SocketError.WouldBlock : operation.Try();
         if (error != SocketError.WouldBlock)

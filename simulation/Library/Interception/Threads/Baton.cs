@@ -28,8 +28,8 @@ internal sealed class Baton(InterceptedRun run)
     private Action? _question;
     private SchedulerEnd? _end;
 
-    /// <summary>The thread that has the baton.</summary>
-    public RunThread Self => _holder ??= Add(new RunThread(Thread.CurrentThread));
+    /// <summary>Returns the thread that has the baton. The first call registers the thread of the test.</summary>
+    public RunThread EnsureSelf() => _holder ??= Add(new RunThread(Thread.CurrentThread));
 
     public IReadOnlyList<RunThread> Live => _live;
 
@@ -50,7 +50,7 @@ internal sealed class Baton(InterceptedRun run)
     /// <summary>Lets other threads run until a step calls <see cref="Resume"/> with this one.</summary>
     public void Park()
     {
-        RunThread self = Self;
+        RunThread self = EnsureSelf();
         if (World.Scheduler.Invariants is { } invariants && self.Locks.IsAnyHeld)
         {
             invariants.NoteParkedWithLock(self, self.Process);
@@ -63,7 +63,7 @@ internal sealed class Baton(InterceptedRun run)
     /// <summary>Is the callback of the step that wakes a thread.</summary>
     public void Resume(object? thread)
     {
-        _spare.Push(Self);
+        _spare.Push(EnsureSelf());
         SwitchTo((RunThread)thread!);
     }
 
@@ -72,14 +72,14 @@ internal sealed class Baton(InterceptedRun run)
     {
         using var real = new RealScope();
         T answer = default!;
-        if (thread == Self)
+        if (thread == EnsureSelf())
         {
             return question();
         }
 
         _question = () => answer = question();
         thread.Signal.Set();
-        Self.Signal.WaitOne();
+        EnsureSelf().Signal.WaitOne();
         _question = null;
         return answer;
     }
@@ -87,7 +87,7 @@ internal sealed class Baton(InterceptedRun run)
     /// <summary>Adds a thread that the code is about to start.</summary>
     public RunThread Adopt(Thread thread)
     {
-        _ = Self;
+        EnsureSelf();
         return Add(new RunThread(thread) { IsOfProgram = true });
     }
 
@@ -156,7 +156,7 @@ internal sealed class Baton(InterceptedRun run)
 
     private void SwitchTo(RunThread next)
     {
-        RunThread self = Self;
+        RunThread self = EnsureSelf();
         World.ExtraWork += WorkOfSwitch;
         World.Tasks!.Collect();
         using (new RealScope())

@@ -27,7 +27,7 @@ internal sealed class HeldLocks
         InterceptedRun run = InterceptedRun.Current;
         if (gate is not null && (run.World.Scheduler.Invariants is { } invariants ? !invariants.IsChecking : run.World.PreemptsThreads))
         {
-            run.Baton.Self.Locks.Add(gate);
+            run.Baton.EnsureSelf().Locks.Add(gate);
         }
     }
 

@@ -76,7 +76,7 @@ internal static class LockDetours
 
         InterceptedRun run = Run;
         List<(object Gate, RunThread Thread)> waiters = run.Part<PulseWaiters>();
-        RunThread self = run.Baton.Self;
+        RunThread self = run.Baton.EnsureSelf();
         bool IsOwn((object Gate, RunThread Thread) waiter) => waiter.Thread == self;
         waiters.Add((gate, self));
         int entries = 0;
@@ -129,7 +129,7 @@ internal static class LockDetours
     private static bool? Take(int milliseconds, Func<bool> tryEnter, Func<bool> isHeld, Action exit)
     {
         InterceptedRun run = Run;
-        (RunThread self, RunThread? holder) = (run.Baton.Self, null);
+        (RunThread self, RunThread? holder) = (run.Baton.EnsureSelf(), null);
         bool Attempt()
         {
             self.LockHolder = holder = null;

@@ -30,7 +30,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
     /// <param name="isInterruptible">Whether <c>Thread.Interrupt</c> ends the wait.</param>
     public bool Wait(string subject, TimeSpan timeout, Func<bool> attempt, Func<bool>? isWoken = null, bool isInterruptible = true)
     {
-        RunThread self = Baton.Self;
+        RunThread self = Baton.EnsureSelf();
         Check(self, isInterruptible);
         bool isDone = attempt(), hasExpired = timeout == TimeSpan.Zero;
         if (isDone || hasExpired)
@@ -82,16 +82,16 @@ internal sealed class ThreadWaits(InterceptedRun run)
             return;
         }
 
-        int pauses = Baton.Self.Pauses;
+        int pauses = Baton.EnsureSelf().Pauses;
         Wait("another thread, in a busy loop", TimeSpan.FromMicroseconds(1 << Math.Min(pauses, PauseDoublingsMax)), Never,
             isInterruptible: false);
-        Baton.Self.Pauses = pauses + 1;
+        Baton.EnsureSelf().Pauses = pauses + 1;
     }
 
     /// <summary>Parks the calling thread until it is woken, or the condition holds. It waits for nothing, so no ledger has it.</summary>
     public void Suspend(Func<bool> isOver)
     {
-        RunThread self = Baton.Self;
+        RunThread self = Baton.EnsureSelf();
         Park(self, run.Process.Incarnation, isOver);
         Check(self, isInterruptible: false);
     }
@@ -109,7 +109,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
     {
         if (!operation.IsCompleted)
         {
-            (Task<T> task, RunThread self) = (operation.AsTask(), Baton.Self);
+            (Task<T> task, RunThread self) = (operation.AsTask(), Baton.EnsureSelf());
             task.ConfigureAwait(false).GetAwaiter().UnsafeOnCompleted(() => Wake(self));
             Wait(subject, Timeout.InfiniteTimeSpan, () => task.IsCompleted, isInterruptible: false);
             operation = new(task);
@@ -125,7 +125,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
         if (thread.Waiter is { } task)
         {
             thread.Waiter = null;
-            (task.HasEnded ? task.Incarnation.TimerTask : task).Post(Baton.Resume, thread);
+            (task.HasEnded ? task.Incarnation.EnsureTimerTask() : task).Post(Baton.Resume, thread);
         }
     }
 
@@ -177,7 +177,7 @@ internal sealed class ThreadWaits(InterceptedRun run)
     {
         SimulatedTask? current = Scheduler.Current;
         Scheduler.RunEndOfStep();
-        (self.Waiter, self.Process) = (current ?? process.TimerTask, process);
+        (self.Waiter, self.Process) = (current ?? process.EnsureTimerTask(), process);
         if (isWoken is not null)
         {
             _polled.Add((self, isWoken));

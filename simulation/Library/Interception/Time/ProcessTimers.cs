@@ -17,7 +17,7 @@ internal sealed class ProcessTimers
             object? state = RuntimeTimers.StateOf(timer);
             bool belongsToProcess = process.World.Scheduler.Current is { BelongsToProcess: true };
             _timers[timer] = simulated =
-                new SimulatedTimer(process, _ => Fire(belongsToProcess ? process.OwnTask : process.TimerTask, timer), state)
+                new SimulatedTimer(process, _ => Fire(belongsToProcess ? process.EnsureOwnTask() : process.EnsureTimerTask(), timer), state)
             {
                 IsHousekeeping = belongsToProcess ? static () => true
                     : IdleTimers.IsOfDotNet(timer, state) ? () => !IdleTimers.CallsUser(state) : null,

@@ -13,7 +13,7 @@ internal sealed record SearchLimit(TimeSpan? Time, TimeSpan? CpuTime)
     {
         long start = Stopwatch.GetTimestamp();
         CpuClock? cpu = CpuTime is null ? null : new CpuClock(countsChildren: true);
-        return () => new SearchLimit(Time - Stopwatch.GetElapsedTime(start), CpuTime - cpu?.Elapsed);
+        return () => new SearchLimit(Time - Stopwatch.GetElapsedTime(start), CpuTime - cpu?.Measure());
     }
 
     /// <summary>Starts the clocks. The returned function tells whether the limit is used up, and is cheap to call.</summary>

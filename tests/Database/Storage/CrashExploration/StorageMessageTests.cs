@@ -52,7 +52,7 @@ public sealed class StorageMessageTests
         List<TraceRecord> events = [];
 
         new WorldSeries(new ScenarioRequest { Seed = 1, TraceListener = events.Add }, 1, chancePoints: false, static _ => true).Run(
-            new WorldSetting(DiskSnapshot.Empty, (platform, stop) => workload.CheckAsync(platform, workload.Expectation, stop)),
+            new WorldSetting(DiskSnapshot.Empty, (platform, stop) => workload.CheckAsync(platform, workload.CaptureExpectation(), stop)),
             () => new("in a check", workload));
 
         Assert.Contains(events, static one => one.Text?.StartsWith("acknowledged as durable: ", StringComparison.Ordinal) == true);

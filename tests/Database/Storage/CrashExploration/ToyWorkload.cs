@@ -10,7 +10,7 @@ internal sealed class ToyWorkload(ToyDefect defect, int puts) : IStorageWorkload
 {
     private ToyExpectation _expectation = new(0, 0);
 
-    public object Expectation => _expectation;
+    public object CaptureExpectation() => _expectation;
 
     public string Operations => $"put {puts} numbers";
 

@@ -21,7 +21,7 @@ internal sealed class PoolSteps(World world, TaskTracker tasks)
         // A combinator or an adapter belongs to whichever tasks await it, so it completes even if the process that has triggered it ends.
         bool isShared = TaskInternals.CompletesCombinator(item) || (resumed is not null && TaskInternals.SourceOf(resumed) is not null);
         SimulatedTask? owner = isShared ? null
-            : (resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current ?? world.RunningProcess?.TimerTask;
+            : (resumed is null ? null : tasks.OwnerOf(resumed)) ?? world.Scheduler.Current ?? world.RunningProcess?.EnsureTimerTask();
         if (owner is null)
         {
             Incarnation? process = (resumed is null ? null : tasks.OwnerOf(resumed)?.Incarnation) ?? world.RunningProcess;

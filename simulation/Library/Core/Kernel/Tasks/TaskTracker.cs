@@ -214,7 +214,7 @@ internal sealed class TaskTracker(World world, ActiveTaskHook hook)
         }
     }
 
-    private SimulatedTask CreatorTask() => _creator.Task ?? _creator.Process!.TimerTask;
+    private SimulatedTask CreatorTask() => _creator.Task ?? _creator.Process!.EnsureTimerTask();
 
     // The running process comes first, because it usually has the task that is looked for.
     private IEnumerable<Incarnation> LiveProcesses() => world.Machines.Prepend(world.Harness)

@@ -10,6 +10,7 @@ namespace SimGraph.Simulation.Linearizability.Formats;
 /// <summary>Reads EDN values from one line.</summary>
 internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
 {
+    private const string Whitespace = " \t,\r";
     private const int DepthMax = 16;
     private const int ShownMax = 40;
     private static readonly SearchValues<char> Ends = SearchValues.Create(" \t,()[]{}\"");
@@ -17,19 +18,13 @@ internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
     private int _depth;
 
     /// <summary>True if only whitespace is left. Commas count as whitespace.</summary>
-    public bool IsAtEnd
-    {
-        get
-        {
-            _rest = _rest.TrimStart(" \t,\r");
-            return _rest.IsEmpty;
-        }
-    }
+    public readonly bool IsAtEnd => _rest.TrimStart(Whitespace).IsEmpty;
 
     /// <summary>Consumes the character if it comes next.</summary>
     public bool TryTake(char letter)
     {
-        if (IsAtEnd || _rest[0] != letter)
+        _rest = _rest.TrimStart(Whitespace);
+        if (_rest.IsEmpty || _rest[0] != letter)
         {
             return false;
         }
@@ -43,7 +38,8 @@ internal ref struct EdnCursor(int line, ReadOnlySpan<char> text)
     /// </summary>
     public object? Value()
     {
-        if (IsAtEnd)
+        _rest = _rest.TrimStart(Whitespace);
+        if (_rest.IsEmpty)
         {
             throw Wrong("a value is missing");
         }

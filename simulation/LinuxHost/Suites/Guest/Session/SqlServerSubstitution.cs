@@ -32,8 +32,6 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
 
     private HostedProcess Process => session.Process;
 
-    private StandInCalls Calls => _calls ??= Load();
-
     /// <param name="toolFolder">The folder with the assembly of the stand-in.</param>
     public void Attach(string toolFolder)
     {
@@ -66,8 +64,8 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
 
     private void Redirect()
     {
-        AppContext.SetData(SqlServerPoints.Begin, new Exchange((options, _) => Calls.Begin(options)));
-        AppContext.SetData(SqlServerPoints.End, new Exchange((options, _) => Calls.End(options)));
+        AppContext.SetData(SqlServerPoints.Begin, new Exchange((options, _) => EnsureLoaded().Begin(options)));
+        AppContext.SetData(SqlServerPoints.End, new Exchange((options, _) => EnsureLoaded().End(options)));
         AppContext.SetData(SqlServerPoints.ConnectionString, new Exchange(ConnectionStringFor));
         AppDomain.CurrentDomain.FirstChanceException += (_, raised) =>
         {
@@ -78,7 +76,9 @@ internal sealed class SqlServerSubstitution(TestSession session, Func<int?> owne
         };
     }
 
-    private string? ConnectionStringFor(object database, object? given) => Calls.ConnectionString(database, (string?)given);
+    private string? ConnectionStringFor(object database, object? given) => EnsureLoaded().ConnectionString(database, (string?)given);
+
+    private StandInCalls EnsureLoaded() => _calls ??= Load();
 
     private StandInCalls Load()
     {

@@ -282,7 +282,7 @@ internal sealed class SeriesSource(ITestAssembly assembly, SoloSeries[] tests, S
     {
         Searches.AdmitEarly(_first.OrderBefore(_running));
         TimeSpan lead = _running.Aggregate(_leadOfTrials ?? TimeSpan.Zero, static (sum, run) => sum + run.SignedTime);
-        return Searches.Next(() => _first.NextShared() ?? (RunSeries?)_first.Next(), lead, _time.Left);
+        return Searches.Next(() => _first.NextShared() ?? (RunSeries?)_first.Next(), lead, _time.MeasureLeft());
     }
 
     // Near the end, one worker gives the tests that were set aside a second chance.

@@ -21,7 +21,7 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
     public TimeSpan? TimeLeft => _end.Time - Elapsed;
 
     /// <summary>Null unless a time or a CPU time limits the stage.</summary>
-    public SearchLimit? Left => _end is (null, null) ? null : new(TimeLeft, _end.Cpu - _cpu?.Elapsed);
+    public SearchLimit? MeasureLeft() => _end is (null, null) ? null : new(TimeLeft, _end.Cpu - _cpu?.Measure());
 
     private TimeSpan Elapsed => clock.GetElapsedTime(_start);
 
@@ -39,13 +39,13 @@ internal sealed class StageClock(SuiteOptions options, TimeProvider clock)
     /// <summary>Begins a stage that gets a part of the time for further runs.</summary>
     public void Begin(double part)
     {
-        TimeSpan? cpu = options.InjectsFaults ? options.CpuTime - _cpu?.Elapsed : RestOf(options.CpuTime, _cpu?.Elapsed);
+        TimeSpan? cpu = options.InjectsFaults ? options.CpuTime - _cpu?.Measure() : RestOf(options.CpuTime, _cpu?.Measure());
         _budget ??= (options.Deadline?.Exploration(Elapsed) ?? RestOf(options.Time, Elapsed), cpu);
-        (_end, _overAt) = ((Elapsed + (_budget.Value.Time * part), _cpu?.Elapsed + (_budget.Value.Cpu * part)), null);
+        (_end, _overAt) = ((Elapsed + (_budget.Value.Time * part), _cpu?.Measure() + (_budget.Value.Cpu * part)), null);
     }
 
     /// <summary>Ends a stage that could use all the time for further runs. The later stages divide what it has left.</summary>
-    public void KeepRest() => _budget = (_end.Time - Elapsed, _end.Cpu - _cpu?.Elapsed);
+    public void KeepRest() => _budget = (_end.Time - Elapsed, _end.Cpu - _cpu?.Measure());
 
     // The later stages get at least half of a limit.
     private static TimeSpan? RestOf(TimeSpan? limit, TimeSpan? used) => used > limit / 2 ? limit / 2 : limit - used;
