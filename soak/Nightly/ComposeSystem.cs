@@ -22,7 +22,7 @@ internal sealed partial record ComposeSystem(string Name, string Plan, IReadOnly
     /// <exception cref="UsageException">A project does not build.</exception>
     public static ComposeSystem Build(HostedScenario scenario, Terminal terminal)
     {
-        HostedPlan plan = HostedPrograms.Prepare(scenario, terminal.Interrupted).Plans[0];
+        HostedPlan plan = HostedScenarios.Prepare(scenario, terminal.Interrupted).Plans[0];
         return new ComposeSystem(NameOf(plan.System), PlanText.Write(plan), scenario.Programs.Built);
     }
 

@@ -52,7 +52,7 @@ internal sealed record ScenarioChoice(IReadOnlyList<IScenario> Classes, string? 
     /// <param name="cancellation">Cancels the build of hosted programs.</param>
     /// <exception cref="UsageException">No scenario has the recorded name, or the hosted programs no longer exist.</exception>
     public IScenario Of(RunArtifact artifact, Action<string>? print, CancellationToken cancellation) =>
-        (Has(artifact.Scenario) ? null : HostedPrograms.Of(artifact, print, SkipsBuild, cancellation))
+        (Has(artifact.Scenario) ? null : HostedScenarios.Of(artifact, print, SkipsBuild, cancellation))
         ?? Open(artifact.Scenario);
 
     /// <inheritdoc cref="TestScenario.Adopt"/>

@@ -25,7 +25,7 @@ namespace SimGraph.Http;
 /// <param name="cancellation">Cancelled when the client disconnects, the request times out or the node stops.</param>
 /// <param name="closing">Cancelled as soon as shutdown begins, because shutdown does not wait for the rest of a body.</param>
 internal sealed class HttpCall(
-    IHttpExchange exchange, Route route, RequestTarget target, int bodyBytesMax, BudgetedReader reader, CancellationToken cancellation,
+    IHttpExchange exchange, HttpRoute route, DecodedTarget target, int bodyBytesMax, BudgetedReader reader, CancellationToken cancellation,
     CancellationToken closing)
 {
     public IHttpExchange Exchange { get; } = exchange;

@@ -218,7 +218,7 @@ public sealed class HttpService
         }
     }
 
-    private IEnumerable<Route> QueryRoutes(LocalGraph local, ChangeFeed changes)
+    private IEnumerable<HttpRoute> QueryRoutes(LocalGraph local, ChangeFeed changes)
     {
         var pool = new WorkerPool(_platform, _scope, _options.Workers);
         var queries = new GraphQueries(_scope, ImportRecordFilter.HideIn(_options.Queries), changes);
@@ -233,8 +233,8 @@ public sealed class HttpService
         CancellationToken revoked = default;
         try
         {
-            RequestTarget target = RequestTarget.Parse(exchange.Target);
-            Route route = _routes.Find(exchange.Method, target.Path);
+            DecodedTarget target = DecodedTarget.Parse(exchange.Target);
+            HttpRoute route = _routes.Find(exchange.Method, target.Path);
             request.Route = route;
             _pages.Refuse(exchange);
             _access.Check(exchange, route, request.Token);
@@ -288,7 +288,7 @@ public sealed class HttpService
         }
     }
 
-    private async Task EnterAsync(HttpCall call, Route route)
+    private async Task EnterAsync(HttpCall call, HttpRoute route)
     {
         if (route.IsUrgent)
         {
@@ -308,7 +308,7 @@ public sealed class HttpService
         }
     }
 
-    private static void CheckParameters(Route route, RequestTarget target)
+    private static void CheckParameters(HttpRoute route, DecodedTarget target)
     {
         foreach (string name in target.Names)
         {

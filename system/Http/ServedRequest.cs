@@ -24,7 +24,7 @@ internal sealed class ServedRequest(
     public TimeSpan Begun { get; } = begun;
 
     /// <summary>Null before routing, or if no route matches.</summary>
-    public Route? Route { get; set; }
+    public HttpRoute? Route { get; set; }
 
     /// <summary>Null until the endpoint is invoked.</summary>
     public HttpCall? Call { get; set; }

@@ -8,7 +8,7 @@ ServerConfiguration configuration = new(new ConfigurationBuilder().AddEnvironmen
 ParseResult parsed;
 try
 {
-    parsed = configuration.Parse(new ServerCommand(configuration).Root, args);
+    parsed = configuration.Parse(new ServerRootCommand(configuration).Root, args);
 }
 catch (FormatException exception)
 {

@@ -22,7 +22,7 @@ internal sealed class ReadReplicaHost(
 
     /// <summary>Returns the exit code.</summary>
     public Task<int> RunAsync(CancellationToken cancellationToken) =>
-        HostedProcess.RunAsync(process, dataDirectory, ServeAsync, cancellationToken);
+        ComponentProcess.RunAsync(process, dataDirectory, ServeAsync, cancellationToken);
 
     private async Task ServeAsync(ILoggerFactory logging, FileSystemDisk disk, Task signalled)
     {
@@ -42,7 +42,7 @@ internal sealed class ReadReplicaHost(
         Task started = replica.StartAsync(CancellationToken.None);
         try
         {
-            await HostedProcess.UntilSignalledAsync(started, replica.Completion, signalled);
+            await ComponentProcess.UntilSignalledAsync(started, replica.Completion, signalled);
         }
         finally
         {
@@ -55,7 +55,7 @@ internal sealed class ReadReplicaHost(
             await replica.StopAsync();
         }
 
-        await HostedProcess.ThrowIfFailedAsync(replica.Completion, signalled);
+        await ComponentProcess.ThrowIfFailedAsync(replica.Completion, signalled);
         Show(replica.Status, logger);
     }
 

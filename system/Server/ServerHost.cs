@@ -21,7 +21,7 @@ internal sealed class ServerHost(
 {
     /// <summary>Returns the exit code.</summary>
     public Task<int> RunAsync(CancellationToken cancellationToken) =>
-        HostedProcess.RunAsync(process, dataDirectory, ServeAsync, cancellationToken);
+        ComponentProcess.RunAsync(process, dataDirectory, ServeAsync, cancellationToken);
 
     private async Task ServeAsync(ILoggerFactory logging, FileSystemDisk disk, Task signalled)
     {
@@ -69,7 +69,7 @@ internal sealed class ServerHost(
             await node.StopAsync();
         }
 
-        await HostedProcess.ThrowIfFailedAsync(node.Completion, signalled);
+        await ComponentProcess.ThrowIfFailedAsync(node.Completion, signalled);
     }
 
     private async Task ServeAsync(
@@ -84,7 +84,7 @@ internal sealed class ServerHost(
         Task started = StartAsync(node, publisher);
         try
         {
-            await HostedProcess.UntilSignalledAsync(started, node.Completion, signalled);
+            await ComponentProcess.UntilSignalledAsync(started, node.Completion, signalled);
         }
         finally
         {

@@ -16,8 +16,8 @@ public sealed class HttpFrontTests
         var exchange = new MemoryExchange("POST", "/nodes");
         await exchange.BeginAsync(new HttpHead(status, contentType, Length: 20), TestContext.Current.CancellationToken);
         exchange.Cut();
-        HttpFront.Record(history, history.BeginWrite(), exchange, isStopping: true);
-        Assert.True(history.HasReached(HttpFront.CutOff));
+        HttpProbe.Record(history, history.BeginWrite(), exchange, isStopping: true);
+        Assert.True(history.HasReached(HttpProbe.CutOff));
         Assert.Equal(0, history.WritesInFlight);
     }
 }

@@ -8,7 +8,7 @@ namespace SimGraph.Tests;
 /// <summary>Programs that tests need besides the SDK. Each is a <see cref="Prerequisite"/>.</summary>
 internal static class InstalledPrograms
 {
-    private static readonly Lazy<string?> TracingProblem = new(Launcher.FindProblem);
+    private static readonly Lazy<string?> TracingProblem = new(TraceeLauncher.FindProblem);
 
     /// <summary>The path of a program, searched in PATH and then in the given folders; null if it is absent.</summary>
     public static string? Find(string program, params IEnumerable<string> folders) =>

@@ -47,7 +47,7 @@ public sealed class CommandTests
     [TestClass]
     private static class Listed
     {
-        [TestMethod]
+        [FoundTest]
         public static void Run()
         {
         }
@@ -55,7 +55,7 @@ public sealed class CommandTests
 
     private static class Unlisted
     {
-        [TestMethod]
+        [FoundTest]
         public static void Run()
         {
         }

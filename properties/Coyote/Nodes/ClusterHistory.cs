@@ -11,7 +11,7 @@ namespace SimGraph.Coyote.Tests.Nodes;
 /// </summary>
 internal sealed class ClusterHistory : IProbes
 {
-    private readonly MemberState[] _members = new MemberState[3];
+    private readonly NodeFingerprint[] _members = new NodeFingerprint[3];
     private readonly SortedSet<string> _events = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, ElementId> _acknowledged = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _refused = new(StringComparer.Ordinal);
@@ -75,12 +75,12 @@ internal sealed class ClusterHistory : IProbes
     }
 
     /// <summary>Counts the state of the cluster, which consists of those of its members.</summary>
-    internal void Changed(int node, MemberState state)
+    internal void Changed(int node, NodeFingerprint state)
     {
         _members[node - 1] = state;
         OnChanged?.Invoke();
         ulong hash = 0;
-        foreach (MemberState member in _members)
+        foreach (NodeFingerprint member in _members)
         {
             hash = member.AddTo(hash);
         }

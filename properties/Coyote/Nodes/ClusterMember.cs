@@ -36,7 +36,7 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
 
     internal ulong LastPersisted => State.Persisted;
 
-    internal MemberState State
+    internal NodeFingerprint State
     {
         get;
         private set
@@ -120,7 +120,7 @@ internal sealed class ClusterMember(CoyotePlatform machine, ReplicaOptions optio
         HasCrashed = true;
         if (Disk.CopyAfterPowerLoss(rebooted.Files, keepsWrites))
         {
-            history.Note(ClusterFaults.LostWrites);
+            history.Note(NodeFaultInjector.LostWrites);
         }
 
         return new ClusterMember(rebooted, options, history, links);

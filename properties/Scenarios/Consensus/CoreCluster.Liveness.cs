@@ -24,7 +24,7 @@ internal sealed partial class CoreCluster
         _trace?.AwaitsProgress = true;
         NodeSet awake = BeginRecovery(step);
         int stableTicks = step.Kind == CoreStepKind.RecoverPartly ? StableTimeouts * ElectionTimeoutTicks : 0;
-        var goal = new ProgressGoal(isBusy: step.Number > 0, stableTicks);
+        var goal = new LeaderGoal(isBusy: step.Number > 0, stableTicks);
         for (int ticks = 0; Pursue(goal, awake) is { } missing; ticks++)
         {
             while (!CouldElect(awake) && HealMore(step.Nodes.IsEmpty ? 0 : step.Nodes.First, ref awake))
@@ -188,7 +188,7 @@ internal sealed partial class CoreCluster
     }
 
     /// <summary>Takes the next action towards the goal, and returns what is missing, or null. Each new leader begins again.</summary>
-    private MissingProgress? Pursue(ProgressGoal goal, NodeSet awake)
+    private MissingProgress? Pursue(LeaderGoal goal, NodeSet awake)
     {
         if (LeaderAmong(awake) is not { Core: { } core } leader)
         {
@@ -219,7 +219,7 @@ internal sealed partial class CoreCluster
         return goal.IsStable ? null : new MissingProgress("no stable leader", "no leader stays in office");
     }
 
-    private ProtocolViolationException NoProgress(ProgressGoal goal, MissingProgress missing, NodeSet awake) => new(
+    private ProtocolViolationException NoProgress(LeaderGoal goal, MissingProgress missing, NodeSet awake) => new(
         ViolationClass.Liveness,
         "no progress",
         $"after {goal.TicksMax} ticks {(goal.IsBusy ? "with constant writes" : "without load")}, {missing.Text}, although "

@@ -75,7 +75,7 @@ internal sealed class CoreNode(NodeId id)
 
     public LeaderEvidence Evidence { get; } = new();
 
-    public IReadOnlyList<PendingRead> PendingReads => Evidence.Reads;
+    public IReadOnlyList<UnconfirmedRead> PendingReads => Evidence.Reads;
 
     /// <summary>The log as handed out, durable or not.</summary>
     public List<LogEntry> Handed { get; } = [];

@@ -19,7 +19,7 @@ internal sealed class LeaderEvidence
     /// <summary>Whether the leader has asked another node to campaign in its term.</summary>
     public bool HasSentTimeoutNow { get; private set; }
 
-    public List<PendingRead> Reads { get; } = [];
+    public List<UnconfirmedRead> Reads { get; } = [];
 
     /// <summary>The number of reads in the leader's term.</summary>
     public int ReadsAccepted { get; private set; }
@@ -28,7 +28,7 @@ internal sealed class LeaderEvidence
     {
         Follow(leader.Core);
         ReadsAccepted++;
-        Reads.Add(new PendingRead(context, committedIndex, _term, NewestRound) { Responders = 1u << leader.Id.Value });
+        Reads.Add(new UnconfirmedRead(context, committedIndex, _term, NewestRound) { Responders = 1u << leader.Id.Value });
     }
 
     /// <summary>Called before the core handles the message.</summary>
@@ -78,7 +78,7 @@ internal sealed class LeaderEvidence
     }
 
     /// <summary>Removes a read; null if none has this context.</summary>
-    public PendingRead? EndRead(ulong context)
+    public UnconfirmedRead? EndRead(ulong context)
     {
         int index = Reads.FindIndex(read => read.Context == context);
         if (index < 0)
@@ -86,7 +86,7 @@ internal sealed class LeaderEvidence
             return null;
         }
 
-        PendingRead ended = Reads[index];
+        UnconfirmedRead ended = Reads[index];
         Reads.RemoveAt(index);
         return ended;
     }
@@ -109,7 +109,7 @@ internal sealed class LeaderEvidence
     {
         for (int i = 0; i < Reads.Count; i++)
         {
-            PendingRead read = Reads[i];
+            UnconfirmedRead read = Reads[i];
             if (read.HasQuorum || read.Term != _term)
             {
                 continue;

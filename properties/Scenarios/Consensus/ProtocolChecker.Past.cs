@@ -1,6 +1,6 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Storage.Log;
-using static SimGraph.Properties.Consensus.Search.StateHash;
+using static SimGraph.Properties.Consensus.Search.ObjectGraphHash;
 
 namespace SimGraph.Properties.Consensus;
 

@@ -53,7 +53,7 @@ internal sealed partial class ProtocolChecker
     {
         for (int i = 0; i < ready.Reads.Count; i++)
         {
-            PendingRead? read = node.Evidence.EndRead(ready.Reads[i].Context);
+            UnconfirmedRead? read = node.Evidence.EndRead(ready.Reads[i].Context);
             Require(read is not null, node, "a read is confirmed that nobody waits for");
             CheckRead(node, read!.Value, ready.Reads[i].Index);
             ReadsConfirmed++;
@@ -66,7 +66,7 @@ internal sealed partial class ProtocolChecker
         }
     }
 
-    private void CheckRead(CoreNode node, PendingRead read, ulong index)
+    private void CheckRead(CoreNode node, UnconfirmedRead read, ulong index)
     {
         if (index < read.Required)
         {

@@ -336,7 +336,7 @@ internal sealed partial class ProtocolChecker(CoreNode[] nodes, CoreTrace? trace
         ulong hash = (ulong)entry.Kind;
         foreach (byte part in entry.Payload.Span)
         {
-            hash = StateHash.Append(hash, part);
+            hash = ObjectGraphHash.Append(hash, part);
         }
 
         return hash;

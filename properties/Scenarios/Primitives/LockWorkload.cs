@@ -9,7 +9,7 @@ internal sealed class LockWorkload(World world, Machine machine, IPlatform platf
     : PrimitiveWorkload(world, machine, platform, "lock")
 {
     internal const string LateProbe = "primitives.lock.late";
-    private readonly LinkedList<Expectation> _waiting = new();
+    private readonly LinkedList<PredictedEnd> _waiting = new();
     private AsyncLock _lock = new();
     private bool _held;
 
@@ -44,7 +44,7 @@ internal sealed class LockWorkload(World world, Machine machine, IPlatform platf
 
     private async Task<AsyncLock.Holder?> EnterAsync()
     {
-        Expectation turn = Ask(cancelled: false);
+        PredictedEnd turn = Ask(cancelled: false);
         AsyncLock.Holder? holder = null;
         await JudgeAsync("EnterAsync", turn, async token => (holder = await _lock.EnterAsync(token)) is not null, CancellationToken.None);
         return holder;
@@ -59,7 +59,7 @@ internal sealed class LockWorkload(World world, Machine machine, IPlatform platf
             source.Cancel();
         }
 
-        Expectation turn = Ask(cancelled: before);
+        PredictedEnd turn = Ask(cancelled: before);
         AsyncLock.Holder? holder = null;
         Task entering = JudgeAsync("EnterAsync", turn, async token => (holder = await _lock.EnterAsync(token)) is not null, source.Token);
         await PauseAsync();
@@ -77,7 +77,7 @@ internal sealed class LockWorkload(World world, Machine machine, IPlatform platf
     {
         TimeSpan timeout = DrawLimit();
         TimeSpan until = Now + timeout;
-        Expectation turn = Ask(cancelled: false);
+        PredictedEnd turn = Ask(cancelled: false);
         AsyncLock.Holder? holder = await _lock.TryEnterAsync(Platform.Clock, timeout);
         if (_waiting.Remove(turn))
         {
@@ -93,9 +93,9 @@ internal sealed class LockWorkload(World world, Machine machine, IPlatform platf
         return holder;
     }
 
-    private Expectation Ask(bool cancelled)
+    private PredictedEnd Ask(bool cancelled)
     {
-        var turn = new Expectation();
+        var turn = new PredictedEnd();
         if (cancelled)
         {
             turn.Decide(CallEnd.Cancelled, Now);

@@ -11,9 +11,9 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
     internal const string WithdrawnProbe = "primitives.mailbox.withdrawn";
     private const int WeightsMax = 5;
     private readonly Queue<int> _items = new();
-    private readonly LinkedList<(int Item, Expectation Post)> _waiting = new();
+    private readonly LinkedList<(int Item, PredictedEnd Post)> _waiting = new();
     private Mailbox<int> _mailbox = new(1);
-    private Expectation? _reader;
+    private PredictedEnd? _reader;
     private int _capacity;
     private long _weightMax;
     private int _posts;
@@ -52,7 +52,7 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
             }
             else
             {
-                var post = new Expectation();
+                var post = new PredictedEnd();
                 await JudgeAsync("PostAsync", post, token => PostAsync(item, post, token), CancellationToken.None);
             }
         }
@@ -61,7 +61,7 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
     private async Task PostAndCancelAsync(int item)
     {
         using var cancellation = new CancellationTokenSource();
-        var post = new Expectation();
+        var post = new PredictedEnd();
         bool before = Percent(20);
         if (before)
         {
@@ -78,7 +78,7 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
         await posting;
     }
 
-    private Task<bool> PostAsync(int item, Expectation post, CancellationToken cancellationToken)
+    private Task<bool> PostAsync(int item, PredictedEnd post, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
         {
@@ -103,9 +103,9 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
         return posting;
     }
 
-    private void CancelPost(Expectation post, CancellationTokenSource cancellation)
+    private void CancelPost(PredictedEnd post, CancellationTokenSource cancellation)
     {
-        LinkedListNode<(int Item, Expectation Post)>? place = _waiting.First;
+        LinkedListNode<(int Item, PredictedEnd Post)>? place = _waiting.First;
         while (place is not null && place.Value.Post != post)
         {
             place = place.Next;
@@ -159,7 +159,7 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
         while (!_closed || _items.Count > 0)
         {
             using var cancellation = new CancellationTokenSource();
-            var reader = new Expectation();
+            var reader = new PredictedEnd();
             Task waiting = JudgeAsync("WaitToReceiveAsync", reader, token => WaitToReceiveAsync(reader, token), cancellation.Token);
             if (Percent(30))
             {
@@ -189,7 +189,7 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
         Check(!_mailbox.TryReceive(out _), "an empty mailbox must return no item");
     }
 
-    private Task<bool> WaitToReceiveAsync(Expectation reader, CancellationToken cancellationToken)
+    private Task<bool> WaitToReceiveAsync(PredictedEnd reader, CancellationToken cancellationToken)
     {
         if (_items.Count > 0)
         {
@@ -227,7 +227,7 @@ internal sealed class MailboxWorkload(World world, Machine machine, IPlatform pl
         for (int times = 1 + Draw(2); times > 0; times--)
         {
             _closed = true;
-            foreach ((_, Expectation post) in _waiting)
+            foreach ((_, PredictedEnd post) in _waiting)
             {
                 post.Decide(CallEnd.Refused, Now);
             }

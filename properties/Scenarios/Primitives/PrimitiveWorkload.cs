@@ -92,7 +92,7 @@ internal abstract class PrimitiveWorkload(World world, Machine machine, IPlatfor
 
     /// <summary>Awaits a call and compares its outcome with the model's, which is known by then.</summary>
     protected async Task JudgeAsync(
-        string call, Expectation expected, Func<CancellationToken, Task<bool>> begin, CancellationToken cancellationToken)
+        string call, PredictedEnd expected, Func<CancellationToken, Task<bool>> begin, CancellationToken cancellationToken)
     {
         CallEnd end;
         try

@@ -10,7 +10,7 @@ internal sealed class SignalWorkload(World world, Machine machine, IPlatform pla
 {
     internal const string RememberedProbe = "primitives.signal.remembered";
     private AsyncSignal _signal = new();
-    private Expectation? _waiter;
+    private PredictedEnd? _waiter;
     private bool _set;
     private int _setters;
 
@@ -57,7 +57,7 @@ internal sealed class SignalWorkload(World world, Machine machine, IPlatform pla
         while (_setters > 0)
         {
             using var cancellation = new CancellationTokenSource();
-            var waiter = new Expectation();
+            var waiter = new PredictedEnd();
             bool before = Percent(5);
             if (before)
             {
@@ -84,7 +84,7 @@ internal sealed class SignalWorkload(World world, Machine machine, IPlatform pla
         }
     }
 
-    private async Task<bool> WaitAsync(Expectation waiter, CancellationToken cancellationToken)
+    private async Task<bool> WaitAsync(PredictedEnd waiter, CancellationToken cancellationToken)
     {
         if (cancellationToken.IsCancellationRequested)
         {

@@ -62,7 +62,7 @@ internal sealed class QueryMachine(World world, IPlatform platform, QueryPlan pl
         }
     }
 
-    public void Check(bool holds, string name, [InterpolatedStringHandlerArgument(nameof(holds))] ref FailureText message) =>
+    public void Check(bool holds, string name, [InterpolatedStringHandlerArgument(nameof(holds))] ref CheckMessage message) =>
         Check(holds, name, message.ToStringAndClear());
 
     /// <summary>Checks that no task of a scope is still alive after its work has been ended.</summary>

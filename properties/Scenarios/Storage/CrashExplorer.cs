@@ -95,7 +95,7 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
     // The power fails as soon as the second process's expectation differs from the one it adopted.
     private bool CrashTwice(IStorageWorkload workload, DiskOrigin killed, long faultsBefore, string where)
     {
-        var second = new SecondProcess(worlds, seed);
+        var second = new ProcessAfterKill(worlds, seed);
         if (second.Run(workload, killed, faultsBefore, runsToEnd: false, $"a crash {where}") is not { } moment)
         {
             return false;

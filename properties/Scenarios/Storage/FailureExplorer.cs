@@ -223,7 +223,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                 .Take(1)];
         foreach (Survivor left in killed)
         {
-            var second = new SecondProcess(worlds, Seeds.Derive(seed, (ulong)nth));
+            var second = new ProcessAfterKill(worlds, Seeds.Derive(seed, (ulong)nth));
             if (second.Run(
                 workload, new DiskOrigin(end, left), _faultsBefore + 2, runsToEnd: true,
                 $"{kind} at eligible operation {nth}") is not { } moment)

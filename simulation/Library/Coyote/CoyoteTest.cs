@@ -51,7 +51,7 @@ public static class CoyoteTest
     {
         if (DotNetCode.IsSimulated)
         {
-            SimulatedProcess.Run(scenario, identity.Name);
+            HostedCoyoteTest.Run(scenario, identity.Name);
             return;
         }
 

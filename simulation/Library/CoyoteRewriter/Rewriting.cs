@@ -120,7 +120,7 @@ internal sealed class Rewriting(string output, string[] assemblies)
             EndHooks.GuardHandlers(copy.Module);
             if (file is not (Package or Runtime) && copy.Module.GetType(PatchedFiles.BridgeType) is null)
             {
-                new StaticsRewriter(HookBridge.In(copy.Module), isOfTests: file == _tests).Rewrite();
+                new StaticFieldRewriter(HookBridge.In(copy.Module), isOfTests: file == _tests).Rewrite();
             }
 
             MarkAsRewritten(copy.Module);

@@ -15,7 +15,7 @@ internal static class WriteGuards
             .SelectMany(static type => type.Methods.Where(Writes));
 
     public static void Insert(HookBridge bridge) => TargetsIn(bridge.Module).ToList().ForEach(
-        method => StaticsRewriter.Prepend(method, Instruction.Create(OpCodes.Ldarg_0), bridge.Call(Hook.Write)));
+        method => StaticFieldRewriter.Prepend(method, Instruction.Create(OpCodes.Ldarg_0), bridge.Call(Hook.Write)));
 
     // These are the verbs of Stream, TextWriter and IBufferWriter.
     private static bool Writes(MethodDefinition method) => method is { IsStatic: false, IsPrivate: false, HasBody: true }

@@ -10,8 +10,8 @@ internal static class AllCalls
         var table = new CallTable();
         Descriptors.DescriptorCalls.Register(table);
         Sockets.SocketCalls.Register(table);
-        Processes.ProcessCalls.Register(table);
-        Files.FileCalls.Register(table);
+        Processes.ProcessSystemCalls.Register(table);
+        Files.FileSystemCalls.Register(table);
         return table;
     }
 }

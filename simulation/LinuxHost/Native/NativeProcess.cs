@@ -36,7 +36,7 @@ internal sealed class NativeProcess
         Credentials = parent?.Credentials ?? Credentials.Default;
         Name = parent?.Name ?? string.Empty;
         StartedAt = program.Now;
-        Signals = new ProcessSignals(this, parent?.Signals);
+        Signals = new SignalDelivery(this, parent?.Signals);
         Limits = parent is null ? [] : new(parent.Limits);
         Addresses = parent?.Addresses.Fork() ?? new AddressSpace();
     }
@@ -78,7 +78,7 @@ internal sealed class NativeProcess
 
     public int Umask { get; set; }
 
-    public ProcessSignals Signals { get; }
+    public SignalDelivery Signals { get; }
 
     /// <summary>The resource limits that have been changed.</summary>
     public Dictionary<int, (long Soft, long Hard)> Limits { get; }

@@ -178,7 +178,7 @@ internal sealed class NativeProgram(Machine machine, IPlatform platform, SharedK
         var process = new NativeProcess(this, NextId(), DescriptorCalls.Standard(Machine, destination), started.WorkingFolder);
         try
         {
-            process.Leader = Tracer.Run(() => Launcher.Start(Tracer));
+            process.Leader = Tracer.Run(() => TraceeLauncher.Start(Tracer));
             Processes.Add(process);
             var thread = new NativeThread(process, process.Id, process.Leader);
             if (ExecCalls.Start(thread, started) is { } error)

@@ -7,7 +7,7 @@ namespace SimGraph.Regression.Databases;
 internal sealed record Column(string Sql, string Read, Func<object, string> Write)
 {
     /// <summary>Turns a selected value into the text that the rules judge.</summary>
-    public Func<object, string?> Text { get; init; } = Session.TextOf;
+    public Func<object, string?> Text { get; init; } = SqlSession.TextOf;
 
     public string LiteralOf(object? value) => value is null ? "NULL" : Write(value);
 

@@ -18,7 +18,7 @@ namespace SimGraph.Regression.Databases;
 internal sealed class Database : IDisposable
 {
     private readonly Dialect _dialect;
-    private readonly Session _session;
+    private readonly SqlSession _session;
     private readonly bool _ownsConnection;
     private readonly RowGaps _gaps;
     private readonly Dictionary<string, string> _tooLarge = [];
@@ -27,7 +27,7 @@ internal sealed class Database : IDisposable
     private bool _hasRestored;
 
     private Database(Dialect dialect, DbConnection connection, bool ownsConnection, RowGaps gaps) =>
-        (_dialect, _session, _ownsConnection, _gaps) = (dialect, new Session(connection, dialect.CommandSeconds), ownsConnection, gaps);
+        (_dialect, _session, _ownsConnection, _gaps) = (dialect, new SqlSession(connection, dialect.CommandSeconds), ownsConnection, gaps);
 
     /// <summary>See <see cref="Dialect.AddressOf"/>.</summary>
     public required string Address { get; init; }

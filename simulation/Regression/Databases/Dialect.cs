@@ -87,7 +87,7 @@ internal abstract class Dialect(string name)
     /// <summary>An injected failure does not reach the server. This releases the locks that a real one would have released.</summary>
     public void ReleaseLocks(DbConnection connection, DbTransaction? aborted, bool losesSession)
     {
-        var session = new Session(connection, CommandSeconds) { Transaction = aborted };
+        var session = new SqlSession(connection, CommandSeconds) { Transaction = aborted };
         foreach (string sql in new[] { aborted is null ? null : RollBackAndBegin, losesSession ? UnlockSession : null }.OfType<string>())
         {
             Try(() => session.Execute(sql));
@@ -105,7 +105,7 @@ internal abstract class Dialect(string name)
     public virtual DbConnection CreateConnection(DbConnection original) =>
         (DbConnection)((original as ICloneable)?.Clone() ?? New(original.GetType(), original.ConnectionString));
 
-    public virtual T InTransaction<T>(Session session, bool writes, Func<T> work)
+    public virtual T InTransaction<T>(SqlSession session, bool writes, Func<T> work)
     {
         using DbTransaction transaction = session.Transaction = session.Connection.BeginTransaction(Isolation);
         try
@@ -121,7 +121,7 @@ internal abstract class Dialect(string name)
     }
 
     /// <summary>Only the first call gets the context.</summary>
-    public abstract Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps);
+    public abstract Catalog ReadCatalog(SqlSession session, DbContext? context, RowGaps gaps);
 
     public virtual string Select(Table table) => $"select {table.SelectList} from {table.Sql}";
 
@@ -137,7 +137,7 @@ internal abstract class Dialect(string name)
     /// <summary>Identifies the transaction that has written a selected row; null if the server does not tell.</summary>
     public virtual object? WriterOf(object?[] row) => null;
 
-    public virtual bool? WaitsForLock(Session session, int id) => null;
+    public virtual bool? WaitsForLock(SqlSession session, int id) => null;
 
     protected static object New(Type type, params object?[] arguments) =>
         Activator.CreateInstance(type, AnyInstance, null, arguments, null)!;

@@ -21,7 +21,7 @@ internal sealed class ModelDialect() : Dialect("the database")
     public override string Limit(int rows) => string.Empty;
 
     /// <summary>Lists each table after those that it refers to.</summary>
-    public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps)
+    public override Catalog ReadCatalog(SqlSession session, DbContext? context, RowGaps gaps)
     {
         _ = context ?? throw new DatabaseException("the tables of this provider are unknown without a DbContext");
         gaps.Add(GapKind.NotCompared, "With this provider, tables outside the model are not compared or restored.", RowGaps.CheckInTest);

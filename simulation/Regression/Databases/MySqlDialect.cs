@@ -62,7 +62,7 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
 
     protected override string UnlockSession => "select release_all_locks()";
 
-    public override T InTransaction<T>(Session session, bool writes, Func<T> work)
+    public override T InTransaction<T>(SqlSession session, bool writes, Func<T> work)
     {
         try
         {
@@ -78,7 +78,7 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
         }
     }
 
-    public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) => NameOf(session.Connection) is ""
+    public override Catalog ReadCatalog(SqlSession session, DbContext? context, RowGaps gaps) => NameOf(session.Connection) is ""
         ? throw new DatabaseException("the connection string names no database")
         : Catalog.Of(session.Query(Tables), session.Query(Columns), [], ColumnOf, gaps) with
         {
@@ -88,7 +88,7 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
         };
 
     // The state of a thread lasts until it wakes up, so the lock itself must confirm it.
-    public override bool? WaitsForLock(Session session, int id)
+    public override bool? WaitsForLock(SqlSession session, int id)
     {
         (string? state, string? sql) = Activity();
         bool? isHeld = state switch
@@ -127,7 +127,7 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
         };
     }
 
-    private static bool? IsNamedLockHeld(Session session, int id, string sql)
+    private static bool? IsNamedLockHeld(SqlSession session, int id, string sql)
     {
         const string Constant = @"\s*(?:'[^'\\]*'|\d+)\s*";
         MatchCollection calls = Regex.Matches(sql, $@"(?i)get_lock\s*\((?:({Constant}|concat\({Constant}(?:,{Constant})*\)),)?");
@@ -136,7 +136,7 @@ internal sealed class MySqlDialect() : Dialect("MySQL")
     }
 
     // The table INNODB_TRX is a cache, which is not refreshed while it is polled. The status needs the privilege PROCESS.
-    private static bool? WaitsInInnoDb(Session session, int id) =>
+    private static bool? WaitsInInnoDb(SqlSession session, int id) =>
         Try(() => session.Query("show engine innodb status"))?[0][2]?.Split("LIST OF TRANSACTIONS FOR EACH SESSION", 2) is [_, var list]
             ? Regex.Matches(list, @"\nLOCK WAIT .*\n\w+ thread id (\d+),").Any(match => match.Groups[1].Value == $"{id}") : null;
 

@@ -92,7 +92,7 @@ internal sealed class PostgreSqlDialect() : Dialect("PostgreSQL")
 
     protected override string UnlockSession => "select pg_advisory_unlock_all()::text";
 
-    public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) => Catalog.Of(
+    public override Catalog ReadCatalog(SqlSession session, DbContext? context, RowGaps gaps) => Catalog.Of(
         session.Query(Tables), session.Query(Columns), session.Query(Suspensions), static (name, _) => ColumnOf(name), gaps) with
     {
         Definitions = Catalog.DefinitionsOf(session.Query(Definitions)),
@@ -103,7 +103,7 @@ internal sealed class PostgreSqlDialect() : Dialect("PostgreSQL")
     public override object? WriterOf(object?[] row) => row[^2];
 
     // The holder grants a lock as it releases it. In contrast, pg_stat_activity changes only when the waiter wakes up.
-    public override bool? WaitsForLock(Session session, int id) =>
+    public override bool? WaitsForLock(SqlSession session, int id) =>
         session.Query($"select cardinality(pg_blocking_pids({id}) || pg_safe_snapshot_blocking_pids({id}))") is not [["0"]];
 
     protected override string Delete(Table table, object?[] row) => $"delete from only {table.Sql} where ctid = '{row[^1]}'";

@@ -69,7 +69,7 @@ internal sealed class SqlServerDialect() : Dialect("SQL Server")
 
     public override string NameOf(DbConnection connection) => Setting(connection, "Initial Catalog", "Database") ?? "master";
 
-    public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps) =>
+    public override Catalog ReadCatalog(SqlSession session, DbContext? context, RowGaps gaps) =>
         Catalog.Of(session.Query(Tables), session.Query(Columns), session.Query(Suspensions), ColumnOf, gaps) with
         {
             Definitions = Catalog.DefinitionsOf(session.Query(Definitions)),
@@ -77,7 +77,7 @@ internal sealed class SqlServerDialect() : Dialect("SQL Server")
 
     public override string Limit(int rows) => $" order by (select null) offset 0 rows fetch next {rows} rows only";
 
-    public override bool? WaitsForLock(Session session, int id) => Try<bool?>(() => session.Query(
+    public override bool? WaitsForLock(SqlSession session, int id) => Try<bool?>(() => session.Query(
         $"select 1 from sys.dm_tran_locks where request_session_id = {id} and request_status in ('WAIT', 'CONVERT')") is not []);
 
     protected override string Delete(Table table, object?[] row)

@@ -73,7 +73,7 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
     public override DbConnection CreateConnection(DbConnection original)
     {
         List<string?[]> schemas = original.State == ConnectionState.Open
-            ? new Session(original, LockSeconds).Query("pragma database_list") : [];
+            ? new SqlSession(original, LockSeconds).Query("pragma database_list") : [];
         if (schemas.Find(static row => row[1] is not ("main" or "temp")) is { } attached)
         {
             throw new DatabaseException($"the attached database {attached[1]} could not be restored");
@@ -84,7 +84,7 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
             : (DbConnection)New(ProviderOf(original.GetType()), $"{original.ConnectionString};Pooling=False");
     }
 
-    public override T InTransaction<T>(Session session, bool writes, Func<T> work)
+    public override T InTransaction<T>(SqlSession session, bool writes, Func<T> work)
     {
         // Setting this pragma aborts the open queries of a connection, which may be the application's. So only a restoration does it.
         string? checksKeys = writes ? session.Query("pragma foreign_keys")[0][0] : null;
@@ -112,7 +112,7 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
         }
     }
 
-    public override Catalog ReadCatalog(Session session, DbContext? context, RowGaps gaps)
+    public override Catalog ReadCatalog(SqlSession session, DbContext? context, RowGaps gaps)
     {
         var catalog = Catalog.Of(session.Query(Tables), session.Query(Columns), session.Query(Suspensions), ColumnOf, gaps);
         foreach (Table table in catalog.Tables)
@@ -132,7 +132,7 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
     }
 
     public override string? VersionOfOthers(DbConnection open) =>
-        Try(() => new Session(open, LockSeconds).Query("pragma data_version")[0][0]);
+        Try(() => new SqlSession(open, LockSeconds).Query("pragma data_version")[0][0]);
 
     protected override string Delete(Table table, object?[] row) =>
         table.Columns[^1] is { Sql: RowId } id ? $"delete from {table.Sql} where {id.EqualTo(row[^1])}" : base.Delete(table, row);
@@ -172,8 +172,8 @@ internal sealed class SqliteDialect() : Dialect(CallProtocol.Sqlite.Name)
     {
         byte[] bytes => $"X'{Convert.ToHexString(bytes)}'",
         double real when double.IsInfinity(real) => real < 0 ? "-9.0e+999" : "9.0e+999",
-        double real and > -1e15 and < 1e15 when double.IsInteger(real) => $"{Session.TextOf(real)}.0",
-        _ => Session.TextOf(value)!,
+        double real and > -1e15 and < 1e15 when double.IsInteger(real) => $"{SqlSession.TextOf(real)}.0",
+        _ => SqlSession.TextOf(value)!,
     };
 
     private static string LiteralOf(object value)

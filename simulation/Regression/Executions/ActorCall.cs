@@ -4,7 +4,7 @@ using SimGraph.Simulation.Faults;
 
 namespace SimGraph.Regression.Executions;
 
-/// <summary>A call of an <see cref="Actor"/>, from its arrival to its end.</summary>
+/// <summary>A call of an <see cref="RequestActor"/>, from its arrival to its end.</summary>
 internal sealed class ActorCall(DatabaseCall call, ObservedCall observed)
 {
     public DatabaseCall Call => call;

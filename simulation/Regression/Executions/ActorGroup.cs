@@ -8,7 +8,7 @@ internal sealed class ActorGroup
 {
     private const int PollMilliseconds = 10;
 
-    private readonly Dictionary<DbContextId, Actor> _contexts = [];
+    private readonly Dictionary<DbContextId, RequestActor> _contexts = [];
     private readonly object _lock = new();
 
     /// <summary>Whether calls get their source lines, which is slow.</summary>
@@ -33,7 +33,7 @@ internal sealed class ActorGroup
     public int UsualIdleTicks { get; set; }
 
     /// <summary>Call it within <see cref="Change"/>.</summary>
-    public void NoteContext(DatabaseCall call, Actor actor) =>
+    public void NoteContext(DatabaseCall call, RequestActor actor) =>
         SharesContext |= call.Context is { ContextId: var id } && !_contexts.TryAdd(id, actor) && _contexts[id] != actor;
 
     public T Read<T>(Func<T> read)

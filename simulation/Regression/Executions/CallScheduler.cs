@@ -18,7 +18,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
     private const int TickMilliseconds = 10, KnownLockTicks = 3, LockTicks = 100, HangTicks = 3000;
     private const int CallsMax = 5000, LastCallMilliseconds = 5000;
 
-    private readonly List<Actor> _actors = [];
+    private readonly List<RequestActor> _actors = [];
     private readonly List<ActorCall> _calls = [];
 
     public IReadOnlyList<ObservedCall> Calls => _calls.ConvertAll(static call => call.Observed);
@@ -29,9 +29,9 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
     /// <summary>Whether a call was refused, because the rows of its database are not saved.</summary>
     public bool HasUnknownDatabase { get; private set; }
 
-    public Actor Add(int owner)
+    public RequestActor Add(int owner)
     {
-        _actors.Add(new Actor(owner, group, state));
+        _actors.Add(new RequestActor(owner, group, state));
         return _actors[^1];
     }
 
@@ -40,11 +40,11 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
     /// <param name="position">Null to let it run as far as it can.</param>
     /// <param name="fault">The fault. It takes effect in <see cref="Finish"/>.</param>
     /// <param name="callsMax">Ends the turn of an actor that polls the database until the other has finished.</param>
-    public bool RunUntil(Actor actor, CallPosition? position, MachineFaultKind? fault, int callsMax = CallsMax)
+    public bool RunUntil(RequestActor actor, CallPosition? position, MachineFaultKind? fault, int callsMax = CallsMax)
     {
         for (int sent = 0, occurrence = 0; sent < callsMax && NextCall(actor) is { } call; sent++)
         {
-            bool isSelected = position is var (name, wanted) && CallNames.AreSame(name, call.Observed.Name) && occurrence++ == wanted;
+            bool isSelected = position is var (name, wanted) && CallMatching.AreSame(name, call.Observed.Name) && occurrence++ == wanted;
             if (isSelected && call.Observed.Faults.Contains(fault!.Value))
             {
                 call.Observed = call.Observed with { Fault = fault };
@@ -83,7 +83,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         group.WaitUntil(() => _actors.SelectMany(static one => one.Running).All(static call => call.IsExecuted), LastCallMilliseconds);
     }
 
-    private ActorCall? NextCall(params Actor[] candidates)
+    private ActorCall? NextCall(params RequestActor[] candidates)
     {
         AwaitRest();
         if (Array.Find(candidates, IsHeld) is not { Next: { } call })
@@ -117,7 +117,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
         int idleTicks = 0;
         for (int ticks = 0; !ComeToRest(); ticks++)
         {
-            (Actor[] busy, bool isOneHeld) = group.Read(() => (_actors.Where(IsBusy).ToArray(), _actors.Exists(IsHeld)));
+            (RequestActor[] busy, bool isOneHeld) = group.Read(() => (_actors.Where(IsBusy).ToArray(), _actors.Exists(IsHeld)));
             bool?[] locks = [.. busy.SelectMany(static actor => actor.Running).Select(WaitsForLock)];
             bool isWorking = locks.Contains(false) || busy.Any(static actor => actor.IsWorking) || ThreadPool.PendingWorkItemCount > 0;
             idleTicks += isWorking ? 0 : 1;
@@ -161,7 +161,7 @@ internal sealed class CallScheduler(ActorGroup group, SavedState state) : IDispo
     /// <summary>Returns null if its server cannot tell.</summary>
     private bool? WaitsForLock(ActorCall call) => call.Session is { } session ? state.DatabaseOf(call.Call)?.WaitsForLock(session) : null;
 
-    private static bool IsHeld(Actor actor) => actor.Next is not null;
+    private static bool IsHeld(RequestActor actor) => actor.Next is not null;
 
-    private static bool IsBusy(Actor actor) => !IsHeld(actor) && !actor.IsDone;
+    private static bool IsBusy(RequestActor actor) => !IsHeld(actor) && !actor.IsDone;
 }

@@ -144,7 +144,7 @@ internal sealed class RealSearch(TestRequest target, TestRequest? partner, Datab
     }
 
     private void OnThrown(object? sender, FirstChanceExceptionEventArgs thrown) =>
-        (events.Listener.Value as Actor)?.OnThrown(thrown.Exception);
+        (events.Listener.Value as RequestActor)?.OnThrown(thrown.Exception);
 
     private IEnumerable<RequestFinding> Explain() => _search.Explain().Select(static cause => cause.Finding!);
 }

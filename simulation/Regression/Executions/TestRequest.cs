@@ -21,7 +21,7 @@ internal sealed record TestRequest(ObservedRequest Observed, SavedState Before, 
     public bool HasChanges { get; init; }
 
     /// <summary>Begins to send a copy or a partner. The actor gets its calls and its response.</summary>
-    public void Start(RequestMessage message, Actor actor)
+    public void Start(RequestMessage message, RequestActor actor)
     {
         if (Forwarder.Host.Stopping.IsCancellationRequested)
         {

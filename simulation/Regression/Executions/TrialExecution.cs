@@ -23,7 +23,7 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
     public TrialResult Execute(RequestTrial trial, RequestPlan plan, bool retries)
     {
         bool partnerBegins = trial.IsOfPartner || trial.Kind == Reference.PartnerFirst;
-        Actor first = StartAs(partnerBegins ? CallOwners.Other : CallOwners.Request);
+        RequestActor first = StartAs(partnerBegins ? CallOwners.Other : CallOwners.Request);
         int secondOwner = partnerBegins ? CallOwners.Request : CallOwners.Other;
         if (trial.Kind is Reference)
         {
@@ -35,7 +35,7 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
         bool isInjected = trial.Call is [] || _scheduler.RunUntil(first, new CallPosition(trial.Call, trial.Occurrence), trial.Kind.Fault);
         if (trial.Kind is OverlapTrial)
         {
-            Actor second = StartAs(secondOwner);
+            RequestActor second = StartAs(secondOwner);
             int usualCalls = plan.References.SelectMany(static one => one.Outcomes()).Max(static outcome => outcome.Calls.Count);
             _scheduler.RunUntil(second, trial.SecondSwitch, MachineFaultKind.Hold, callsMax: 3 * usualCalls);
             return Complete(new TrialResult(trial, partnerBegins ? Finish(second, first) : Finish(first, second)), isInjected);
@@ -46,7 +46,7 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
         RequestOutcome? retry = isInjected && repeats ? Finish(StartAs(first.Owner)) : null;
         return Complete(new TrialResult(trial, outcome) { Second = retry }, isInjected);
 
-        Actor StartAs(int owner)
+        RequestActor StartAs(int owner)
         {
             RequestMessage own = request.Observed.Message!;
             RequestMessage? partner = plan.Partners.ElementAtOrDefault(trial.Partner ?? -1);
@@ -62,11 +62,11 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
 
     public void Dispose() => _scheduler.Dispose();
 
-    private static AnswerContent ContentOf(Actor? actor) =>
+    private static AnswerContent ContentOf(RequestActor? actor) =>
         actor?.Response is { } one ? AnswerContent.Of(one.Location, one.Body, new PageNotes(one.Notes).Messages) : default;
 
     // Applications turn exceptions into responses in many ways, so the last one that has passed their code counts.
-    private static IEnumerable<RequestError> ErrorsOf(Actor? actor)
+    private static IEnumerable<RequestError> ErrorsOf(RequestActor? actor)
     {
         Exception[] thrown = actor?.Response?.Status >= RequestOutcome.Threw ? actor.Exceptions : [];
         IEnumerable<RequestError> errors =
@@ -85,14 +85,14 @@ internal sealed class TrialExecution(TestRequest request, SavedState state, Acto
         };
     }
 
-    private Actor Start(int owner, RequestMessage message)
+    private RequestActor Start(int owner, RequestMessage message)
     {
-        Actor actor = _scheduler.Add(owner);
+        RequestActor actor = _scheduler.Add(owner);
         request.Start(message, actor);
         return actor;
     }
 
-    private RequestOutcome Finish(Actor own, Actor? other = null, bool readsRows = true)
+    private RequestOutcome Finish(RequestActor own, RequestActor? other = null, bool readsRows = true)
     {
         _scheduler.Finish();
         if (group.Refusal is { } refusal)

@@ -35,8 +35,8 @@ internal sealed partial class HttpConversation : Conversation
         ObservedCall call = Combine([name], messages, [0]) with
         {
             Faults = CallFault.OfRoundTrip(canBeRefused: true),
-            SentToken = AccessToken.SentIn(HeadOf(request)),
-            IssuedToken = AccessToken.IssuedIn(ResultIn(answer)),
+            SentToken = OAuthToken.SentIn(HeadOf(request)),
+            IssuedToken = OAuthToken.IssuedIn(ResultIn(answer)),
         };
 
         // RFC 9110 says which methods are safe, and which are idempotent.

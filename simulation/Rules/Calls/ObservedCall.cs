@@ -87,11 +87,11 @@ internal sealed record ObservedCall(string Name, string Text)
     /// <summary>For a held call: the step at which it was released.</summary>
     public long? ReleaseStep { get; init; }
 
-    /// <summary>The <see cref="AccessToken.Hash"/> of its bearer token, if it has one.</summary>
+    /// <summary>The <see cref="OAuthToken.Hash"/> of its bearer token, if it has one.</summary>
     public ulong? SentToken { get; init; }
 
     /// <summary>The token in its answer, if any.</summary>
-    public AccessToken? IssuedToken { get; init; }
+    public OAuthToken? IssuedToken { get; init; }
 
     /// <summary>Whether it may change data, or commits.</summary>
     public bool Writes { get; init; }

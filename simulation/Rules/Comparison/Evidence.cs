@@ -53,7 +53,7 @@ internal sealed class Evidence
     public Effect Committed { get; }
 
     /// <summary>How the answer differs from the usual one.</summary>
-    public AnswerKind Answer { get; }
+    public AnswerChange Answer { get; }
 
     /// <summary>Null for an overlap, and if effects cannot be compared.</summary>
     public FaultEvidence? Fault { get; }

@@ -91,19 +91,19 @@ internal sealed class Expectation
     /// <summary>Whether something also happens without a fault.</summary>
     public bool Includes(Predicate<RequestOutcome> condition) => Array.Exists(_all, condition);
 
-    public AnswerKind SecondAnswerOf(TrialResult order) =>
+    public AnswerChange SecondAnswerOf(TrialResult order) =>
         (IsPartnerFirst(order) ? Answers : OtherAnswers).KindOf(order.Second!.Status, order.Second.Answer);
 
     /// <summary>Whether the second request of a sequence succeeds.</summary>
     public bool AcceptsSecond(TrialResult order)
     {
-        AnswerKind answer = SecondAnswerOf(order);
-        if (answer == AnswerKind.Error)
+        AnswerChange answer = SecondAnswerOf(order);
+        if (answer == AnswerChange.Error)
         {
             return false;
         }
 
-        if (answer < AnswerKind.OtherFlag)
+        if (answer < AnswerChange.OtherFlag)
         {
             return true;
         }

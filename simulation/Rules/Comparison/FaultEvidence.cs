@@ -24,8 +24,8 @@ internal sealed class FaultEvidence
         _repeatsWrite = evidence.FindRepeatedCall(static call => call.Writes) is not null;
 
         // A fault in background work cannot change the body of the answer, so only the status counts then.
-        HasFailed = evidence.Answer >= (evidence.IsBackground ? AnswerKind.Error : AnswerKind.OtherFlag);
-        MayHaveFailed = HasFailed || evidence is { IsDirect: true } or { IsBackground: false, Answer: AnswerKind.OtherText };
+        HasFailed = evidence.Answer >= (evidence.IsBackground ? AnswerChange.Error : AnswerChange.OtherFlag);
+        MayHaveFailed = HasFailed || evidence is { IsDirect: true } or { IsBackground: false, Answer: AnswerChange.OtherText };
 
         // First set aside what an error handler has written. The rest is compared with the usual effect.
         ObservedCall[] handling = [.. evidence.CallsAfterFault.Where(IsOfErrorHandler)];

@@ -11,17 +11,17 @@ namespace SimGraph.Rules.Comparison;
 internal sealed class OverlapEvidence
 {
     private readonly Evidence _evidence;
-    private readonly AnswerKind _own;
-    private readonly AnswerKind _other;
+    private readonly AnswerChange _own;
+    private readonly AnswerChange _other;
 
     public OverlapEvidence(Evidence evidence)
     {
         _evidence = evidence;
         RequestOutcome outcome = evidence.Trial.First;
-        AnswerKind other = Expected.OtherAnswers.KindOf(outcome.OtherStatus ?? outcome.Status, outcome.OtherAnswer);
+        AnswerChange other = Expected.OtherAnswers.KindOf(outcome.OtherStatus ?? outcome.Status, outcome.OtherAnswer);
         _own = MeaningOf(evidence.Answer, asSecondOf: IsPair ? Reference.PartnerFirst : Reference.Sequence);
         _other = MeaningOf(other, asSecondOf: Reference.Sequence);
-        Nearest = AllowedEffects(refusal: AnswerKind.OtherFlag).MinBy(allowed => DifferenceTo(allowed).Parts.Count)!;
+        Nearest = AllowedEffects(refusal: AnswerChange.OtherFlag).MinBy(allowed => DifferenceTo(allowed).Parts.Count)!;
         Difference = DifferenceTo(Nearest);
         Surplus = Difference.IsEmpty ? Effect.None : Committed.Without(Nearest);
         Missing = Difference.IsEmpty ? Effect.None : Nearest.Without(Committed);
@@ -43,13 +43,13 @@ internal sealed class OverlapEvidence
     public Effect Missing { get; }
 
     /// <summary>Whether one of the clients was told of a failure.</summary>
-    public bool HasRefusal => _own >= AnswerKind.OtherFlag || _other >= AnswerKind.OtherFlag;
+    public bool HasRefusal => _own >= AnswerChange.OtherFlag || _other >= AnswerChange.OtherFlag;
 
     /// <summary>Whether both requests have succeeded, although each sequence refuses one.</summary>
     public bool AcceptsTooMany => !HasRefusal && !_evidence.IsBackground && !Expected.Orders.Any(Expected.AcceptsSecond);
 
     /// <summary>Whether the data would be right if any unusual answer, such as <c>{"reserved": 0}</c>, counted as a refusal.</summary>
-    public bool IsRightIfUnusualAnswerRefuses => AllowedEffects(refusal: AnswerKind.OtherData).Any(Committed.Is);
+    public bool IsRightIfUnusualAnswerRefuses => AllowedEffects(refusal: AnswerChange.OtherData).Any(Committed.Is);
 
     /// <summary>Whether the surplus consists of values that no sequence writes, and neither deletes a row nor changes an amount.</summary>
     public bool HasOnlyNovelSurplus =>
@@ -79,14 +79,14 @@ internal sealed class OverlapEvidence
     }
 
     // {"liked": false} is no refusal if a second request that is accepted gets such an answer too.
-    private AnswerKind MeaningOf(AnswerKind answer, Reference asSecondOf)
+    private AnswerChange MeaningOf(AnswerChange answer, Reference asSecondOf)
     {
         TrialResult order = Expected.Orders.First(one => one.Trial.Kind == asSecondOf);
-        return Expected.AcceptsSecond(order) && Expected.SecondAnswerOf(order) == answer ? AnswerKind.Usual : answer;
+        return Expected.AcceptsSecond(order) && Expected.SecondAnswerOf(order) == answer ? AnswerChange.Usual : answer;
     }
 
     /// <param name="refusal">The mildest answer that counts as a refusal.</param>
-    private IEnumerable<Effect> AllowedEffects(AnswerKind refusal)
+    private IEnumerable<Effect> AllowedEffects(AnswerChange refusal)
     {
         (bool isOwnRefused, bool isOtherRefused) = (_own >= refusal, _other >= refusal);
         foreach (TrialResult order in Expected.Orders)

@@ -25,7 +25,7 @@ internal static class Witness
         }
 
         // A response that reports the failure fails the test too, and so does background work that is merely late.
-        bool respondsAsUsual = evidence is { Answer: AnswerKind.Usual, IsBackground: false };
+        bool respondsAsUsual = evidence is { Answer: AnswerChange.Usual, IsBackground: false };
         bool isHttp = evidence.Expected.Plan is { IsDirect: false, IsHandler: false };
         return breach.Harm == Harm.Loss && isHttp && respondsAsUsual && evidence.Trial.Trial is { StartsHost: false, State: null };
     }

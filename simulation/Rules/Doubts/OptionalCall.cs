@@ -14,7 +14,7 @@ internal sealed class OptionalCall : Doubt
 
     public override bool AppliesTo(Breach breach, Evidence evidence)
     {
-        if (evidence is not { FaultedCall: { } call, IsBackground: false, Kind.ReplacesHost: false, Answer: not AnswerKind.Error })
+        if (evidence is not { FaultedCall: { } call, IsBackground: false, Kind.ReplacesHost: false, Answer: not AnswerChange.Error })
         {
             return false;
         }

@@ -17,8 +17,8 @@ internal sealed class ReportedFailure : Doubt
     {
         Harm.Conflict => evidence.Overlap!.IsRightIfUnusualAnswerRefuses,
         Harm.Remains => ReportsEachPart(evidence),
-        Harm.Loss => evidence is { IsBackground: false, Answer: not AnswerKind.Usual } && !OnlyShowsStoredAmounts(evidence),
-        Harm.IgnoredCall or Harm.StaleEntry => evidence.Answer >= AnswerKind.OtherText,
+        Harm.Loss => evidence is { IsBackground: false, Answer: not AnswerChange.Usual } && !OnlyShowsStoredAmounts(evidence),
+        Harm.IgnoredCall or Harm.StaleEntry => evidence.Answer >= AnswerChange.OtherText,
         _ => false,
     };
 
@@ -38,7 +38,7 @@ internal sealed class ReportedFailure : Doubt
             return true;
         }
 
-        return evidence.Answer == AnswerKind.OtherText && NewsInAnswer(evidence).Any(static cell => cell.IsInList);
+        return evidence.Answer == AnswerChange.OtherText && NewsInAnswer(evidence).Any(static cell => cell.IsInList);
     }
 
     // {"stock": 50} instead of 49 is merely the unchanged row. It tells the client of no failure.

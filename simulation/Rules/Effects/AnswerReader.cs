@@ -22,26 +22,26 @@ internal sealed class AnswerReader
     /// <summary>Whether each answer has a new value, such as a token.</summary>
     public bool IssuesValue => Array.Exists(_usual[0], IsIssued);
 
-    public AnswerKind KindOf(int status, AnswerContent answer)
+    public AnswerChange KindOf(int status, AnswerContent answer)
     {
         if (status != _status && !Statuses.IsSuccess(status))
         {
-            return AnswerKind.Error;
+            return AnswerChange.Error;
         }
 
         if (Statuses.IsRedirection(_status) && !Statuses.IsRedirection(status))
         {
-            return AnswerKind.Refusal;
+            return AnswerChange.Refusal;
         }
 
         Cell[] cells = Read(answer);
         if (HasNewMessage(cells, Statuses.IsRedirection(status)))
         {
-            return AnswerKind.Refusal;
+            return AnswerChange.Refusal;
         }
 
-        AnswerKind kind = _usual.Min(usual => Compare(cells, usual));
-        return status != _status && kind < AnswerKind.OtherText ? AnswerKind.OtherText : kind;
+        AnswerChange kind = _usual.Min(usual => Compare(cells, usual));
+        return status != _status && kind < AnswerChange.OtherText ? AnswerChange.OtherText : kind;
     }
 
     /// <summary>Lists what is new in an answer.</summary>
@@ -82,21 +82,21 @@ internal sealed class AnswerReader
     private static Cell[] Except(Cell[] cells, Cell[] others) =>
         [.. cells.ExceptBy(others.Select(static cell => (cell.Name, cell.Compared)), static cell => (cell.Name, cell.Compared))];
 
-    private static AnswerKind Compare(Cell[] cells, Cell[] usual)
+    private static AnswerChange Compare(Cell[] cells, Cell[] usual)
     {
         Cell[] added = Except(cells, usual), missing = Except(usual, cells);
         if (Array.Exists(added, static cell => cell.Name == cell.Path && bool.TryParse(cell.New, out _)))
         {
-            return added.Length == 1 && missing.Length <= 1 ? AnswerKind.OtherFlag : AnswerKind.Refusal;
+            return added.Length == 1 && missing.Length <= 1 ? AnswerChange.OtherFlag : AnswerChange.Refusal;
         }
 
         if (Array.Exists(added, static cell => Values.NumberOf(cell.New) is null))
         {
-            return AnswerKind.OtherText;
+            return AnswerChange.OtherText;
         }
 
         bool isOpaque = Array.Exists(cells, static cell => cell is { Name: Body, Mask: Mask.All });
-        return added is [] && missing is [] && !isOpaque ? AnswerKind.Usual : AnswerKind.OtherData;
+        return added is [] && missing is [] && !isOpaque ? AnswerChange.Usual : AnswerChange.OtherData;
     }
 
     // A form reports a failure by another page, or by another message on the usual one. /Orders/8 in place of /Orders/7 is neither.

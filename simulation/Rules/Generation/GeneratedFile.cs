@@ -67,5 +67,5 @@ internal sealed record GeneratedFile(string Name, Route Route, string Text)
         step.Route!.Name + suffix,
         step.Route.Route,
         $"# {step.Route.Route} {outcome}.\n# To keep this file, move it into the folder of the project.\n"
-            + StepText.Host + SequenceRunner.TextOf(step));
+            + HttpStepText.Host + SequenceRunner.TextOf(step));
 }

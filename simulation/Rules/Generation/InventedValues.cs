@@ -136,7 +136,7 @@ internal static partial class InventedValues
                 new[] { OfLength(length, $"{User}{Letters}"), OfLength(length, $"{Digits}123") })),
             .. Texts($"AB{Digits}", $"123456{Digits}", OwnMail, "ABC", $"AB-{Digits}", "https://example.com/", NewGuid),
         ];
-        return all.OrderByDescending(value => IsValid(StepText.Fill(step, value)[1..^1], input));
+        return all.OrderByDescending(value => IsValid(HttpStepText.Fill(step, value)[1..^1], input));
     }
 
     private static string OfLength(double length, string start)

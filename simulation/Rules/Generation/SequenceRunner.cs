@@ -46,7 +46,7 @@ internal sealed class SequenceRunner(ISearchedApplication application, string? e
 
     private TimeSpan Age => _kept is [var oldest, ..] ? application.Now - oldest.At : TimeSpan.Zero;
 
-    public static string TextOf(RequestStep step) => string.Concat(step.Sequence().Select(StepText.Of));
+    public static string TextOf(RequestStep step) => string.Concat(step.Sequence().Select(HttpStepText.Of));
 
     /// <summary>Sends no further step.</summary>
     public void Pause() => IsPaused = true;
@@ -100,7 +100,8 @@ internal sealed class SequenceRunner(ISearchedApplication application, string? e
         _sent.Add(new(UnknownChange, []));
         bool isPrepared = Prepare(sequence[..position]);
         _sent.Add(new(UnknownChange, []));
-        IEnumerable<string> texts = sequence.Skip(position).Take(unsentCount).Select(static one => StepText.Host + StepText.Of(one));
+        IEnumerable<string> texts = sequence.Skip(position).Take(unsentCount)
+            .Select(static one => HttpStepText.Host + HttpStepText.Of(one));
         HttpMessage[] next = [.. texts.Select(_player.Compose).OfType<HttpMessage>()];
         return isPrepared && next.Length == unsentCount ? next : [];
     }
@@ -128,7 +129,7 @@ internal sealed class SequenceRunner(ISearchedApplication application, string? e
     /// <summary>Reaches the state after some steps. Returns false if one of them is refused.</summary>
     private bool Prepare(RequestStep[] steps)
     {
-        string[] texts = Array.ConvertAll(steps, StepText.Of);
+        string[] texts = Array.ConvertAll(steps, HttpStepText.Of);
         int repeated = texts.Zip(_previous).TakeWhile(static pair => pair.First == pair.Second).Count();
         _previous = texts;
         if (!Begins(_sent, texts) || Age > Lifetime)
@@ -184,9 +185,9 @@ internal sealed class SequenceRunner(ISearchedApplication application, string? e
 
     private SentStep Play(RequestStep step)
     {
-        string text = StepText.Of(step);
+        string text = HttpStepText.Of(step);
         Current = step.Route?.Route.ToString() ?? step.Name;
-        List<Exchange> sent = _player.Play("generated", StepText.Host + text);
+        List<Exchange> sent = _player.Play("generated", HttpStepText.Host + text);
         Current = null;
         return new(text, sent);
     }

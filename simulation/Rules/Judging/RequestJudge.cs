@@ -79,7 +79,7 @@ internal sealed class RequestJudge(RequestPlan plan, params string[] filledInTri
         return hasFailed && CountIn(trial.First) <= CountIn(Expected.Alone);
 
         int CountIn(RequestOutcome outcome) =>
-            outcome.Calls.Count(call => call.Owner == CallOwners.Request && CallNames.AreSame(call.Name, trial.Trial.Call));
+            outcome.Calls.Count(call => call.Owner == CallOwners.Request && CallMatching.AreSame(call.Name, trial.Trial.Call));
     }
 
     /// <summary>Whether an answer with a successful status may report a failure, so that a client would repeat the request.</summary>
@@ -90,7 +90,7 @@ internal sealed class RequestJudge(RequestPlan plan, params string[] filledInTri
             return false;
         }
 
-        return new Evidence(Expected, trial, testFailure: null) is { Answer: >= AnswerKind.OtherText, Fault.Missing.IsEmpty: false };
+        return new Evidence(Expected, trial, testFailure: null) is { Answer: >= AnswerChange.OtherText, Fault.Missing.IsEmpty: false };
     }
 
     /// <summary>Returns the judge for which a sequence of two copies is one request; null if the second is refused.</summary>

@@ -76,7 +76,7 @@ internal sealed record RequestOutcome(int Status)
     public IReadOnlyList<ObservedCall> Effects { get; init; } = [];
 
     /// <summary>The latest access tokens that the application has received, also before this request.</summary>
-    public IReadOnlyList<AccessToken> Tokens { get; init; } = [];
+    public IReadOnlyList<OAuthToken> Tokens { get; init; } = [];
 
     /// <summary>The step at which the request began.</summary>
     public long Step { get; init; }

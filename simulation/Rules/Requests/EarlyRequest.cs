@@ -31,7 +31,7 @@ internal sealed class EarlyRequest : RequestRule
         var answers = new AnswerReader(
             [.. expected.Plan.References.Where(one => one.Trial.Partner == trial.Trial.Partner).Select(static one => one.Outcomes()[^1])]);
         bool areAccepted =
-            swapped.Status == expected.Alone.Status && answers.KindOf(trial.First.Status, trial.First.Answer) == AnswerKind.Usual;
+            swapped.Status == expected.Alone.Status && answers.KindOf(trial.First.Status, trial.First.Answer) == AnswerChange.Usual;
         Effect inOrder = expected.Reader.Read(usual), actual = expected.Reader.Read(swapped), lost = inOrder.Without(actual);
 
         // A request that undoes the other has nothing to do before it. Any further row may keep the request for later.

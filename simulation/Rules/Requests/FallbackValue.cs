@@ -24,7 +24,7 @@ internal sealed class FallbackValue : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence is not { IsDirect: false, IsBackground: false, Answer: < AnswerKind.Error, FaultedCall: { } call, Fault: { } fault })
+        if (evidence is not { IsDirect: false, IsBackground: false, Answer: < AnswerChange.Error, FaultedCall: { } call, Fault: { } fault })
         {
             return null;
         }
@@ -37,7 +37,7 @@ internal sealed class FallbackValue : RequestRule
 
         bool isQueryOfDatabase = call.Protocol.IsSql && evidence.Once.IsEmpty;
         bool isRepeated = evidence.CallsAfterFault.Any(later => later.Name == call.Name);
-        if (!isQueryOfDatabase || isRepeated || evidence.Answer != AnswerKind.OtherData)
+        if (!isQueryOfDatabase || isRepeated || evidence.Answer != AnswerChange.OtherData)
         {
             return null;
         }

@@ -26,7 +26,7 @@ internal sealed class IgnoredFailure : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence is not { TestFailure: not null, IsBackground: false, Answer: < AnswerKind.Refusal, FaultedCall: { } call })
+        if (evidence is not { TestFailure: not null, IsBackground: false, Answer: < AnswerChange.Refusal, FaultedCall: { } call })
         {
             return null;
         }

@@ -29,14 +29,14 @@ internal sealed class SkippedRows : RequestRule
 
     public override Breach? Check(Evidence evidence)
     {
-        if (evidence is not { State: { Kind: StateKind.ManyRows or StateKind.ManyJobs } state, Answer: < AnswerKind.OtherFlag }
+        if (evidence is not { State: { Kind: StateKind.ManyRows or StateKind.ManyJobs } state, Answer: < AnswerChange.OtherFlag }
             || !evidence.Expected.CanCompare(evidence.Trial))
         {
             return null;
         }
 
         // An answer such as {"processed": 100} tells the client that it must ask again.
-        if (state.Kind == StateKind.ManyRows && OneBatch.IsSingleQuery(evidence) && evidence.Answer != AnswerKind.Usual)
+        if (state.Kind == StateKind.ManyRows && OneBatch.IsSingleQuery(evidence) && evidence.Answer != AnswerChange.Usual)
         {
             return null;
         }

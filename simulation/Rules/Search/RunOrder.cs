@@ -72,17 +72,17 @@ internal sealed class RunOrder(TrialSearchOptions options)
     /// <summary>Lists the kinds of runs. The first kind that has a run to start gets its turn.</summary>
     /// <param name="leadOfTrials">How much more time the trials have had than the first runs of tests.</param>
     /// <param name="hasRaced">Whether simultaneous copies have failed the previous command.</param>
-    public IEnumerable<Turn> Turns(TimeSpan leadOfTrials, bool hasRaced)
+    public IEnumerable<TurnKind> Turns(TimeSpan leadOfTrials, bool hasRaced)
     {
         // First runs and trials share the time. A suite with a container for each test could otherwise use a whole limit before any trial.
-        Turn[] overdue = leadOfTrials > TimeSpan.Zero ? [Turn.FirstRun] : [];
-        Turn[] failedBefore = hasRaced ? [Turn.SimultaneousCopies] : [];
-        Turn[] early = [Turn.FirstPass, Turn.Generation, Turn.FirstRun, Turn.ServerError];
+        TurnKind[] overdue = leadOfTrials > TimeSpan.Zero ? [TurnKind.FirstRun] : [];
+        TurnKind[] failedBefore = hasRaced ? [TurnKind.SimultaneousCopies] : [];
+        TurnKind[] early = [TurnKind.FirstPass, TurnKind.Generation, TurnKind.FirstRun, TurnKind.ServerError];
 
         // Later passes need the owner of the shared work and the partners, which are known when all tests have run.
-        Turn[] late = !_hasAllTests ? []
-            : options.RunsAllTrials ? [Turn.LaterPasses, Turn.SimultaneousCopies, Turn.RemainingFile]
-            : [Turn.SecondPass, Turn.SimultaneousCopies, Turn.LaterPasses, Turn.RemainingFile];
+        TurnKind[] late = !_hasAllTests ? []
+            : options.RunsAllTrials ? [TurnKind.LaterPasses, TurnKind.SimultaneousCopies, TurnKind.RemainingFile]
+            : [TurnKind.SecondPass, TurnKind.SimultaneousCopies, TurnKind.LaterPasses, TurnKind.RemainingFile];
         return [.. overdue, .. failedBefore, .. early, .. late];
     }
 

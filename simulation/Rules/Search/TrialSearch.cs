@@ -54,7 +54,7 @@ internal sealed class TrialSearch(TrialSearchOptions options)
     }
 
     /// <summary>See <see cref="RunOrder.Turns"/>.</summary>
-    public IEnumerable<Turn> Turns(TimeSpan leadOfTrials, bool hasRaced) => _order.Turns(leadOfTrials, hasRaced);
+    public IEnumerable<TurnKind> Turns(TimeSpan leadOfTrials, bool hasRaced) => _order.Turns(leadOfTrials, hasRaced);
 
     /// <summary>Returns the next run; null if there is none, or none until a run or a test has ended.</summary>
     /// <param name="lastPass">Later passes wait.</param>

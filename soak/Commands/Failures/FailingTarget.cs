@@ -12,7 +12,7 @@ internal sealed record FailingTarget(IPlannedScenario Scenario, FailingCase Case
     public static FailingTarget Of(ScenarioChoice scenarios, string target, string profile, CancellationToken cancellation) =>
         ulong.TryParse(target, NumberStyles.None, CultureInfo.InvariantCulture, out ulong seed)
             ? OfSeed(scenarios.Wanted, profile, seed)
-            : OfArtifact(scenarios, HostedPrograms.LoadRecording(target, scenarios, cancellation), cancellation);
+            : OfArtifact(scenarios, HostedScenarios.LoadRecording(target, scenarios, cancellation), cancellation);
 
     private static FailingTarget OfSeed(IScenario wanted, string profile, ulong seed)
     {

@@ -76,7 +76,7 @@ internal static class ReproCommand
             }
 
             ScenarioChoice choice = what.Of(parsed) with { SkipsBuild = parsed.GetValue(noBuild) };
-            RunArtifact artifact = HostedPrograms.LoadRecording(wanted, choice, terminal.Interrupted);
+            RunArtifact artifact = HostedScenarios.LoadRecording(wanted, choice, terminal.Interrupted);
 
             // A part of a test's name selects it too.
             if (choice.Name is { } name && name != artifact.Scenario && ScenarioNames.FindTest(choice.All, name)?.Name != artifact.Scenario)

@@ -67,7 +67,7 @@ internal static class CheckCommand
                     $"--model: there is no '{wanted}'; there are: {names.Replace("|", ", ", StringComparison.Ordinal)}");
             Parsing.RequireWritable((picture.Name, parsed.GetValue(picture)));
             RunExports.RemoveEarlier(parsed.GetValue(picture));
-            var check = new HistoryCheck(found, parsed.GetValue(limit), parsed.GetValue(memory) * (1L << 20), terminal);
+            var check = new HistoryFileCheck(found, parsed.GetValue(limit), parsed.GetValue(memory) * (1L << 20), terminal);
             return check.Run(parsed.GetRequiredValue(files), parsed.GetValue(picture));
         });
         return command;

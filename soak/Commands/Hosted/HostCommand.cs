@@ -72,7 +72,7 @@ internal static class HostCommand
                 }
 
                 HostedScenario one = programs.Of(parsed, terminal.WriteProgramOutput, warm: null, listsAllNotes: true);
-                return new Repro(HostedPrograms.Prepare(one, terminal.Interrupted), shown, terminal).OfSeed(single, profileName);
+                return new Repro(HostedScenarios.Prepare(one, terminal.Interrupted), shown, terminal).OfSeed(single, profileName);
             }
 
             if (shown.Twice || shown.StopsEarly || shown.Break || shown.Events || (shown.Picture ?? shown.Trace) is not null)
@@ -85,7 +85,7 @@ internal static class HostCommand
             CampaignSession session = campaign.Open(parsed, files, terminal);
             using WarmPool? pool = reuse.Of(parsed, options, terminal);
             HostedScenario scenario =
-                HostedPrograms.Prepare(programs.Of(parsed, print: null, pool, listsAllNotes: shown.IsVerbose), terminal.Interrupted);
+                HostedScenarios.Prepare(programs.Of(parsed, print: null, pool, listsAllNotes: shown.IsVerbose), terminal.Interrupted);
             scenario.ShrinksWarm = reuse.AllowsReuse(parsed);
             var method = new SeedSearch(Variant.Parse(parsed.GetRequiredValue(variant)));
             SearchCommand.Run([new(scenario, 1)], method, options, session, terminal);

@@ -58,7 +58,7 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
 
     private readonly Option<string[]> _allowedLeaks = new("--allow-leak")
     {
-        Description = $"A leak to accept: its type ({string.Join(", ", Leftover.Types)}), or the class, method or source file "
+        Description = $"A leak to accept: its type ({string.Join(", ", LeakedResource.Types)}), or the class, method or source file "
             + "that created it. Repeat it for each.",
         HelpName = "NAME",
         DefaultValueFactory = static _ => [],
@@ -192,7 +192,7 @@ internal sealed class HostedArguments(TextWriter notes, CancellationToken cancel
         {
             return machines.Length > 0 || parsed.GetValue(_shipped)
                 ? throw new UsageException($"the Compose file '{files[0]}' cannot be combined with --machine or --shipped")
-                : ScenarioOf(HostedPrograms.Load(files, plan, notes, listsAllNotes, cancellation, _envFile.FilesOf(parsed)));
+                : ScenarioOf(HostedScenarios.Load(files, plan, notes, listsAllNotes, cancellation, _envFile.FilesOf(parsed)));
         }
 
         if (_envFile.FilesOf(parsed) is not [])

@@ -91,7 +91,7 @@ internal static class StatesCommand
 
     private static string SizeOf(int states, int depth) => $"{Quantity.Count(states)} states, depth {depth}";
 
-    private static SearchResult Search(SearchBounds bounds, int limit, Terminal terminal, CancellationToken stop)
+    private static ConsensusResult Search(SearchBounds bounds, int limit, Terminal terminal, CancellationToken stop)
     {
         using var progress = new SearchProgress(terminal);
         var options = new StateSearchOptions { StatesMax = limit, Progress = (states, depth) => progress.Show(SizeOf(states, depth)) };
@@ -116,7 +116,7 @@ internal static class StatesCommand
         return CommandExit.CodeOf([], !result.IsComplete && terminal.Interrupted.IsCancellationRequested, !result.IsComplete);
     }
 
-    private static int Report(SearchResult result, Terminal terminal)
+    private static int Report(ConsensusResult result, Terminal terminal)
     {
         string size = SizeOf(result.States, result.Depth);
         if (result.Violation is null)

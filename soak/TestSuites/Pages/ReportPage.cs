@@ -60,7 +60,7 @@ internal static class ReportPage
         (TestFinding Found, PageFinding Shown)[] findings =
             [.. ranked.Select((one, index) => (one, FindingPage.Of(one, ids.Take(one), TestRecording.Of(one), index < ThreadsMax)))];
         PageRoute[] routes =
-            new RouteTable(report.Search ?? new(), findings) { ReasonOf = route => RouteText.ReasonOf(route, report) }.Rows();
+            new RouteStates(report.Search ?? new(), findings) { ReasonOf = route => RouteText.ReasonOf(route, report) }.Rows();
         string title = FindingText.List([.. report.Tests.Select(static test => test.Assembly).Distinct()]);
         return new SuitePage(title, SuiteView.Summary(report), [.. findings.Select(static one => one.Shown)])
         {

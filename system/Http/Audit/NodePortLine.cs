@@ -91,7 +91,7 @@ internal static class NodePortLine
         using (var writer = new Utf8JsonWriter(json, JsonLines.WriterOptions))
         {
             writer.WriteStartObject();
-            Changes.ChangeWriter.WriteRequested(writer, graphCommand, ChangeAudit.RequestBytesMax);
+            Changes.ChangeJsonWriter.WriteRequested(writer, graphCommand, ChangeAudit.RequestBytesMax);
             writer.WriteEndObject();
         }
 

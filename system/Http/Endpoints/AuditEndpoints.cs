@@ -11,7 +11,7 @@ internal sealed class AuditEndpoints(AuditLog? log)
     // A compressed member of a file, its plain text, the lines in it, and a piece of the response.
     private const int ReaderBytes = 1024 * 1024;
 
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
     [
         new("GET", "/audit", ExportAsync)
         {

@@ -18,7 +18,7 @@ internal sealed class ChangeEndpoints(
     // Small, because the feed has its own queue per subscriber and reports overflow itself.
     private const int NoticesMax = 16;
 
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
         [new("GET", "/changes", FollowAsync) { Parameters = LocalGraph.Parameters, IsStream = true, IsEndless = true }];
 
     private async Task FollowAsync(HttpCall call)
@@ -55,12 +55,12 @@ internal sealed class ChangeEndpoints(
     {
         try
         {
-            await call.Lines.AddAsync(writer => ChangeWriter.Write(writer, notice), call.Cancellation);
+            await call.Lines.AddAsync(writer => ChangeJsonWriter.Write(writer, notice), call.Cancellation);
         }
         catch (MemoryRefusedException)
         {
             ChangeNotice missed = ChangeNotice.Missed(notice.First, notice.Last);
-            await call.Lines.AddAsync(writer => ChangeWriter.Write(writer, missed), call.Cancellation);
+            await call.Lines.AddAsync(writer => ChangeJsonWriter.Write(writer, missed), call.Cancellation);
         }
 
         call.Memory.Release(notice.Bytes);

@@ -10,7 +10,7 @@ namespace SimGraph.Http.Endpoints;
 /// <summary>Streams a snapshot of this node's graph as a file. An export that fails midway aborts the connection.</summary>
 internal sealed class ExportEndpoints(LocalGraph graph, HttpOptions options)
 {
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
         [new("GET", "/export", ExportAsync) { Parameters = ["format", "of", .. LocalGraph.Parameters], IsStream = true }];
 
     public static FileFormat FormatOf(HttpCall call) =>

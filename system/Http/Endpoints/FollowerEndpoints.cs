@@ -8,7 +8,7 @@ namespace SimGraph.Http.Endpoints;
 /// <summary>Health and status of a read replica, served from memory.</summary>
 internal sealed class FollowerEndpoints(ReadReplica replica, RequestGate gate)
 {
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
     [
         new("GET", "/health/live", LiveAsync) { Role = AccessRole.None, IsUrgent = true },
         new("GET", "/health/ready", ReadyAsync) { Role = AccessRole.None, IsUrgent = true },

@@ -18,7 +18,7 @@ internal sealed class ImportEndpoints(IPlatform platform, ClientPool clients, Ht
 {
     private readonly RunningImport?[] _running = new RunningImport?[options.ImportsMax];
 
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
     [
         new("POST", "/import", ImportAsync) { Parameters = ["format", "label", "name", "earlier", "replace"], IsStream = true },
         new("GET", "/imports", ListAsync),

@@ -10,7 +10,7 @@ namespace SimGraph.Http.Endpoints;
 /// <summary>Health and status of a node. Served from memory, regardless of the state of the cluster and the disk.</summary>
 internal sealed class NodeEndpoints(ReplicaNode node, NodeReadiness readiness)
 {
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
     [
         new("GET", "/health/live", LiveAsync) { Role = AccessRole.None, IsUrgent = true },
         new("GET", "/health/ready", ReadyAsync) { Role = AccessRole.None, IsUrgent = true },

@@ -9,7 +9,7 @@ namespace SimGraph.Http.Endpoints;
 /// <summary>The metrics and live tasks of the process.</summary>
 internal sealed class ProcessEndpoints(ProcessParts parts, TimeProvider clock)
 {
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
     [
         new("GET", "/metrics", MetricsAsync) { Role = AccessRole.Operate, IsUrgent = true, TakesAnyParameter = true },
         new("GET", "/debug/tasks", TasksAsync) { Role = AccessRole.Operate, IsUrgent = true },

@@ -12,7 +12,7 @@ internal sealed class QueryEndpoints(LocalGraph graph, GraphQueries queries, Wor
 {
     private const int DepthMax = 1000;
 
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
     [
         new("GET", "/nodes/{id}/traverse", TraverseAsync)
         {

@@ -17,7 +17,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
     // The client encodes a command, wraps it for its session and frames it, in buffers that double as they grow.
     private const int EncodedCopies = 5;
 
-    public IEnumerable<Route> Routes =>
+    public IEnumerable<HttpRoute> Routes =>
     [
         Write("POST", "/commands", call => call.ReadAsync(CommandJson.Read), RespondAsync),
         Write(
@@ -88,7 +88,7 @@ internal sealed class WriteEndpoints(ClientPool clients, int? forcedStepSize, IP
         writer.WriteEndArray();
     }
 
-    private Route Write(
+    private HttpRoute Write(
         string method, string template, Func<HttpCall, Task<GraphCommand>> read, Func<HttpCall, GraphOutcome, Task>? respond = null) =>
         new(method, template, call => WriteAsync(call, read, respond ?? NoContentAsync))
         {

@@ -7,22 +7,22 @@ namespace SimGraph.Http.Routing;
 internal sealed class RouteTable
 {
     private const string Options = "OPTIONS";
-    private readonly ImmutableArray<Route> _routes;
+    private readonly ImmutableArray<HttpRoute> _routes;
     private readonly bool _isOfReadReplica;
 
     /// <param name="routes">All routes except GET /, which lists them.</param>
     /// <param name="isOfReadReplica">True on a read replica, which refers unsupported requests to the cluster's nodes.</param>
-    public RouteTable(IEnumerable<Route> routes, bool isOfReadReplica)
+    public RouteTable(IEnumerable<HttpRoute> routes, bool isOfReadReplica)
     {
-        _routes = [new Route("GET", "/", ListAsync) { Role = AccessRole.None, IsUrgent = true }, .. routes];
+        _routes = [new HttpRoute("GET", "/", ListAsync) { Role = AccessRole.None, IsUrgent = true }, .. routes];
         _isOfReadReplica = isOfReadReplica;
     }
 
     /// <summary>Finds the route for a decoded path. HEAD uses the GET route; OPTIONS reports the methods that the path allows.</summary>
     /// <exception cref="HttpProblemException">No route matches.</exception>
-    public Route Find(string method, IReadOnlyList<string> path)
+    public HttpRoute Find(string method, IReadOnlyList<string> path)
     {
-        Route[] here = method == Options && path is ["*"] ? [.. _routes] : [.. _routes.Where(route => Fits(route, path))];
+        HttpRoute[] here = method == Options && path is ["*"] ? [.. _routes] : [.. _routes.Where(route => Fits(route, path))];
         if (Array.Find(here, route => route.Method == (method == "HEAD" ? "GET" : method)) is { } found)
         {
             return found;
@@ -47,7 +47,7 @@ internal sealed class RouteTable
             throw new HttpProblemException(405, "method-not-allowed", $"{asked} takes {allow}, not {method}") { Allow = allow };
         }
 
-        return new Route(Options, here[0].Template, call => call.RespondAsync(new KeyValuePair<string, string>("Allow", allow)))
+        return new HttpRoute(Options, here[0].Template, call => call.RespondAsync(new KeyValuePair<string, string>("Allow", allow)))
         {
             Role = AccessRole.None,
             IsUrgent = true,
@@ -55,7 +55,7 @@ internal sealed class RouteTable
         };
     }
 
-    private static string Allow(IEnumerable<Route> routes)
+    private static string Allow(IEnumerable<HttpRoute> routes)
     {
         var methods = new SortedSet<string>(routes.Select(static route => route.Method), StringComparer.Ordinal) { Options };
         if (methods.Contains("GET"))
@@ -66,7 +66,7 @@ internal sealed class RouteTable
         return string.Join(", ", methods);
     }
 
-    private static bool Fits(Route route, IReadOnlyList<string> path)
+    private static bool Fits(HttpRoute route, IReadOnlyList<string> path)
     {
         if (route.Segments.Length != path.Count)
         {
@@ -75,7 +75,7 @@ internal sealed class RouteTable
 
         for (int i = 0; i < path.Count; i++)
         {
-            if (Route.IsVariable(route.Segments[i]) ? path[i].Length == 0 : route.Segments[i] != path[i])
+            if (HttpRoute.IsVariable(route.Segments[i]) ? path[i].Length == 0 : route.Segments[i] != path[i])
             {
                 return false;
             }
@@ -87,7 +87,7 @@ internal sealed class RouteTable
     private Task ListAsync(HttpCall call) => call.RespondAsync(200, writer =>
     {
         writer.WriteStartArray("requests");
-        foreach (Route route in _routes)
+        foreach (HttpRoute route in _routes)
         {
             writer.WriteStringValue(
                 $"{route.Method} {route.Template}{(route.Parameters.IsEmpty ? string.Empty : $" ?{string.Join('&', route.Parameters)}")}");

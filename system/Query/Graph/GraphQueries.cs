@@ -90,7 +90,8 @@ public sealed class GraphQueries
         ArgumentNullException.ThrowIfNull(search);
         search.Validate();
         return ResultStream.Start<SearchResult>(
-            _owner, "search", (writer, cancellation) => new SearchRun(view, search, _options, _vectors, cancellation).RunAsync(writer),
+            _owner, "search",
+            (writer, cancellation) => new SearchExecution(view, search, _options, _vectors, cancellation).RunAsync(writer),
             _options.Stream);
     }
 
@@ -101,7 +102,7 @@ public sealed class GraphQueries
         ArgumentNullException.ThrowIfNull(view);
         ArgumentNullException.ThrowIfNull(search);
         search.Validate();
-        return await new SearchRun(view, search, _options, _vectors, cancellation).ExplainAsync();
+        return await new SearchExecution(view, search, _options, _vectors, cancellation).ExplainAsync();
     }
 
     /// <summary>Counts the nodes per label by scanning all nodes.</summary>

@@ -21,7 +21,7 @@ public sealed class RealTurnTests
         List<RecordedTurn> turns = Record(seed);
         Assert.Null(new TurnReplay(Bounds).Differences(turns).FirstOrDefault());
 
-        Assert.Contains(turns, static turn => turn.Inputs.Count(static taken => taken.Input.Kind == InputKind.Write) > 1);
+        Assert.Contains(turns, static turn => turn.Inputs.Count(static taken => taken.Input.Kind == ClosureInputKind.Write) > 1);
         Assert.Contains(turns, static turn => turn.Inputs.Count(static taken => taken.Input.Message?.Entries.Count > 0) > 1);
         Assert.Contains(turns, static turn => turn is { IsUnwritten: true, SentBeforeFlush.Count: > 0 });
         Assert.Contains(turns.SelectMany(static turn => turn.SentAfterFlush), static message => message.ReadContext == 2);

@@ -11,7 +11,7 @@ public sealed class StateSearchTests
     [Fact, Slow]
     public void A_small_cluster_is_searched_exhaustively()
     {
-        SearchResult result = Search(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0));
+        ConsensusResult result = Search(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0));
         Assert.Null(result.Violation);
         Assert.True(result.IsComplete);
         Assert.InRange(result.States, 100, 20_000);
@@ -20,7 +20,7 @@ public sealed class StateSearchTests
     [Fact]
     public void A_disk_that_forgets_a_vote_is_found_and_the_script_runs_as_a_data_driven_test()
     {
-        SearchResult result = Search(new SearchBounds(Nodes: 2, Timeouts: 2, Writes: 0, Reads: 0, Crashes: 1)
+        ConsensusResult result = Search(new SearchBounds(Nodes: 2, Timeouts: 2, Writes: 0, Reads: 0, Crashes: 1)
         {
             DamageDisk = static node => node.Seed(node.DurableHard with { Vote = null }, []),
         });
@@ -34,7 +34,7 @@ public sealed class StateSearchTests
     [Fact, Slow]
     public void Two_leaders_and_two_changes_of_four_voters_are_searched_exhaustively()
     {
-        SearchResult result = Search(new SearchBounds(Nodes: 4, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0) { Changes = 2 });
+        ConsensusResult result = Search(new SearchBounds(Nodes: 4, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 0) { Changes = 2 });
         Assert.Null(result.Violation);
         Assert.True(result.IsComplete);
         Assert.InRange(result.States, 1_000, 10_000);
@@ -43,7 +43,7 @@ public sealed class StateSearchTests
     [Fact]
     public void A_disk_that_changes_its_membership_is_found_in_rounds_and_the_script_runs_as_a_data_driven_test()
     {
-        SearchResult result = Search(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 1)
+        ConsensusResult result = Search(new SearchBounds(Nodes: 3, Timeouts: 1, Writes: 0, Reads: 0, Crashes: 1)
         {
             Changes = 1,
             DamageDisk = static node => node.Seed(node.DurableHard, [Alone(node.Id, node.Handed[^1])]),
@@ -59,6 +59,6 @@ public sealed class StateSearchTests
             new(last.Index + 1, last.Term, LogEntryKind.Membership, Membership.OfVoters(node).Encode());
     }
 
-    private static SearchResult Search(SearchBounds bounds) =>
+    private static ConsensusResult Search(SearchBounds bounds) =>
         ConsensusSearch.Run(bounds, new StateSearchOptions(), TestContext.Current.CancellationToken);
 }

@@ -25,7 +25,7 @@ internal sealed class TurnRecorder(NodeId node, List<RecordedTurn> turns) : IRep
         // A write may be durable although the node crashed before it learned that.
         Latest?.IsUnwritten &= (hard.Term, last) != (Latest.View.Term, Latest.View.Last);
         (Latest, _lastAsLeader) = (null, null);
-        _next = new RecordedTurn(node) { Inputs = { (new Input(InputKind.Crash), true) } };
+        _next = new RecordedTurn(node) { Inputs = { (new Input(ClosureInputKind.Crash), true) } };
     }
 
     public void Handled(ConsensusCore core, in ReplicaEvent occurred)
@@ -33,11 +33,11 @@ internal sealed class TurnRecorder(NodeId node, List<RecordedTurn> turns) : IRep
         AddWrites(core);
         if (occurred.Kind == ReplicaEventKind.Message)
         {
-            Add(core, new Input(InputKind.Receive, Message: occurred.Message));
+            Add(core, new Input(ClosureInputKind.Receive, Message: occurred.Message));
         }
         else if (occurred.Kind == ReplicaEventKind.Query && core.Role == ConsensusRole.Leader)
         {
-            Add(core, new Input(InputKind.Read));
+            Add(core, new Input(ClosureInputKind.Read));
         }
     }
 
@@ -48,11 +48,11 @@ internal sealed class TurnRecorder(NodeId node, List<RecordedTurn> turns) : IRep
         AddWrites(core);
         if (stepsDown || sent == MessageKind.PreVoteRequest)
         {
-            Add(core, new Input(InputKind.Timeout));
+            Add(core, new Input(ClosureInputKind.Timeout));
         }
         else if (sent == MessageKind.Heartbeat)
         {
-            Add(core, new Input(InputKind.Heartbeat));
+            Add(core, new Input(ClosureInputKind.Heartbeat));
         }
     }
 
@@ -60,7 +60,7 @@ internal sealed class TurnRecorder(NodeId node, List<RecordedTurn> turns) : IRep
     {
         if (report.Unreachable && core.Role == ConsensusRole.Leader)
         {
-            Add(core, new Input(InputKind.Unreachable, peer.Value));
+            Add(core, new Input(ClosureInputKind.Unreachable, peer.Value));
         }
     }
 
@@ -106,7 +106,7 @@ internal sealed class TurnRecorder(NodeId node, List<RecordedTurn> turns) : IRep
         ulong? last = core.Role == ConsensusRole.Leader ? core.Last.Index : null;
         for (ulong? index = _lastAsLeader; index < last; index++)
         {
-            Add(core, new Input(InputKind.Write));
+            Add(core, new Input(ClosureInputKind.Write));
         }
 
         _lastAsLeader = last;

@@ -63,14 +63,14 @@ internal sealed class TurnReplay(ClosureBounds bounds)
             if (!hasLiveLeader && StateOf(at, node) is { IsInTurn: false, Node.Core: { Role: ConsensusRole.Follower } core }
                 && NodeDriver.HasLiveLeader(core))
             {
-                at = Take(at, node, NumberOf(node, new Input(InputKind.Timeout)));
+                at = Take(at, node, NumberOf(node, new Input(ClosureInputKind.Timeout)));
             }
 
             int number = NumberOf(node, input);
             bool leavesWork = _table.Of(at.States[node], number, at.History) is { } step && step.Continued != step.Target;
             if (end == TurnEnd.Crash && leavesWork && !StateOf(at, node).IsInTurn)
             {
-                at = Take(at, node, NumberOf(node, new Input(InputKind.BeginLostTurn)));
+                at = Take(at, node, NumberOf(node, new Input(ClosureInputKind.BeginLostTurn)));
             }
 
             at = Take(at, node, number);
@@ -88,7 +88,7 @@ internal sealed class TurnReplay(ClosureBounds bounds)
         }
 
         // The table leaves a response that changes nothing to the state after the turn.
-        Step? later = StateOf(at, node) is { End: TurnEnd.Flush, Ended: { } ended } ? _table.Of(ended, input, at.History) : null;
+        ClosureStep? later = StateOf(at, node) is { End: TurnEnd.Flush, Ended: { } ended } ? _table.Of(ended, input, at.History) : null;
         return at with { Sent = at.Sent.Union(later?.Sent ?? default, _table.Sets) };
     }
 
@@ -111,7 +111,7 @@ internal sealed class TurnReplay(ClosureBounds bounds)
         .Select(number => _table.InputsOf(real.To.Value - 1)[number].Message!)
         .FirstOrDefault(message => message.Kind == real.Kind && TextOf(message) == TextOf(real));
 
-    private NodeState StateOf(Position at, int node) => _table.States[at.States[node]];
+    private ClosureNode StateOf(Position at, int node) => _table.States[at.States[node]];
 
     private (HardState, ulong) DiskOf(Position at, int node) =>
         (StateOf(at, node).Node.DurableHard, NodeHash.OfLog(StateOf(at, node).Node.Handed));

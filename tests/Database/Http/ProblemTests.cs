@@ -55,5 +55,5 @@ public sealed class ProblemTests
     [InlineData("/?a=b=c", "a", "b=c")]
     [InlineData("/?=b", "", "b")]
     public void A_parameter_name_ends_at_the_first_equals_sign(string target, string name, string value) =>
-        Assert.Equal(value, RequestTarget.Parse(target).Find(name));
+        Assert.Equal(value, DecodedTarget.Parse(target).Find(name));
 }

@@ -100,6 +100,6 @@ public sealed class ConfigurationTests : IDisposable
     {
         // Writes a byte order mark, as Windows editors do.
         File.WriteAllText(_file, json, Encoding.UTF8);
-        return configuration.Parse(new ServerCommand(configuration).Root, [.. arguments, "--config", _file]);
+        return configuration.Parse(new ServerRootCommand(configuration).Root, [.. arguments, "--config", _file]);
     }
 }

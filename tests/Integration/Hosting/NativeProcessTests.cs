@@ -141,15 +141,15 @@ public sealed class NativeProcessTests
         Violation? violation = Denying([call], static () => RunShell("true", seed: 1).Result.Violation);
 
         Assert.Equal(NativeProgram.CannotTrace, violation?.Name);
-        Assert.EndsWith(Denying([call], Launcher.FindProblem)!, violation!.Message, StringComparison.Ordinal);
+        Assert.EndsWith(Denying([call], TraceeLauncher.FindProblem)!, violation!.Message, StringComparison.Ordinal);
         Assert.All(expected, text => Assert.Contains(text, violation!.Message, StringComparison.Ordinal));
     }
 
     [Fact]
     public void The_check_of_the_machine_names_the_ordinary_calls_that_a_container_denies()
     {
-        Assert.Null(Denying(["chroot", "personality"], Launcher.FindProblem));
-        Assert.Contains("here: statx, faccessat2.", Denying(["statx", "faccessat2"], Launcher.FindProblem), StringComparison.Ordinal);
+        Assert.Null(Denying(["chroot", "personality"], TraceeLauncher.FindProblem));
+        Assert.Contains("here: statx, faccessat2.", Denying(["statx", "faccessat2"], TraceeLauncher.FindProblem), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -157,7 +157,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
         long began = Stopwatch.GetTimestamp();
         var model = new GraphModel();
         var limits = new CheckLimits { IsTimeUp = () => Stopwatch.GetElapsedTime(began) > options.CheckTimeout };
-        HistoryVerdict<GraphState, GraphAction> verdict = new HistoryChecker<GraphState, GraphAction>(model, limits)
+        HistoryVerdict<PartitionGraph, GraphAction> verdict = new HistoryChecker<PartitionGraph, GraphAction>(model, limits)
             .Check(round.History.Operations());
         TimeSpan took = Stopwatch.GetElapsedTime(began);
         _checkTime += took;

@@ -37,7 +37,9 @@ internal sealed class TestDatabase(Action<DbContextOptionsBuilder> configure) : 
 
     /// <summary>Returns the sorted rows of all results.</summary>
     public string[] Run(string sql) =>
-        [.. new Session(Connection, 0).Query(sql).Select(static row => string.Join('|', row.Select(static one => one ?? "null"))).Order()];
+    [
+        .. new SqlSession(Connection, 0).Query(sql).Select(static row => string.Join('|', row.Select(static one => one ?? "null"))).Order(),
+    ];
 
     protected override void OnConfiguring(DbContextOptionsBuilder optionsBuilder) => configure(optionsBuilder);
 

@@ -52,7 +52,7 @@ public sealed class SideEffectTests(DatabaseServers servers)
         {
             int stock = (await db.Products.FindAsync(1))!.Stock;
             await db.Database.OpenConnectionAsync();
-            new Session(db.Database.GetDbConnection(), 0).Execute($"update {table} = {stock - 1}");
+            new SqlSession(db.Database.GetDbConnection(), 0).Execute($"update {table} = {stock - 1}");
             return await ShopRoutes.RecordAsync(db);
         });
 

@@ -11,5 +11,5 @@ public sealed class CallNamesTests
     [InlineData("POST /***/edit", false)]
     [InlineData("POST /*/to/*/send", false)]
     public void A_recorded_name_without_its_secrets_still_finds_its_call(string recorded, bool isSame) =>
-        Assert.Equal(isSame, CallNames.AreSame("POST /madeup/to/other/send", recorded));
+        Assert.Equal(isSame, CallMatching.AreSame("POST /madeup/to/other/send", recorded));
 }

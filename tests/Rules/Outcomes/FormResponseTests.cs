@@ -26,9 +26,9 @@ public sealed class FormResponseTests
         static RequestOutcome Saved(int key) =>
             new(302) { Answer = new($"/Orders/Details/{key}", null) { Messages = $"TempData.Note=Order {key} is saved" } };
 
-        AnswerKind kind = new AnswerReader([Saved(7), Saved(8)]).KindOf(302, new(location, null) { Messages = message });
+        AnswerChange kind = new AnswerReader([Saved(7), Saved(8)]).KindOf(302, new(location, null) { Messages = message });
 
-        Assert.Equal(isRefusal, kind == AnswerKind.Refusal);
+        Assert.Equal(isRefusal, kind == AnswerChange.Refusal);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class FormResponseTests
     {
         static AnswerContent Toast(string text) => new("/", null) { Messages = $$"""TempData.Toast={"Seconds":5,"Text":"{{text}}"}""" };
 
-        Assert.Equal(AnswerKind.Refusal, new AnswerReader([new(302) { Answer = Toast("Saved") }]).KindOf(302, Toast("Failed")));
+        Assert.Equal(AnswerChange.Refusal, new AnswerReader([new(302) { Answer = Toast("Saved") }]).KindOf(302, Toast("Failed")));
     }
 
     [Theory]

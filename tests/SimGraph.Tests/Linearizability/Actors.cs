@@ -48,7 +48,7 @@ internal static class Actors
     }
 
     /// <summary>Operates on a graph with two owners and four nodes, each with one property.</summary>
-    public static (GraphAction, GraphState) Graph(Random random, GraphState state)
+    public static (GraphAction, PartitionGraph) Graph(Random random, PartitionGraph state)
     {
         var model = new GraphModel();
         string node = $"n{random.Next(4)}";
@@ -68,7 +68,7 @@ internal static class Actors
         return Answer(model, request, state);
     }
 
-    private static (GraphAction, GraphState) Answer(GraphModel model, GraphAction request, GraphState state)
+    private static (GraphAction, PartitionGraph) Answer(GraphModel model, GraphAction request, PartitionGraph state)
     {
         GraphAction refused = request with { Outcome = Outcome.Refused };
         if (model.TryStep(state, refused, out _))
@@ -76,7 +76,7 @@ internal static class Actors
             return (refused, state);
         }
 
-        model.TryStep(state, request, out GraphState next);
+        model.TryStep(state, request, out PartitionGraph next);
         GraphAction answered = request.Kind switch
         {
             GraphActionKind.Get or GraphActionKind.Add => request.Answered(next.NumberOf(request.Cell)),

@@ -77,7 +77,7 @@ public sealed class CheckCommandTests
         var terminal = Terminal.Of(output, output, isInteractive: false, CancellationToken.None);
         var model = new HistoryModel("large", "needs all memory", static (_, _, _) => throw new InsufficientMemoryException());
 
-        Assert.Equal(3, new HistoryCheck(model, TimeSpan.MaxValue, long.MaxValue, terminal).Run([Good], picture: null));
+        Assert.Equal(3, new HistoryFileCheck(model, TimeSpan.MaxValue, long.MaxValue, terminal).Run([Good], picture: null));
         Assert.Contains("Inconclusive: memory is running out", output.ToString(), StringComparison.Ordinal);
     }
 

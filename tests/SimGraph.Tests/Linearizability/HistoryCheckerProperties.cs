@@ -36,7 +36,7 @@ public sealed class HistoryCheckerProperties
     [Property(MaxTest = 200)]
     public void A_graph_history_from_a_real_order_is_linearizable(int seed)
     {
-        var nodes = GraphState.Without(["n0", "n1", "n2", "n3"]);
+        var nodes = PartitionGraph.Without(["n0", "n1", "n2", "n3"]);
         List<Operation<GraphAction>> history = RandomHistory.Of(new Random(seed), nodes, 5, 60, Actors.Graph, Graphs.Forget);
 
         // A node that no operation creates is assumed to exist from the start, so each node is first created and deleted.

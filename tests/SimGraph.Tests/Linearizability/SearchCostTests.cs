@@ -20,8 +20,8 @@ public sealed class SearchCostTests
         List<Operation<KeyValueAction>> history = ManyClients.History(seed);
 
         HistoryVerdict<KeyValueState, KeyValueAction> verdict = Judge(history, new CheckLimits());
-        SearchResult first = new LinearizabilitySearch<KeyValueState, KeyValueAction>(Model, verdict.Partitions[0].Partition)
-            .Run(new SearchBudget(1_000_000, long.MaxValue, null));
+        Linearization first = new LinearizabilitySearch<KeyValueState, KeyValueAction>(Model, verdict.Partitions[0].Partition)
+            .Run(new CheckBudget(1_000_000, long.MaxValue, null));
 
         Assert.Equal(Verdict.NotLinearizable, verdict.Verdict);
         Assert.InRange(verdict.States, 1, StatesMax);

@@ -56,7 +56,7 @@ public sealed class FaultSearchTests
     [Fact]
     public void A_trial_that_does_not_end_shows_nothing()
     {
-        var search = new FaultSearch<int>(Faults, static _ => TrialResult.Unknown, static () => true);
+        var search = new FaultSearch<int>(Faults, static _ => VariantEnd.Unknown, static () => true);
         search.FindDeciding(suspect: 3);
 
         Assert.Equal((null, null), (search.Deciding, search.PassingPrefix));
@@ -68,7 +68,7 @@ public sealed class FaultSearchTests
         kept =>
         {
             _trials++;
-            return fails(kept) ? TrialResult.FailsAlike : TrialResult.Passes;
+            return fails(kept) ? VariantEnd.FailsAlike : VariantEnd.Passes;
         },
         () => _trials < trialsMax);
 }

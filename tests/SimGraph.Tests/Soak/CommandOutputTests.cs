@@ -97,7 +97,7 @@ public sealed class CommandOutputTests : IDisposable
         File.WriteAllLines(file, ["services:", .. services, "x-simgraph: { workload: s4 }"]);
         using var notes = new StringWriter();
 
-        HostedPrograms.Load([file], new HostedPlan(), notes, listsAll, TestContext.Current.CancellationToken);
+        HostedScenarios.Load([file], new HostedPlan(), notes, listsAll, TestContext.Current.CancellationToken);
 
         string[] lines = notes.ToString().TrimEnd().Split('\n');
         Assert.Equal(count, lines.Length);

@@ -71,7 +71,7 @@ public sealed class StartUpTimeTests
     [Fact]
     public void The_time_of_a_Coyote_test_begins_after_its_first_schedule()
     {
-        var time = new ScheduleTime(Limit, _clock);
+        var time = new CoyoteTestTime(Limit, _clock);
         _clock.Advance(20);
         Assert.False(time.IsUp());
         _clock.Advance(4);

@@ -54,7 +54,7 @@ internal sealed class BoundedCluster
             .Where(move => NodeOf(move).Id.Value <= _movedNodes + 1);
 
     /// <summary>Hashes the state, including the checker's history, on which later checks depend.</summary>
-    public ulong HashBy(StateHash hash) => hash.Of((_checker, hash.OfUnordered(_transit), _remaining, _movedNodes));
+    public ulong HashBy(ObjectGraphHash hash) => hash.Of((_checker, hash.OfUnordered(_transit), _remaining, _movedNodes));
 
     /// <exception cref="ProtocolViolationException">A check fails.</exception>
     public void Apply(Move move)

@@ -6,16 +6,16 @@ namespace SimGraph.Properties.Consensus.Search;
 /// <summary>Visits every state of a small cluster of consensus cores: move by move or, with changes of the membership, by rounds.</summary>
 internal static class ConsensusSearch
 {
-    public static SearchResult Run(SearchBounds bounds, StateSearchOptions options, CancellationToken cancellation) => bounds.Changes > 0
+    public static ConsensusResult Run(SearchBounds bounds, StateSearchOptions options, CancellationToken cancellation) => bounds.Changes > 0
         ? Run(script => new RoundSpace(bounds, script), options with { IsDepthFirst = true }, cancellation)
         : Run(script => new MoveSpace(bounds, script), options, cancellation);
 
-    private static SearchResult Run<TState, TStep>(
+    private static ConsensusResult Run<TState, TStep>(
         Func<List<string>?, IStateSpace<TState, TStep>> createSpace, StateSearchOptions options, CancellationToken cancellation)
     {
         var search = new StateSearch<TState, TStep>(createSpace(null), options);
         StateSearchResult found = search.Run(cancellation);
-        var result = new SearchResult(found.States, found.Depth, found.End == SearchEnd.Complete, found.HasReachedGoal);
+        var result = new ConsensusResult(found.States, found.Depth, found.End == SearchEnd.Complete, found.HasReachedGoal);
         if (found.Failure is null)
         {
             return result;

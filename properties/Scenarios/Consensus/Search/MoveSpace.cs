@@ -3,20 +3,20 @@ using SimGraph.Simulation.States;
 namespace SimGraph.Properties.Consensus.Search;
 
 /// <summary>The moves that lead to a state. They take far less memory than its cores.</summary>
-internal sealed record Schedule(Schedule? Before, Move Last, ulong Hash, bool HasCommitted);
+internal sealed record MovePath(MovePath? Before, Move Last, ulong Hash, bool HasCommitted);
 
 /// <summary>The states of a <see cref="BoundedCluster"/>.</summary>
 /// <param name="bounds">The bounds on events.</param>
 /// <param name="script">Gets the commands of a data-driven test that makes the moves of the newest state.</param>
-internal sealed class MoveSpace(SearchBounds bounds, List<string>? script = null) : IStateSpace<Schedule, Move>
+internal sealed class MoveSpace(SearchBounds bounds, List<string>? script = null) : IStateSpace<MovePath, Move>
 {
-    private readonly StateHash _hash = new();
+    private readonly ObjectGraphHash _hash = new();
 
-    public Schedule Initial() => ScheduleOf(new BoundedCluster(bounds, script), before: null, default);
+    public MovePath Initial() => ScheduleOf(new BoundedCluster(bounds, script), before: null, default);
 
-    public IEnumerable<Move> Steps(Schedule state) => Replay(state).Moves();
+    public IEnumerable<Move> Steps(MovePath state) => Replay(state).Moves();
 
-    public Schedule Next(Schedule state, Move step)
+    public MovePath Next(MovePath state, Move step)
     {
         script?.Clear();
         BoundedCluster cluster = Replay(state);
@@ -25,16 +25,16 @@ internal sealed class MoveSpace(SearchBounds bounds, List<string>? script = null
     }
 
     // The checker has seen each operation of the move, and has thrown at a violation.
-    public void Check(Schedule state) => bounds.OnState?.Invoke(Replay(state).Nodes);
+    public void Check(MovePath state) => bounds.OnState?.Invoke(Replay(state).Nodes);
 
-    public bool IsGoal(Schedule state) => state.HasCommitted;
+    public bool IsGoal(MovePath state) => state.HasCommitted;
 
-    public ulong Fingerprint(Schedule state) => state.Hash;
+    public ulong Fingerprint(MovePath state) => state.Hash;
 
-    private Schedule ScheduleOf(BoundedCluster cluster, Schedule? before, Move last) =>
+    private MovePath ScheduleOf(BoundedCluster cluster, MovePath? before, Move last) =>
         new(before, last, cluster.HashBy(_hash), cluster.HasCommitted);
 
-    private BoundedCluster Replay(Schedule state)
+    private BoundedCluster Replay(MovePath state)
     {
         if (state.Before is null)
         {

@@ -10,7 +10,7 @@ using SimGraph.Simulation.Linearizability.Models;
 namespace SimGraph.Properties.Linearizability.Models;
 
 /// <summary>Nodes with number properties and links between them.</summary>
-internal sealed class GraphModel : ISequentialModel<GraphState, GraphAction>
+internal sealed class GraphModel : ISequentialModel<PartitionGraph, GraphAction>
 {
     private const int BytesPerEntry = 64;
     private const int ShownMax = 8;
@@ -29,10 +29,10 @@ internal sealed class GraphModel : ISequentialModel<GraphState, GraphAction>
             : !IsRead(action);
     }
 
-    public IReadOnlyList<Partition<GraphState, GraphAction>> Split(IReadOnlyList<Operation<GraphAction>> history) =>
+    public IReadOnlyList<Partition<PartitionGraph, GraphAction>> Split(IReadOnlyList<Operation<GraphAction>> history) =>
         GraphPartitions.Of(history);
 
-    public bool TryStep(GraphState state, GraphAction action, out GraphState next)
+    public bool TryStep(PartitionGraph state, GraphAction action, out PartitionGraph next)
     {
         next = state;
         bool isPossible = IsPossible(state, action);
@@ -70,9 +70,9 @@ internal sealed class GraphModel : ISequentialModel<GraphState, GraphAction>
         }
     }
 
-    public ulong Hash(GraphState state) => state.Hash;
+    public ulong Hash(PartitionGraph state) => state.Hash;
 
-    public int SizeOf(GraphState state) => BytesPerEntry * (1 + state.Count);
+    public int SizeOf(PartitionGraph state) => BytesPerEntry * (1 + state.Count);
 
     public bool IsRead(GraphAction action) =>
         action.Kind is GraphActionKind.Get or GraphActionKind.Neighbours || action.Outcome == Outcome.Refused;
@@ -109,7 +109,7 @@ internal sealed class GraphModel : ISequentialModel<GraphState, GraphAction>
         };
     }
 
-    public string DescribeState(GraphState state)
+    public string DescribeState(PartitionGraph state)
     {
         IEnumerable<string> numbers = state.Numbers.Select(
             static pair => string.Create(CultureInfo.InvariantCulture, $"{pair.Key}={pair.Value}"));
@@ -118,7 +118,7 @@ internal sealed class GraphModel : ISequentialModel<GraphState, GraphAction>
         return text.Length == 0 ? "nothing set" : text;
     }
 
-    private static bool IsPossible(GraphState state, GraphAction action) => action.Kind switch
+    private static bool IsPossible(PartitionGraph state, GraphAction action) => action.Kind switch
     {
         GraphActionKind.Create => !state.Has(action.Node) && (action.Other is null || state.Has(action.Other)),
         GraphActionKind.Link => state.Has(action.Node) && state.Has(action.Other!),

@@ -13,14 +13,14 @@ internal sealed class GraphPartitions
     {
     }
 
-    public static IReadOnlyList<Partition<GraphState, GraphAction>> Of(IReadOnlyList<Operation<GraphAction>> history)
+    public static IReadOnlyList<Partition<PartitionGraph, GraphAction>> Of(IReadOnlyList<Operation<GraphAction>> history)
     {
         var partitions = new GraphPartitions();
         partitions.Read(history);
         return
         [
             .. history.GroupBy(operation => partitions.Root(partitions.ElementOf(operation.Action)), StringComparer.Ordinal)
-                .Select(group => new Partition<GraphState, GraphAction>(group.Key, partitions.InitialOf(group), [.. group])),
+                .Select(group => new Partition<PartitionGraph, GraphAction>(group.Key, partitions.InitialOf(group), [.. group])),
         ];
     }
 
@@ -54,8 +54,8 @@ internal sealed class GraphPartitions
     /// </summary>
     private string ElementOf(GraphAction action) => action.IsOfProperty && !_mortal.Contains(action.Node) ? action.Cell : action.Node;
 
-    private GraphState InitialOf(IEnumerable<Operation<GraphAction>> operations) =>
-        GraphState.Without(
+    private PartitionGraph InitialOf(IEnumerable<Operation<GraphAction>> operations) =>
+        PartitionGraph.Without(
             operations.Select(static operation => operation.Action.Node).Where(_created.Contains).Distinct(StringComparer.Ordinal));
 
     private string Root(string element)

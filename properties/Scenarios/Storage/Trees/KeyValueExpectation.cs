@@ -17,7 +17,7 @@ internal sealed record KeyValueExpectation(
     public IEnumerable<string> Unacknowledged() =>
         Pending.Where(static write => !write.IsAcknowledged).Select(static write => write.Describe());
 
-    public KeyValueExpectation Begin(IReadOnlyList<PlannedChange> changes) =>
+    public KeyValueExpectation Begin(IReadOnlyList<BatchEntry> changes) =>
         this with { Pending = Pending.Add(new PendingBatch(Next, changes, false)), Next = Next + 1 };
 
     public KeyValueExpectation Acknowledge(ulong number)

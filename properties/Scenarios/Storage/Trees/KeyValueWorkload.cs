@@ -123,12 +123,12 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
             TreeContent found = expected.Find(await KeyValueExpectation.ReadAsync(store.Tree, stop));
             await TreeInspector.CheckAsync(store.Tree, found, null, stop);
             expected = expected.Found(found);
-            PlannedChange[][] further =
+            BatchEntry[][] further =
             [
-                [new PlannedChange(PlannedChangeKind.DeletePrefix, 1, 0, 0), new PlannedChange(PlannedChangeKind.Put, 7, 0, 300)],
-                [new PlannedChange(PlannedChangeKind.Delete, 7, 0, 0), new PlannedChange(PlannedChangeKind.Delete, 2, 0, 0)],
+                [new BatchEntry(PlannedChangeKind.DeletePrefix, 1, 0, 0), new BatchEntry(PlannedChangeKind.Put, 7, 0, 300)],
+                [new BatchEntry(PlannedChangeKind.Delete, 7, 0, 0), new BatchEntry(PlannedChangeKind.Delete, 2, 0, 0)],
             ];
-            foreach (PlannedChange[] changes in further)
+            foreach (BatchEntry[] changes in further)
             {
                 expected = expected.Begin(changes);
                 await WriteAsync(store, expected.Pending[^1], stop);
@@ -224,7 +224,7 @@ internal sealed class KeyValueWorkload(KeyValuePlan plan) : IStorageWorkload, IR
         }
     }
 
-    private async Task BeginAsync(KeyValueStore store, TimeProvider clock, IReadOnlyList<PlannedChange> changes, CancellationToken stop)
+    private async Task BeginAsync(KeyValueStore store, TimeProvider clock, IReadOnlyList<BatchEntry> changes, CancellationToken stop)
     {
         while (_writes.Count >= plan.InFlightMax)
         {

@@ -6,7 +6,7 @@ namespace SimGraph.Properties.Storage.Trees;
 /// <param name="Kind">The kind of operation.</param>
 /// <param name="Amount">Depending on the kind: the sequence increment, the range to compact, or the time to wait.</param>
 /// <param name="Changes">The changes of the batch.</param>
-internal sealed record LsmOperation(LsmOperationKind Kind, int Amount, IReadOnlyList<PlannedChange> Changes)
+internal sealed record LsmOperation(LsmOperationKind Kind, int Amount, IReadOnlyList<BatchEntry> Changes)
 {
     public override string ToString() => Kind == LsmOperationKind.Apply
         ? string.Create(CultureInfo.InvariantCulture, $"apply +{Amount} {{{string.Join(" ", Changes)}}}")

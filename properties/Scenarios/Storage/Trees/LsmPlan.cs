@@ -47,7 +47,7 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
         for (int i = 0; i < count; i++)
         {
             LsmOperationKind kind = Kinds[random.Next(Kinds.Length)];
-            PlannedChange[] changes = kind is LsmOperationKind.Apply or LsmOperationKind.Replace or LsmOperationKind.MakeRoom
+            BatchEntry[] changes = kind is LsmOperationKind.Apply or LsmOperationKind.Replace or LsmOperationKind.MakeRoom
                 ? DrawChanges(random) : [];
             operations[i] = new LsmOperation(kind, random.Next(8), changes);
         }
@@ -72,11 +72,11 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
     }
 
     /// <summary>Draws a batch of one to eight changes.</summary>
-    public static PlannedChange[] DrawChanges(Random random)
+    public static BatchEntry[] DrawChanges(Random random)
     {
         // Delete-only batches are common, because a memtable that holds only deletions must be flushed too.
         bool deletesOnly = random.Next(4) == 0;
-        var changes = new PlannedChange[1 + random.Next(8)];
+        var changes = new BatchEntry[1 + random.Next(8)];
         for (int i = 0; i < changes.Length; i++)
         {
             PlannedChangeKind kind = random.Next(deletesOnly ? 4 : 12) switch
@@ -86,7 +86,7 @@ internal sealed record LsmPlan(LsmOptions Options, bool StopsBusy, IReadOnlyList
                 2 or 3 => PlannedChangeKind.Delete,
                 _ => PlannedChangeKind.Put,
             };
-            changes[i] = new PlannedChange(
+            changes[i] = new BatchEntry(
                 kind, random.Next(TreeKeys.Count), kind == PlannedChangeKind.DeleteRange ? random.Next(TreeKeys.Count) : 0,
                 kind == PlannedChangeKind.Put ? Sizes[random.Next(Sizes.Length)] : 0);
         }

@@ -42,9 +42,9 @@ internal sealed class LsmRecovery(LsmOptions options)
             // A delete-only batch, followed by a put.
             expected = await ApplyNextAsync(
                 tree, batch, expected,
-                [new PlannedChange(PlannedChangeKind.DeleteRange, 0, 9, 0), new PlannedChange(PlannedChangeKind.Delete, 3, 0, 0)], stop);
+                [new BatchEntry(PlannedChangeKind.DeleteRange, 0, 9, 0), new BatchEntry(PlannedChangeKind.Delete, 3, 0, 0)], stop);
             await tree.FlushAsync(stop);
-            expected = await ApplyNextAsync(tree, batch, expected, [new PlannedChange(PlannedChangeKind.Put, 5, 0, 200)], stop);
+            expected = await ApplyNextAsync(tree, batch, expected, [new BatchEntry(PlannedChangeKind.Put, 5, 0, 200)], stop);
             await TreeInspector.ScanAsync(tree, expected.Last.Content, backward: true, stop);
             await tree.FlushAsync(stop);
             await tree.StopAsync();
@@ -131,7 +131,7 @@ internal sealed class LsmRecovery(LsmOptions options)
     }
 
     private static async Task<TreeExpectation> ApplyNextAsync(
-        LsmTree tree, WriteBatch batch, TreeExpectation expected, PlannedChange[] changes, CancellationToken stop)
+        LsmTree tree, WriteBatch batch, TreeExpectation expected, BatchEntry[] changes, CancellationToken stop)
     {
         ulong sequence = expected.Last.Sequence + 3;
         var moment = new TreeMoment(sequence, changes, expected.Last.Content.After(changes, sequence));

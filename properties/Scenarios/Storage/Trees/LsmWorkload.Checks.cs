@@ -32,7 +32,7 @@ internal sealed partial class LsmWorkload
 
     private async Task CheckRefusesAsync(LsmTree tree, CancellationToken stop)
     {
-        TreeContent.Fill(_batch, [new PlannedChange(PlannedChangeKind.Put, 1, 0, 8)], ulong.MaxValue);
+        TreeContent.Fill(_batch, [new BatchEntry(PlannedChangeKind.Put, 1, 0, 8)], ulong.MaxValue);
         try
         {
             await tree.ApplyAsync(_batch, _expectation.Last.Sequence + 1, stop);

@@ -264,7 +264,7 @@ internal sealed partial class LsmWorkload(LsmPlan plan) : IStorageWorkload, IRot
     {
         TreeContent before = _expectation.Last.Content;
         ulong sequence = _expectation.Last.Sequence + 1 + (ulong)operation.Amount;
-        PlannedChange[] changes = TreeReplacing.ChangesOf(operation);
+        BatchEntry[] changes = TreeReplacing.ChangesOf(operation);
         var next = new TreeMoment(sequence, changes, _expectation.Last.Content.After(changes, sequence));
         try
         {

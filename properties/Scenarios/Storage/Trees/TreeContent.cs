@@ -10,12 +10,12 @@ internal sealed record TreeContent(ImmutableSortedDictionary<string, TreeValue> 
     public static TreeContent Empty { get; } = new(ImmutableSortedDictionary.Create<string, TreeValue>(StringComparer.Ordinal));
 
     /// <summary>The content after a batch. Changes apply in order, so the last change of a key wins.</summary>
-    public TreeContent After(IReadOnlyList<PlannedChange> changes, ulong sequence)
+    public TreeContent After(IReadOnlyList<BatchEntry> changes, ulong sequence)
     {
         ImmutableSortedDictionary<string, TreeValue>.Builder pairs = Pairs.ToBuilder();
         for (int i = 0; i < changes.Count; i++)
         {
-            PlannedChange change = changes[i];
+            BatchEntry change = changes[i];
             string key = TreeKeys.Of(change.Key);
             switch (change.Kind)
             {
@@ -41,12 +41,12 @@ internal sealed record TreeContent(ImmutableSortedDictionary<string, TreeValue> 
     }
 
     /// <summary>Copies planned changes into a <see cref="WriteBatch"/>.</summary>
-    public static void Fill(WriteBatch batch, IReadOnlyList<PlannedChange> changes, ulong sequence)
+    public static void Fill(WriteBatch batch, IReadOnlyList<BatchEntry> changes, ulong sequence)
     {
         batch.Clear();
         for (int i = 0; i < changes.Count; i++)
         {
-            PlannedChange change = changes[i];
+            BatchEntry change = changes[i];
             byte[] key = TreeKeys.BytesOf(TreeKeys.Of(change.Key));
             switch (change.Kind)
             {
@@ -66,5 +66,5 @@ internal sealed record TreeContent(ImmutableSortedDictionary<string, TreeValue> 
         }
     }
 
-    public static TreeValue ValueOf(PlannedChange change, ulong sequence, int place) => new((sequence * 16) + (ulong)place, change.Size);
+    public static TreeValue ValueOf(BatchEntry change, ulong sequence, int place) => new((sequence * 16) + (ulong)place, change.Size);
 }

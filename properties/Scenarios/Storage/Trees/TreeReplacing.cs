@@ -8,9 +8,9 @@ internal static class TreeReplacing
     /// <summary>
     /// The changes that turn the old content into the new. A tree that lost the replacement replays them from its owner's log.
     /// </summary>
-    public static PlannedChange[] ChangesOf(LsmOperation operation) =>
+    public static BatchEntry[] ChangesOf(LsmOperation operation) =>
     [
-        .. Enumerable.Range(0, TreeKeys.Count).Select(static key => new PlannedChange(PlannedChangeKind.Delete, key, 0, 0)),
+        .. Enumerable.Range(0, TreeKeys.Count).Select(static key => new BatchEntry(PlannedChangeKind.Delete, key, 0, 0)),
         .. operation.Changes.Where(static change => change.Kind == PlannedChangeKind.Put),
     ];
 

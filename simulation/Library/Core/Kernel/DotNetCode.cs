@@ -31,5 +31,5 @@ internal static class DotNetCode
 
     // Another attribute of a user's assembly may come from one that is missing.
     private static string? ProductOf(Assembly assembly) =>
-        MethodCode.IfLoadable(assembly.GetCustomAttribute<AssemblyProductAttribute>)?.Product;
+        UsedMembers.IfLoadable(assembly.GetCustomAttribute<AssemblyProductAttribute>)?.Product;
 }

@@ -82,7 +82,7 @@ internal sealed class EscapeListener : EventListener
         }
     }
 
-    private static void Announce(World world, PoolWork pool, int hash)
+    private static void Announce(World world, ThreadPoolWork pool, int hash)
     {
         try
         {

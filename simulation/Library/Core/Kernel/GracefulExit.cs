@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.Kernel;
 
-/// <summary>Applies the <see cref="StopRule"/> when the program of a process has returned.</summary>
+/// <summary>Applies the <see cref="StopPolicy"/> when the program of a process has returned.</summary>
 internal static class GracefulExit
 {
     private const string Outlived = "leak.outlived-stop";
@@ -19,11 +19,11 @@ internal static class GracefulExit
             return;
         }
 
-        process.StopRule.BeginStop();
+        process.StopPolicy.BeginStop();
         var check = new StopCheck(process, Outlived, left => MessageOf(process, string.Join('\n', Shortened(left))));
         if (check.Begin(couldWait: true) || process.QueuedWork > 0)
         {
-            ConcludeAfter(StopRule.Instant);
+            ConcludeAfter(StopPolicy.Instant);
         }
         else
         {
@@ -80,7 +80,7 @@ internal static class GracefulExit
         EntriesOf(process).Count > 0 || (process.Machine != process.World.Harness && process.AsyncMethods.Waiting().Count > 0);
 
     private static IReadOnlyList<LedgerEntry> EntriesOf(Incarnation process) => process.Machine.CallsAreAwaited
-        ? process.Ledger.Snapshot() : [.. process.Ledger.Snapshot().Where(static entry => !StopRule.MayStay(entry))];
+        ? process.Ledger.Snapshot() : [.. process.Ledger.Snapshot().Where(static entry => !StopPolicy.MayStay(entry))];
 
     // A method gets its task when it first waits, so a callee is older than its caller, and comes first.
     private static string Describe(Incarnation process, IReadOnlyList<object> resources)

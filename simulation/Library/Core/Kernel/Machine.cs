@@ -85,7 +85,7 @@ public sealed class Machine
 
     /// <summary>
     /// Whether nothing may be left at the very moment at which its program returns. The program may promise that. Without tracking, the
-    /// <see cref="StopRule"/> could not see cancelled work. And the end of the scenario is the end of the run, which has no further step.
+    /// <see cref="StopPolicy"/> could not see cancelled work. And the end of the scenario is the end of the run, which has no further step.
     /// </summary>
     internal bool IsStrict => CallsAreAwaited || World.Tasks is null || this == World.Harness;
 
@@ -150,7 +150,7 @@ public sealed class Machine
         World.Trace.Emit(TraceKind.StopRequested, this);
         if (!IsStrict)
         {
-            process.StopRule.BeginStop();
+            process.StopPolicy.BeginStop();
         }
 
         using var watch = new StopWatchdog(World, process, limit + process.EndStarvationForStop());

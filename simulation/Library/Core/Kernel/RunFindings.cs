@@ -17,7 +17,7 @@ internal sealed class RunFindings(Action<string, long> count)
     /// <summary>A leak has the name of its work. Another finding has that of its check, and of the method that has thrown.</summary>
     public static string NameOf(Violation violation) => violation switch
     {
-        { Leak: { } work, Detail: StopRule.CancelledWork } => NameOfCancelled(work),
+        { Leak: { } work, Detail: StopPolicy.CancelledWork } => NameOfCancelled(work),
         { Leak: { } work } => work,
         _ => $"{ViolationSignature.Of(violation)}{(violation.Thrower is { } frame ? $" in {frame.Method}" : null)}",
     };
@@ -28,7 +28,7 @@ internal sealed class RunFindings(Action<string, long> count)
     /// <summary>Is lower for a worse violation. A leak of the user comes before exceptions, because it often causes them.</summary>
     public static int RankOf(Violation violation) => violation switch
     {
-        { Class: ViolationClass.Leak, Detail: StopRule.CancelledWork } => (int)ViolationClass.Harness + 2,
+        { Class: ViolationClass.Leak, Detail: StopPolicy.CancelledWork } => (int)ViolationClass.Harness + 2,
         { IsOfPackage: true } => (int)ViolationClass.Harness + 1,
         _ => (int)violation.Class,
     };

@@ -5,7 +5,7 @@
 // - A task pauses between the attempts of a call that keeps failing.
 // - While a process gets no input, because it is idle or cut off, none of its tasks spins on a timer.
 //
-// The first rule needs the reports of MachineOptions.ReportsObligations; for other programs, the StopRule checks what is left. Those also
+// The first rule needs the reports of MachineOptions.ReportsObligations; for other programs, the StopPolicy checks what is left. Those also
 // get wider limits: a batch of calls that all fail looks like a retry, ordinary code polls every millisecond, and a scenario may model a
 // computation or a paced sender with very short delays.
 

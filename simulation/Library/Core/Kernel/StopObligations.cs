@@ -92,7 +92,7 @@ internal class StopObligations(Machine machine) : IStopObserver
             {
                 // If an exception has ended the handler, it is reported first, because it says more.
                 Incarnation? process = server.Machine.Process;
-                _ = new Alarm(server.Machine.World, StopRule.Instant, () =>
+                _ = new Alarm(server.Machine.World, StopPolicy.Instant, () =>
                 {
                     if (IsOwed && process is { IsAlive: true })
                     {

@@ -63,7 +63,7 @@ internal static class SwallowedExceptions
     // Inner blocks come first.
     private static bool Swallows(MethodBase catcher, int offset, Exception exception)
     {
-        foreach (ExceptionHandlingClause block in MethodCode.IfLoadable(catcher.GetMethodBody)?.ExceptionHandlingClauses ?? [])
+        foreach (ExceptionHandlingClause block in UsedMembers.IfLoadable(catcher.GetMethodBody)?.ExceptionHandlingClauses ?? [])
         {
             bool catches = block.Flags == ExceptionHandlingClauseOptions.Filter
                 || (block.Flags == ExceptionHandlingClauseOptions.Clause && block.CatchType!.IsInstanceOfType(exception));
@@ -74,7 +74,7 @@ internal static class SwallowedExceptions
 
             Range handler = block.HandlerOffset..(block.HandlerOffset + block.HandlerLength);
             (OpCode Code, MemberInfo? Member)[] code =
-                [.. MethodCode.InstructionsOf(catcher, handler, static operand => operand == OperandType.InlineMethod)];
+                [.. UsedMembers.InstructionsOf(catcher, handler, static operand => operand == OperandType.InlineMethod)];
             if (!Array.Exists(code, static one => one.Code.FlowControl == FlowControl.Throw))
             {
                 return block.Flags == ExceptionHandlingClauseOptions.Clause && block.CatchType!.IsAssignableFrom(typeof(Exception))

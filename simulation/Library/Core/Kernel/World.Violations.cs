@@ -31,7 +31,7 @@ public sealed partial class World
     {
         Machine machine = owner.Incarnation.Machine;
         if (!machine.ExpectsTaskFailure(exception) && !owner.Incarnation.IsExcused(exception)
-            && !owner.Incarnation.StopRule.IsEndOfPackage(exception))
+            && !owner.Incarnation.StopPolicy.IsEndOfPackage(exception))
         {
             FailUnlessAccepted(
                 Violation.OfUnhandled(exception, machine.Name, $"a task that nothing awaits, started by {NameOf(owner)}, failed"));

@@ -30,7 +30,7 @@ internal sealed class HistoryChecker<TState, TAction>(ISequentialModel<TState, T
             verdicts[i] = new PartitionVerdict<TState, TAction>(partition, verdict, isWitnessed, States: 0, Blocked: null);
             if (!isWitnessed)
             {
-                searches ??= new SearchInTurns<TState, TAction>(model, new SearchBudget(limits));
+                searches ??= new SearchInTurns<TState, TAction>(model, new CheckBudget(limits));
                 searches.Add(partition, result => verdicts[number] = verdicts[number] with
                 {
                     Verdict = result.Verdict,
@@ -52,7 +52,7 @@ internal sealed class HistoryChecker<TState, TAction>(ISequentialModel<TState, T
             return verdict;
         }
 
-        var budget = new SearchBudget(limits.ExplanationStepsMax, limits.MemoryBytesMax, limits.IsTimeUp);
+        var budget = new CheckBudget(limits.ExplanationStepsMax, limits.MemoryBytesMax, limits.IsTimeUp);
         PartitionVerdict<TState, TAction> explained = broken with
         {
             Explanation = new Explainer<TState, TAction>(model, broken.Partition, budget).Explain(broken.Blocked!),

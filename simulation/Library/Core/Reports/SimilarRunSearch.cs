@@ -50,13 +50,13 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     /// <summary>Repeats the run without faults. A scenario that injects faults itself keeps them, and then nothing is known.</summary>
     public FaultNeed FindNeed()
     {
-        TrialResult trial = Try(WithoutFaults);
-        if (trial is TrialResult.Unknown or TrialResult.FailsOtherwise || InjectedFaults.AreCountedIn(_results[WithoutFaults]!))
+        VariantEnd trial = Try(WithoutFaults);
+        if (trial is VariantEnd.Unknown or VariantEnd.FailsOtherwise || InjectedFaults.AreCountedIn(_results[WithoutFaults]!))
         {
             return FaultNeed.Unknown;
         }
 
-        if (trial == TrialResult.Passes)
+        if (trial == VariantEnd.Passes)
         {
             return FaultNeed.Needed;
         }
@@ -64,7 +64,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         // Only events reveal a fault that is not counted. They make a hosted run much slower, so the first run has none.
         List<TraceRecord> events = [];
         trial = Judge(Run(WithoutFaults, happened => events.AddRange(InjectedFaults.Needs(happened) ? [happened] : [])));
-        return trial == TrialResult.FailsAlike && InjectedFaults.In(events) is [] ? FaultNeed.NotNeeded : FaultNeed.Unknown;
+        return trial == VariantEnd.FailsAlike && InjectedFaults.In(events) is [] ? FaultNeed.NotNeeded : FaultNeed.Unknown;
     }
 
     /// <summary>Returns null if no variant passes within the limits.</summary>
@@ -160,12 +160,12 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
 
     private RunVariation? Reseeded(long step, int seeds) => Enumerable.Range(0, seeds)
         .Select(_ => new RunVariation(step, Seeds.Derive((ulong)step, (ulong)++_reseededRuns)))
-        .FirstOrDefault(variation => Try(variation) == TrialResult.Passes);
+        .FirstOrDefault(variation => Try(variation) == VariantEnd.Passes);
 
     private bool CanContinue(int variantsMin) =>
         (_results.Count < variantsMin || _clock.Elapsed <= Time) && StepsLeft > 0 && !cancellation.IsCancellationRequested;
 
-    private TrialResult Try(RunVariation variation)
+    private VariantEnd Try(RunVariation variation)
     {
         if (!_results.ContainsKey(variation) && CanContinue(variation.Seed is null ? VariantsWithFewerFaultsMin : VariantsMin))
         {
@@ -178,10 +178,10 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
         return Judge(_results.GetValueOrDefault(variation));
     }
 
-    private TrialResult Judge(RunResult? result) => SameFailure.Judge(result, failing.Violation!) switch
+    private VariantEnd Judge(RunResult? result) => SameFailure.Judge(result, failing.Violation!) switch
     {
-        TrialResult.FailsAlike when !WordingOf(result!.Violation!).SequenceEqual(WordingOf(failing.Violation!)) =>
-            TrialResult.FailsOtherwise,
+        VariantEnd.FailsAlike when !WordingOf(result!.Violation!).SequenceEqual(WordingOf(failing.Violation!)) =>
+            VariantEnd.FailsOtherwise,
         var same => same,
     };
 
@@ -208,7 +208,7 @@ internal sealed class SimilarRunSearch(RecordedRun failing, Func<ScenarioRequest
     private SimilarRun? Record(RunVariation variation, string difference, long omittedFault = 0)
     {
         List<TraceRecord> events = [];
-        if (Judge(Run(variation, events.Add)) != TrialResult.Passes || events.Count == 0)
+        if (Judge(Run(variation, events.Add)) != VariantEnd.Passes || events.Count == 0)
         {
             return null;
         }

@@ -151,7 +151,7 @@ internal sealed class ModelCode(Type model)
         }
 
         Type? constrained = null;
-        foreach ((OpCode code, MemberInfo member) in MethodCode.UsesOf(method, static _ => true))
+        foreach ((OpCode code, MemberInfo member) in UsedMembers.UsesOf(method, static _ => true))
         {
             if (member is MethodBase callee)
             {

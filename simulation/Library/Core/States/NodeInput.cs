@@ -1,6 +1,6 @@
 namespace SimGraph.Simulation.States;
 
-internal enum InputKind
+internal enum NodeInputKind
 {
     Start,
     Message,
@@ -9,11 +9,11 @@ internal enum InputKind
 }
 
 /// <summary>Something that happens to one node. Equal inputs are one object, so it also stands for a message in transit.</summary>
-internal sealed class NodeInput(int id, InputKind kind, int node, int from, object? content, ValueDigest key)
+internal sealed class NodeInput(int id, NodeInputKind kind, int node, int from, object? content, ValueDigest key)
 {
     public int Id => id;
 
-    public InputKind Kind => kind;
+    public NodeInputKind Kind => kind;
 
     public int Node => node;
 
@@ -31,9 +31,9 @@ internal sealed class NodeInput(int id, InputKind kind, int node, int from, obje
     /// <summary>The line of a script.</summary>
     public string LineOf(bool isDuplicate = false) => kind switch
     {
-        InputKind.Start => $"start n{node}",
-        InputKind.Message => $"{(isDuplicate ? "duplicate" : "deliver")} n{from} > n{node} {Text}",
-        InputKind.Timer => $"timeout n{node} {Text}",
+        NodeInputKind.Start => $"start n{node}",
+        NodeInputKind.Message => $"{(isDuplicate ? "duplicate" : "deliver")} n{from} > n{node} {Text}",
+        NodeInputKind.Timer => $"timeout n{node} {Text}",
         _ => $"crash n{node}",
     };
 }

@@ -9,13 +9,13 @@ namespace SimGraph.Simulation.States;
 internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> protocol, int nodes, ModelGuard guard)
 {
     private readonly Dictionary<(int Node, ValueDigest Key), NodeState> _stateByKey = [];
-    private readonly Dictionary<(InputKind Kind, int Node, int From, ValueDigest Key), NodeInput> _inputByKey = [];
+    private readonly Dictionary<(NodeInputKind Kind, int Node, int From, ValueDigest Key), NodeInput> _inputByKey = [];
 
     public List<NodeState> States { get; } = [];
 
     public List<NodeInput> Inputs { get; } = [];
 
-    public NodeInput InputOf(InputKind kind, int node, int from = 0, object? content = null)
+    public NodeInput InputOf(NodeInputKind kind, int node, int from = 0, object? content = null)
     {
         ValueDigest key = ValueHasher.Of(content);
         if (!_inputByKey.TryGetValue((kind, node, from, key), out NodeInput? input))
@@ -30,7 +30,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
         return input;
     }
 
-    public NodeResult Start(int node) => RunTwice(before: null, InputOf(InputKind.Start, node));
+    public NodeResult Start(int node) => RunTwice(before: null, InputOf(NodeInputKind.Start, node));
 
     public NodeResult After(NodeState state, NodeInput input)
     {
@@ -57,7 +57,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
 
     private static void RequireUnchanged(NodeInput input, object? message)
     {
-        if (input.Kind == InputKind.Message && ValueHasher.Of(message) != input.Key)
+        if (input.Kind == NodeInputKind.Message && ValueHasher.Of(message) != input.Key)
         {
             throw new ImpureStepException(
                 $"a handler has changed a message after it was sent, from {input.Text} to {ValueText.Of(message)}. "
@@ -94,7 +94,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
         }
 
         List<(NodeInput Known, TMessage Message)> sent = [];
-        node.OnSend = (to, message) => sent.Add((InputOf(InputKind.Message, to, node.Id, message), message));
+        node.OnSend = (to, message) => sent.Add((InputOf(NodeInputKind.Message, to, node.Id, message), message));
         value = guard.Returned(Handle(node, value, input));
         node.OnSend = null;
         foreach (NodeInput received in earlier.Append(input))
@@ -110,11 +110,11 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
     {
         switch (input.Kind)
         {
-            case InputKind.Start:
+            case NodeInputKind.Start:
                 return protocol.OnStart(node);
-            case InputKind.Message:
+            case NodeInputKind.Message:
                 return protocol.OnMessage(node, state, input.From, (TMessage)input.Content!);
-            case InputKind.Timer:
+            case NodeInputKind.Timer:
                 node.Timers.Remove((string)input.Content!);
                 return protocol.OnTimer(node, state, (string)input.Content!);
             default:
@@ -131,7 +131,7 @@ internal sealed class NodeTable<TState, TMessage>(Protocol<TState, TMessage> pro
         {
             _stateByKey[(node.Id, key)] = state = new NodeState(States.Count, value, key, before, cause)
             {
-                Timers = [.. node.Timers.Select(timer => InputOf(InputKind.Timer, node.Id, content: timer))],
+                Timers = [.. node.Timers.Select(timer => InputOf(NodeInputKind.Timer, node.Id, content: timer))],
                 TimersText = timers,
             };
             States.Add(state);

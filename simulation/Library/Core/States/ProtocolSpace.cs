@@ -41,7 +41,7 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
 
         (_protocol, _bounds, _guard, _table) = (protocol, bounds, guard, new NodeTable<TState, TMessage>(protocol, nodes, guard));
         DeclaresEnds = new Predicate<IReadOnlyList<TState>>(protocol.IsValidEnd).Method.DeclaringType != typeof(Protocol<TState, TMessage>);
-        _crashes = [.. Enumerable.Range(0, nodes).Select(node => _table.InputOf(InputKind.Crash, node))];
+        _crashes = [.. Enumerable.Range(0, nodes).Select(node => _table.InputOf(NodeInputKind.Crash, node))];
     }
 
     // A step of a node repeats all its earlier ones, so an endless exchange would otherwise take ever longer to reach another limit.
@@ -94,7 +94,7 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
         NodeInput input = step.Input;
         NodeState before = NodeOf(state, input.Node);
         NodeResult result = _table.After(before, input);
-        bool isDelivery = input.Kind == InputKind.Message && !step.IsDuplicate;
+        bool isDelivery = input.Kind == NodeInputKind.Message && !step.IsDuplicate;
         if (_bounds is not null && IsIgnored(before, result) && !(isDelivery && DeclaresEnds))
         {
             return state;
@@ -108,7 +108,7 @@ internal sealed class ProtocolSpace<TState, TMessage> : IUserSpace<int[], Protoc
         }
         else
         {
-            next[step.IsDuplicate ? Duplicates : input.Kind == InputKind.Timer ? Timeouts : Crashes]++;
+            next[step.IsDuplicate ? Duplicates : input.Kind == NodeInputKind.Timer ? Timeouts : Crashes]++;
         }
 
         return Normalize(next);

@@ -73,7 +73,7 @@ internal sealed class RemovedAssertions
         }
 
         return types.SelectMany(static type => type?.GetMethods(Declared) ?? [])
-            .Where(static method => MethodCode.IfLoadable(() => method.GetCustomAttributes<ConditionalAttribute>())?.Any() == true);
+            .Where(static method => UsedMembers.IfLoadable(() => method.GetCustomAttributes<ConditionalAttribute>())?.Any() == true);
     }
 
     /// <summary>Tells an assertion from a method that only writes a log.</summary>

@@ -11,7 +11,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
     // Spreads consecutive seeds, and those of shards and changes, over all 64 bits.
     private const ulong GoldenRatio = 0x9E3779B97F4A7C15;
 
-    private ScheduleTime? _time;
+    private CoyoteTestTime? _time;
 
     /// <summary>The current session, or null in an ordinary test run.</summary>
     public static SuiteExploration? Current => Environment.GetEnvironmentVariable(SuiteRequest.Variable) is { Length: > 0 } text
@@ -42,7 +42,7 @@ internal sealed class SuiteExploration(SuiteRequest request)
             return;
         }
 
-        _time = request.CutsBatches ? new ScheduleTime(request.Time, TimeProvider.System) : null;
+        _time = request.CutsBatches ? new CoyoteTestTime(request.Time, TimeProvider.System) : null;
         var clock = Stopwatch.StartNew();
         while (!reply.IsLast)
         {

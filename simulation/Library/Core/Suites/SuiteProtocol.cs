@@ -11,12 +11,12 @@ internal sealed record SuiteRequest(Dictionary<string, ulong> FirstSeeds, TimeSp
 {
     public const string Variable = "SIMGRAPH_SUITE_REQUEST";
 
-    /// <summary>Whether <see cref="Time"/> is a <see cref="ScheduleTime"/>, which also ends a test in the middle of a batch.</summary>
+    /// <summary>Whether <see cref="Time"/> is a <see cref="CoyoteTestTime"/>, which also ends a test in the middle of a batch.</summary>
     public bool CutsBatches { get; init; }
 }
 
 /// <summary>The time of a test under Coyote. It counts from the end of the first schedule, which also compiles the code.</summary>
-internal sealed class ScheduleTime(TimeSpan time, TimeProvider clock)
+internal sealed class CoyoteTestTime(TimeSpan time, TimeProvider clock)
 {
     private long? _begunAt;
 

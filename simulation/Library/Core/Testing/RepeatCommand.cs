@@ -78,7 +78,7 @@ internal static class RepeatCommand
 
     // A program of xunit has two runners. Its Main calls one for certain options, and at its end the other.
     private static bool PrefersPlatform(MethodInfo? main) => main is not null
-        && MethodCode.UsesOf(main, static operand => operand == OperandType.InlineMethod)
+        && UsedMembers.UsesOf(main, static operand => operand == OperandType.InlineMethod)
             .Select(static use => use.Member.DeclaringType?.Name)
             .LastOrDefault(static type => type is "ConsoleRunner" or "TestPlatformTestFramework") is "TestPlatformTestFramework";
 

@@ -48,8 +48,8 @@ internal sealed partial record TestName(string Method, string? Class = null)
         object? tunit = Read("TUnit.Core.TestContext, TUnit.Core", "Current", "Metadata", "TestDetails");
         Type? type = (Read(xunit, "TestClass", "Class") ?? Read(tunit, "ClassType")) as Type;
         MethodInfo? ofTUnit = type?.GetMethods().FirstOrDefault(one => one.Name == Read(tunit, "MethodName") as string);
-        if ((TestMethod.OnStack() ?? Read(xunit, "Method") ?? Read(nunit, "Method", "MethodInfo") ?? ofTUnit) is not MethodInfo test
-            || !TestMethod.IsTest(test))
+        if ((FoundTest.OnStack() ?? Read(xunit, "Method") ?? Read(nunit, "Method", "MethodInfo") ?? ofTUnit) is not MethodInfo test
+            || !FoundTest.IsTest(test))
         {
             return new TestName(caller);
         }
@@ -61,7 +61,7 @@ internal sealed partial record TestName(string Method, string? Class = null)
             Tests = (type?.Module ?? test.Module).Assembly,
             IsExplicit = xunit is not null && test.CustomAttributes.Any(static one => one.Named("Explicit") is true),
             TreeNode = Uses("TUnit.Core") ? $"/*/*/{(type is { IsNested: false } ? type.Name : "*")}/{test.Name}" : null,
-            Row = TestRow.Of(new TestMethod(type ?? test.DeclaringType!, test)),
+            Row = TestRow.Of(new FoundTest(type ?? test.DeclaringType!, test)),
         };
         name.Row?.SkipUnless(Environment.GetEnvironmentVariable(TestRow.Variable));
         return Read(nunit, "MethodName") as string == test.Name && Read(nunit, "FullName") is string full
@@ -79,7 +79,7 @@ internal sealed partial record TestName(string Method, string? Class = null)
             return $"FullyQualifiedName={name.Replace("(", @"\(", StringComparison.Ordinal).Replace(")", @"\)", StringComparison.Ordinal)}";
         }
 
-        IEnumerable<string> longer = TestMethod.In(test.Module.Assembly).Select(static other => other.Method.Name)
+        IEnumerable<string> longer = FoundTest.In(test.Module.Assembly).Select(static other => other.Method.Name)
             .Where(other => other != test.Name && other.StartsWith(test.Name, StringComparison.Ordinal));
         return string.Join('&', Word.Matches(name).Select(static word => $"FullyQualifiedName~{word}")
             .Concat(longer.Select(static other => $"FullyQualifiedName!~.{other}")).Distinct());
@@ -107,7 +107,7 @@ internal sealed partial record TestName(string Method, string? Class = null)
 #pragma warning restore RS0030
 
     // A stack does not show which of several derived classes runs an inherited test.
-    private static Type? ClassOf(MethodInfo test) => TestMethod.TypesOf(test.Module.Assembly)
+    private static Type? ClassOf(MethodInfo test) => FoundTest.TypesOf(test.Module.Assembly)
         .Where(type => type.IsAssignableTo(test.DeclaringType) && (!type.IsAbstract || type.IsSealed) && !type.IsGenericType)
         .ToArray() is [var only] ? only : null;
 }

@@ -24,7 +24,7 @@ internal static class TestProcess
     /// <param name="identity">The identity that the scenario had before its runs.</param>
     public static CampaignReport Compare(CampaignReport report, IScenario scenario, ScenarioIdentity identity)
     {
-        MethodInfo? test = TestMethod.OnStack();
+        MethodInfo? test = FoundTest.OnStack();
         string dotnet = Path.Join(DotNetCode.Root, OperatingSystem.IsWindows() ? "dotnet.exe" : "dotnet");
         if (ObstacleOf(test, dotnet) is { } obstacle)
         {
@@ -50,11 +50,11 @@ internal static class TestProcess
             int EqualRunsOf(RepeatReply one) => one.Position < 0 ? request.Runs.Count : one.Position;
             void Keep(RepeatReply next) => reply = reply is null || EqualRunsOf(next) > EqualRunsOf(reply) ? next : reply;
 
-            TestMethod[] tests = [.. TestMethod.In(Assembly.GetEntryAssembly()!)
+            FoundTest[] tests = [.. FoundTest.In(Assembly.GetEntryAssembly()!)
                 .Where(test => DeclarerOf(test.Method) == request.Scenario[0] && test.Method.Name == request.Scenario[1])];
 
             // An only class or row is the one that the parent runs. Of several, it is unknown whether the user has named a skipped one.
-            foreach (TestMethod test in tests)
+            foreach (FoundTest test in tests)
             {
                 List<(object?[] Values, bool IsSkipped)> rows = [];
                 problem = TestDiscovery.ProblemOf(() => rows = tests.Length > 1 && Skips.Cover(test) ? [] : TestRows.Of(test)) ?? problem;
@@ -70,7 +70,7 @@ internal static class TestProcess
     }
 
     // The runs take place inside the entry point, while the resources of the test are alive. After a match, the test is ended.
-    private static void Invoke(TestMethod test, object?[] row, RepeatRequest request, Action<RepeatReply> answer)
+    private static void Invoke(FoundTest test, object?[] row, RepeatRequest request, Action<RepeatReply> answer)
     {
         using var instance = new TestInstance(test);
         ScenarioCollector.Collect(() => instance.Run(row), subject =>

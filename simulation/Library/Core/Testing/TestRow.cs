@@ -9,7 +9,7 @@ namespace SimGraph.Simulation.Testing;
 /// <param name="Test">Its method.</param>
 /// <param name="Hash">A hash of its plain arguments.</param>
 /// <param name="Skip">The name of the exception with which its framework skips a test.</param>
-internal sealed record TestRow(TestMethod Test, string Hash, string Skip)
+internal sealed record TestRow(FoundTest Test, string Hash, string Skip)
 {
     public const string Variable = "SIMGRAPH_ROW";
 
@@ -28,7 +28,7 @@ internal sealed record TestRow(TestMethod Test, string Hash, string Skip)
     public string? Key => Exists(Hash) ? Hash : null;
 
     /// <summary>Returns null for a test without arguments, or if its framework does not show them.</summary>
-    public static TestRow? Of(TestMethod test) => test.Method.GetParameters() is [] ? null : (
+    public static TestRow? Of(FoundTest test) => test.Method.GetParameters() is [] ? null : (
         from framework in Frameworks
         let arguments = TestName.Read(framework.Context, framework.Arguments) as object?[]
         where arguments is not null

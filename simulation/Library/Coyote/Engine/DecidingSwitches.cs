@@ -22,14 +22,14 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
     private const int StepsMax = 60_000, StepsOfRun = 200;
 
     private CoyoteOutcome? _smallest;
-    private List<Steering.Switch> _switches = [];
+    private List<SwitchSteering.Switch> _switches = [];
     private int _steps;
     private bool _isRepeatable = failed.IsRepeatable;
 
     private bool MayContinue => _isRepeatable && _steps < StepsMax;
 
     /// <summary>Returns the switches that a report marks. If the budget has left many, only the last one is known to be needed.</summary>
-    internal static SwitchMark[] MarksOf(Steering steering) =>
+    internal static SwitchMark[] MarksOf(SwitchSteering steering) =>
         [.. steering.Taken.TakeLast(steering.Taken.Count > MarksMax ? 1 : MarksMax).Select(static one => one.Mark)];
 
     internal static SwitchMark[] MarksIn(string trace) => JsonNode.Parse(trace)![Property]?.Deserialize<SwitchMark[]>() ?? [];
@@ -45,14 +45,14 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
         (CoyoteOutcome best, int fewest) = (failed, int.MaxValue);
         foreach (bool prefersNewest in (bool[])[false, true])
         {
-            var recording = new Steering(prefersNewest);
+            var recording = new SwitchSteering(prefersNewest);
             if (fewest == 1 || !MayContinue || !IsSame(Run(recording, replay)))
             {
                 break;
             }
 
             (_smallest, _switches) = (null, []);
-            if (!IsSame(Run(new Steering(recording, []), runOnce)) && MayContinue)
+            if (!IsSame(Run(new SwitchSteering(recording, []), runOnce)) && MayContinue)
             {
                 RemoveLater(recording);
                 RemoveEarlier(recording);
@@ -77,7 +77,7 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
     private bool IsSame(CoyoteOutcome outcome) => outcome.Bug is { } bug && SignatureOf(bug) == SignatureOf(failed.Bug!);
 
     // The earlier switches stay, so each attempt begins exactly like the failing schedule.
-    private void RemoveLater(Steering recording)
+    private void RemoveLater(SwitchSteering recording)
     {
         for ((int passing, int failing) = (0, recording.Taken.Count + 1); failing - passing > 1 && _isRepeatable;)
         {
@@ -87,7 +87,7 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
     }
 
     // A needless switch often comes with the one that leads back, so pairs are tried at every position.
-    private void RemoveEarlier(Steering recording)
+    private void RemoveEarlier(SwitchSteering recording)
     {
         for (int size = _switches.Count / 2; size > 2; size /= 2)
         {
@@ -102,7 +102,7 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
         }
     }
 
-    private void RemoveRuns(Steering recording, int size, int stride)
+    private void RemoveRuns(SwitchSteering recording, int size, int stride)
     {
         for (int start = 0; start + size <= _switches.Count && size < _switches.Count && MayContinue;)
         {
@@ -110,9 +110,9 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
         }
     }
 
-    private bool Fails(Steering recording, IEnumerable<Steering.Switch> switches)
+    private bool Fails(SwitchSteering recording, IEnumerable<SwitchSteering.Switch> switches)
     {
-        var steering = new Steering(recording, switches);
+        var steering = new SwitchSteering(recording, switches);
         CoyoteOutcome outcome = Run(steering, runOnce);
         if (!IsSame(outcome))
         {
@@ -123,9 +123,9 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
         return true;
     }
 
-    private CoyoteOutcome Run(Steering steering, Func<CoyoteOutcome> run)
+    private CoyoteOutcome Run(SwitchSteering steering, Func<CoyoteOutcome> run)
     {
-        Steering.Current = steering;
+        SwitchSteering.Current = steering;
         try
         {
             CoyoteOutcome outcome = run();
@@ -135,7 +135,7 @@ internal sealed class DecidingSwitches(CoyoteOutcome failed, Func<CoyoteOutcome>
         }
         finally
         {
-            Steering.Current = null;
+            SwitchSteering.Current = null;
         }
     }
 }

@@ -1,5 +1,6 @@
-// The return of a test's function is a stop, and StopRule says what may outlive it. Unlike the simulator, a schedule can reach that moment
-// while another thread is in the middle of its work. If that work has only signalled the test, and takes no further step, it does no harm.
+// The return of a test's function is a stop, and StopPolicy says what may outlive it. Unlike the simulator, a schedule can reach that
+// moment while another thread is in the middle of its work. If that work has only signalled the test, and takes no further step, it does no
+// harm.
 //
 // The check takes no step of its own, so it changes no schedule.
 
@@ -14,7 +15,7 @@ using SimGraph.Simulation.Kernel.Tasks;
 
 namespace SimGraph.Coyote.Engine;
 
-/// <summary>Applies the <see cref="StopRule"/> to a schedule: when its function has returned, and again when nothing can run.</summary>
+/// <summary>Applies the <see cref="StopPolicy"/> to a schedule: when its function has returned, and again when nothing can run.</summary>
 internal sealed class EndCheck(Schedule schedule, CoyoteClock clock, CoyotePlatform platform)
 {
     private const int ShownMax = 8;
@@ -56,7 +57,7 @@ internal sealed class EndCheck(Schedule schedule, CoyoteClock clock, CoyotePlatf
     // The timer of a timeout needs a step to unwind, and nothing can await a callback.
     private static bool MustAwait(Leftover left) => left.Subject switch
     {
-        WaitingMethod method => StopRule.IsUnawaited(method),
+        WaitingMethod method => StopPolicy.IsUnawaited(method),
         RunningWork work => !TaskInternals.IsAwaited(work.Task),
         _ => left.Subject is not (ScheduleTimer or BlockedThread),
     };

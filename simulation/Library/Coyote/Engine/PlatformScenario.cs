@@ -1,5 +1,5 @@
 // One schedule of a test. When all tasks wait, the earliest timers fire, each as a task of its own. So work that is due at the same
-// moment races. ScheduleTime says when timers may fire sooner.
+// moment races. CoyoteTestTime says when timers may fire sooner.
 
 using System.Reflection;
 using Microsoft.Coyote.Runtime;
@@ -40,7 +40,7 @@ internal sealed class PlatformScenario
 
     private static CoyoteOutcome Run(ScheduleSearch search, uint schedules)
     {
-        using var hangs = new HangWatch();
+        using var hangs = new BlockedThreadWatch();
         StepLog.HasOverlapped = false;
         VisitedStates.OfTest = new VisitedStates();
 

@@ -159,7 +159,7 @@ internal sealed record ScheduleSearch(
         engine.Run();
         TestReport report = engine.TestReport;
         bool failed = report.NumOfFoundBugs > 0;
-        marks ??= Steering.Current is { } steering ? DecidingSwitches.MarksOf(steering) : [];
+        marks ??= SwitchSteering.Current is { } steering ? DecidingSwitches.MarksOf(steering) : [];
         string? bug = failed ? BugReport.Of(LocalSecrets.Hide(report.BugReports.First()), StepLimit, marks) : null;
         return new CoyoteOutcome
         {

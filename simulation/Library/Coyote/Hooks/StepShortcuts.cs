@@ -27,7 +27,7 @@ internal static class StepShortcuts
             }
         }
 
-        Steering.Current?.Enabled = (IEnumerable<object>)enabled;
+        SwitchSteering.Current?.Enabled = (IEnumerable<object>)enabled;
         return enabled;
     }
 

@@ -27,7 +27,7 @@ internal sealed record TestIdentity(Assembly Program, string Method, string Name
     {
         // The stack lacks the test method after an await, or if the JIT compiler has made a tail call.
         MethodInfo? test =
-            new StackTrace().GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodInfo>().FirstOrDefault(TestMethod.IsTest);
+            new StackTrace().GetFrames().Select(static frame => frame.GetMethod()).OfType<MethodInfo>().FirstOrDefault(FoundTest.IsTest);
         Type type = test?.DeclaringType ?? WrittenTypeOf(scenario.Method.DeclaringType
             ?? throw new ArgumentException("a dynamic method cannot be rewritten; pass a lambda or a method", nameof(scenario)));
         test ??= Array.Find(type.GetMethods(Members), method => method.Name == caller);
@@ -36,7 +36,7 @@ internal sealed record TestIdentity(Assembly Program, string Method, string Name
             type.Assembly, $"{type.FullName}.{method}", $"{type.Name}.{method}{OrdinalOf(scenario)}{ArgumentsOf(test, scenario.Target)}")
         {
             Test = TestName.OfCaller(caller),
-            NeedsFramework = test is not null && !TestInstance.IsSelfContained(new TestMethod(type, test)),
+            NeedsFramework = test is not null && !TestInstance.IsSelfContained(new FoundTest(type, test)),
         };
     }
 

@@ -41,25 +41,25 @@ internal static class WatcherDetours
     {
         private string _movedFrom = string.Empty;
 
-        public void Report(string place, FileChanges change, int cookie)
+        public void Report(string place, InotifyMask change, int cookie)
         {
-            _movedFrom = change.HasFlag(FileChanges.MovedFrom) ? place : _movedFrom;
+            _movedFrom = change.HasFlag(InotifyMask.MovedFrom) ? place : _movedFrom;
             foreach ((FileSystemWatcher watcher, string folder) in this)
             {
                 string? NameOf(string inner) => inner != folder && MachineFiles.IsWithin(inner, folder)
                     && inner[folder.Length..].TrimStart('/') is var rest
                     && (watcher.IncludeSubdirectories || !rest.Contains('/', StringComparison.Ordinal))
                     ? MachineFiles.Decode(rest).Replace('/', Path.DirectorySeparatorChar) : null;
-                string? name = NameOf(place), oldName = change.HasFlag(FileChanges.MovedTo) ? NameOf(_movedFrom) : null;
-                Action? notify = (change & ~FileChanges.IsFolder, name, oldName) switch
+                string? name = NameOf(place), oldName = change.HasFlag(InotifyMask.MovedTo) ? NameOf(_movedFrom) : null;
+                Action? notify = (change & ~InotifyMask.IsFolder, name, oldName) switch
                 {
-                    (FileChanges.MovedTo, not null, not null) => () =>
+                    (InotifyMask.MovedTo, not null, not null) => () =>
                         NotifyRenameEventArgs(watcher, WatcherChangeTypes.Renamed, name, oldName),
-                    (FileChanges.MovedTo, null, not null) => () => NotifyFileSystemEventArgs(watcher, WatcherChangeTypes.Deleted, oldName),
-                    (FileChanges.Created or FileChanges.MovedTo, not null, _) => () =>
+                    (InotifyMask.MovedTo, null, not null) => () => NotifyFileSystemEventArgs(watcher, WatcherChangeTypes.Deleted, oldName),
+                    (InotifyMask.Created or InotifyMask.MovedTo, not null, _) => () =>
                         NotifyFileSystemEventArgs(watcher, WatcherChangeTypes.Created, name),
-                    (FileChanges.Deleted, not null, _) => () => NotifyFileSystemEventArgs(watcher, WatcherChangeTypes.Deleted, name),
-                    (FileChanges.Modified or FileChanges.Attributes, not null, _) => () =>
+                    (InotifyMask.Deleted, not null, _) => () => NotifyFileSystemEventArgs(watcher, WatcherChangeTypes.Deleted, name),
+                    (InotifyMask.Modified or InotifyMask.Attributes, not null, _) => () =>
                         NotifyFileSystemEventArgs(watcher, WatcherChangeTypes.Changed, name),
                     _ => null,
                 };

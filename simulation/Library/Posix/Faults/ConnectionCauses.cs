@@ -114,7 +114,7 @@ internal sealed class ConnectionCauses
         _isReading = false;
         if (_isClient && (_refusal is not null || IsServerError(bytes)))
         {
-            Fail(_refusal ?? FaultSearch.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());
+            Fail(_refusal ?? FaultTrail.OfAnswer(_program, Peer.Machine, countsDelays: true)?.Relay());
             _hasReadRefusal = true;
             return;
         }
@@ -137,8 +137,8 @@ internal sealed class ConnectionCauses
         RecordTransit();
         _fault = BrokenBy ?? error switch
         {
-            ErrorNumber.ConnectionRefused => FaultSearch.OfRefusal(_program, Peer.Machine)?.Relay(),
-            ErrorNumber.TimedOut or ErrorNumber.HostUnreachable => FaultOfLink() ?? FaultSearch.OfCall(_program, Peer, WaitingSince ?? Now),
+            ErrorNumber.ConnectionRefused => FaultTrail.OfRefusal(_program, Peer.Machine)?.Relay(),
+            ErrorNumber.TimedOut or ErrorNumber.HostUnreachable => FaultOfLink() ?? FaultTrail.OfCall(_program, Peer, WaitingSince ?? Now),
 
             // The other kernel may have given up, even before the connection was accepted.
             _ => OtherEnd is { } other ? other.BrokenBy : Peer.Delays.Explain(Now - ServerPatience, Now),
@@ -161,12 +161,12 @@ internal sealed class ConnectionCauses
     {
         if (WaitingSince is { } since && Now - since > UsualTime)
         {
-            _fault ??= _program.OnError(FaultSearch.OfCall(_program, Peer, since)?.Relay(), Peer.Machine);
+            _fault ??= _program.OnError(FaultTrail.OfCall(_program, Peer, since)?.Relay(), Peer.Machine);
         }
         else if (!_isClient && _connection is { IsOpen: true, IsPeerOpen: true })
         {
-            _fault ??= (FaultSearch.OfAnswer(_program, _program.Machine, countsDelays: true)
-                ?? FaultSearch.OfCall(_program, Peer, Now - ServerPatience))?.Relay();
+            _fault ??= (FaultTrail.OfAnswer(_program, _program.Machine, countsDelays: true)
+                ?? FaultTrail.OfCall(_program, Peer, Now - ServerPatience))?.Relay();
         }
 
         _connection?.Outgoing.Receiver.BrokenBy ??= _fault;

@@ -13,7 +13,7 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
     private const int PendingBytesMax = 1 << 20;
 
     private readonly ArrayBufferWriter<byte> _pending = new();
-    private readonly LogEntry _entry = new(machine);
+    private readonly ConsoleLogEntry _entry = new(machine);
 
     public void Write(ReadOnlySpan<byte> text)
     {
@@ -87,7 +87,7 @@ internal sealed class ConsoleStream(Machine machine, IProgramOutput output, bool
         int frames = line.IndexOf("   at ", StringComparison.Ordinal);
         string stable = frames < 0 ? line : line[..frames].TrimEnd();
         bool isHashed = frames < 0 || stable.Length > 0;
-        string? shown = trace.IsRecording ? LogEntry.WithoutColors(line) : null;
+        string? shown = trace.IsRecording ? ConsoleLogEntry.WithoutColors(line) : null;
         bool isOfEntry = shown is not null && _entry.TryAdd(shown);
         if (isHashed && isOfEntry)
         {

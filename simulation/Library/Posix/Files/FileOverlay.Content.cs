@@ -80,7 +80,7 @@ internal sealed partial class FileOverlay
         {
             if (count > 0)
             {
-                Notify(open, FileChanges.Accessed);
+                Notify(open, InotifyMask.Accessed);
             }
 
             return count;
@@ -115,7 +115,7 @@ internal sealed partial class FileOverlay
             }
 
             Touch(inode);
-            Notify(open, FileChanges.Modified);
+            Notify(open, InotifyMask.Modified);
             return open.WritesThrough && await RunAsync(Flush(open)) is var error and < 0 ? error : written;
         });
     }
@@ -171,7 +171,7 @@ internal sealed partial class FileOverlay
         {
             await file.SetLengthAsync(length, CancellationToken.None);
             Touch(open.Inode);
-            Notify(open, FileChanges.Modified);
+            Notify(open, InotifyMask.Modified);
             return 0;
         });
 
@@ -228,12 +228,12 @@ internal sealed partial class FileOverlay
         if (isNew)
         {
             Initialize(file.Inode, mode);
-            Notify(place, FileChanges.Created);
+            Notify(place, InotifyMask.Created);
         }
         else if ((flags & OpenFlags.Truncate) != 0)
         {
             Touch(file.Inode);
-            Notify(place, FileChanges.Modified);
+            Notify(place, InotifyMask.Modified);
         }
 
         return Describe(place, file, flags);

@@ -6,7 +6,7 @@ namespace SimGraph.Posix.Files;
 /// <content>Creates, renames and removes names. The caller has applied its umask to each mode.</content>
 internal sealed partial class FileOverlay
 {
-    public FileOperation CreateFolder(string place, int mode) => Create(place, FileChanges.IsFolder, image =>
+    public FileOperation CreateFolder(string place, int mode) => Create(place, InotifyMask.IsFolder, image =>
     {
         image.CreateDirectory(place);
         Initialize(image.FindDirectory(place), mode);
@@ -14,11 +14,11 @@ internal sealed partial class FileOverlay
 
     /// <summary>A link is an empty file with an attribute, so its name is as durable as that of any file.</summary>
     public FileOperation CreateSymbolicLink(string place, string target) => target.Length == 0 ? FileOperation.Ends(ErrorNumber.NoSuchFile)
-        : Create(place, FileChanges.None, image => CreateEmpty(image, place, NodeStatus.AllPermissions).LinkTarget = target);
+        : Create(place, InotifyMask.None, image => CreateEmpty(image, place, NodeStatus.AllPermissions).LinkTarget = target);
 
     /// <summary>Creates an empty file, or the name of a Unix socket or a pipe. Fails with EEXIST if the name is taken.</summary>
     public FileOperation CreateNode(string place, int? specialType, int mode) =>
-        Create(place, FileChanges.None, image => CreateEmpty(image, place, mode).SpecialType = specialType);
+        Create(place, InotifyMask.None, image => CreateEmpty(image, place, mode).SpecialType = specialType);
 
     public FileOperation CreateHardLink(string source, string target) =>
         !Exists(source) ? FileOperation.Ends(ErrorNumber.NoSuchFile)
@@ -26,12 +26,12 @@ internal sealed partial class FileOverlay
         : CopyUp(source) != 0 ? FileOperation.Ends(ErrorNumber.CrossDevice)
         : MachineFiles.IsFolder(Machine, source) ? FileOperation.Ends(ErrorNumber.NotPermitted)
         : MachineFiles.Find(Machine, source) is null || IsReadOnly(source) ? FileOperation.Ends(ErrorNumber.CrossDevice)
-        : Create(target, FileChanges.None, image => image.Link(source, target));
+        : Create(target, InotifyMask.None, image => image.Link(source, target));
 
     public FileOperation Unlink(string place)
     {
         int error = IsFolder(place) ? ErrorNumber.IsDirectory : PrepareRemoval(place);
-        return error != 0 ? FileOperation.Ends(error) : Change(place, FileChanges.Deleted, image => image.Delete(place));
+        return error != 0 ? FileOperation.Ends(error) : Change(place, InotifyMask.Deleted, image => image.Delete(place));
     }
 
     public FileOperation RemoveFolder(string place)
@@ -43,7 +43,7 @@ internal sealed partial class FileOverlay
 
         int error = HasEntries(place) && !IsReadOnly(place) ? ErrorNumber.DirectoryNotEmpty : PrepareRemoval(place);
         return error != 0 ? FileOperation.Ends(error)
-            : Change(place, FileChanges.Deleted | FileChanges.IsFolder, image => image.MoveDirectory(place, target: null));
+            : Change(place, InotifyMask.Deleted | InotifyMask.IsFolder, image => image.MoveDirectory(place, target: null));
     }
 
     public FileOperation Rename(string source, string target)
@@ -63,9 +63,9 @@ internal sealed partial class FileOverlay
 
             // No two renames end in the same step.
             int cookie = (int)Machine.World.Scheduler.Steps;
-            FileChanges kind = isFolder ? FileChanges.IsFolder : FileChanges.None;
-            Notify(source, FileChanges.MovedFrom | kind, cookie);
-            Notify(target, FileChanges.MovedTo | kind, cookie);
+            InotifyMask kind = isFolder ? InotifyMask.IsFolder : InotifyMask.None;
+            Notify(source, InotifyMask.MovedFrom | kind, cookie);
+            Notify(target, InotifyMask.MovedTo | kind, cookie);
             return 0;
         });
     }
@@ -99,7 +99,7 @@ internal sealed partial class FileOverlay
     }
 
     // Another thread may take the name while the call waits for the disk.
-    private FileOperation Create(string place, FileChanges kind, Action<DiskImage> create)
+    private FileOperation Create(string place, InotifyMask kind, Action<DiskImage> create)
     {
         if (Exists(place) || !Exists(DiskPath.DirectoryOf(place)))
         {
@@ -107,7 +107,7 @@ internal sealed partial class FileOverlay
         }
 
         (int, int)? creator = Lower.Creator;
-        return Change(place, FileChanges.Created | kind, image =>
+        return Change(place, InotifyMask.Created | kind, image =>
         {
             if (image.FindDirectory(place) is not null)
             {
@@ -120,7 +120,7 @@ internal sealed partial class FileOverlay
         });
     }
 
-    private FileOperation Change(string place, FileChanges what, Action<DiskImage> change) =>
+    private FileOperation Change(string place, InotifyMask what, Action<DiskImage> change) =>
         IsReadOnly(place) ? FileOperation.Ends(ErrorNumber.ReadOnlyFileSystem) : FileOperation.Waits(async () =>
         {
             await Disk.ChangeNamesAsync(place, change);

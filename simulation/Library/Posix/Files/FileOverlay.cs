@@ -17,7 +17,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
     private const int FolderPermissions = 0b111_101_101, FilePermissions = 0b110_100_100;
 
     /// <summary>Reports a change of a place to the program's watchers, with the cookie that pairs the two halves of a rename.</summary>
-    public Action<string, FileChanges, int>? Watcher { get; set; }
+    public Action<string, InotifyMask, int>? Watcher { get; set; }
 
     public LowerFiles Lower { get => field ??= new(program.Machine, program.Shared); set; }
 
@@ -101,7 +101,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
 
         change(node);
         node.ChangedAt = Machine.Clock.WallTime;
-        Notify(place, FileChanges.Attributes | (node is DiskDirectory ? FileChanges.IsFolder : FileChanges.None));
+        Notify(place, InotifyMask.Attributes | (node is DiskDirectory ? InotifyMask.IsFolder : InotifyMask.None));
         return 0;
     }
 
@@ -133,9 +133,9 @@ internal sealed partial class FileOverlay(MachineProgram program)
     private void Touch(DiskNode? node) => node?.WrittenAt = node.ChangedAt = Machine.Clock.WallTime;
 
     // A changed name also counts as a write to its folder.
-    private void Notify(string place, FileChanges what, int cookie = 0)
+    private void Notify(string place, InotifyMask what, int cookie = 0)
     {
-        if ((what & (FileChanges.Created | FileChanges.Deleted | FileChanges.MovedFrom | FileChanges.MovedTo)) != 0)
+        if ((what & (InotifyMask.Created | InotifyMask.Deleted | InotifyMask.MovedFrom | InotifyMask.MovedTo)) != 0)
         {
             Touch(MachineFiles.Node(Machine, DiskPath.DirectoryOf(place)));
         }
@@ -143,7 +143,7 @@ internal sealed partial class FileOverlay(MachineProgram program)
         Watcher?.Invoke(place, what, cookie);
     }
 
-    public void Notify(HostedFile file, FileChanges what)
+    public void Notify(HostedFile file, InotifyMask what)
     {
         if (Watcher is not null && MachineFiles.CurrentPathOf(Machine, file) is { } place)
         {

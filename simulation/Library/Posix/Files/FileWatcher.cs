@@ -10,7 +10,7 @@ internal sealed class FileWatcher
     private const int EventsMax = 16_384;
     private const int HeaderBytes = 16;
 
-    private readonly SortedDictionary<string, (int Number, FileChanges Mask)> _watches = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (int Number, InotifyMask Mask)> _watches = new(StringComparer.Ordinal);
     private readonly Queue<Change> _events = new();
     private Change? _last;
     private string? _removed;
@@ -28,10 +28,10 @@ internal sealed class FileWatcher
 
     public bool Watches(string place) => _watches.ContainsKey(place);
 
-    public int Add(string folder, FileChanges mask)
+    public int Add(string folder, InotifyMask mask)
     {
-        int number = _watches.TryGetValue(folder, out (int Number, FileChanges Mask) old) ? old.Number : ++_numbers;
-        _watches[folder] = (number, mask.HasFlag(FileChanges.AddToMask) ? old.Mask | mask : mask);
+        int number = _watches.TryGetValue(folder, out (int Number, InotifyMask Mask) old) ? old.Number : ++_numbers;
+        _watches[folder] = (number, mask.HasFlag(InotifyMask.AddToMask) ? old.Mask | mask : mask);
         return number;
     }
 
@@ -42,13 +42,13 @@ internal sealed class FileWatcher
             return false;
         }
 
-        Enqueue(new Change(number, FileChanges.WatchRemoved, 0, string.Empty));
+        Enqueue(new Change(number, InotifyMask.WatchRemoved, 0, string.Empty));
         _removed = $"{folder}/";
         return _watches.Remove(folder);
     }
 
     /// <summary>Reports a change to the watch of the folder that contains the place.</summary>
-    public void Notify(string place, FileChanges what, int cookie)
+    public void Notify(string place, InotifyMask what, int cookie)
     {
         if (Path.GetDirectoryName(place) is { } folder)
         {
@@ -57,15 +57,15 @@ internal sealed class FileWatcher
     }
 
     /// <summary>Reports a change to the watch of the place itself, which follows a rename and ends with a removal.</summary>
-    public void NotifySelf(string place, FileChanges what)
+    public void NotifySelf(string place, InotifyMask what)
     {
-        switch (what & ~FileChanges.IsFolder)
+        switch (what & ~InotifyMask.IsFolder)
         {
-            case FileChanges.MovedFrom:
+            case InotifyMask.MovedFrom:
                 _movedFrom = place;
-                Report(place, FileChanges.MovedSelf);
+                Report(place, InotifyMask.MovedSelf);
                 break;
-            case FileChanges.MovedTo:
+            case InotifyMask.MovedTo:
                 EndWatch(place, what);
                 foreach (string old in _watches.Keys.Where(watched => MachineFiles.IsWithin(watched, _movedFrom)).ToList())
                 {
@@ -74,7 +74,7 @@ internal sealed class FileWatcher
                 }
 
                 break;
-            case FileChanges.Deleted:
+            case InotifyMask.Deleted:
                 EndWatch(place, what);
                 break;
             default:
@@ -107,34 +107,34 @@ internal sealed class FileWatcher
         return used;
     }
 
-    private void EndWatch(string place, FileChanges what)
+    private void EndWatch(string place, InotifyMask what)
     {
         // The number of links of a file is an attribute.
-        Report(place, what.HasFlag(FileChanges.IsFolder) ? FileChanges.None : FileChanges.Attributes);
-        Report(place, FileChanges.DeletedSelf);
+        Report(place, what.HasFlag(InotifyMask.IsFolder) ? InotifyMask.None : InotifyMask.Attributes);
+        Report(place, InotifyMask.DeletedSelf);
         _ = _watches.TryGetValue(place, out var watch) && Remove(watch.Number);
     }
 
-    private void Report(string watched, FileChanges what, int cookie = 0, string name = "")
+    private void Report(string watched, InotifyMask what, int cookie = 0, string name = "")
     {
-        if (_watches.TryGetValue(watched, out var watch) && (watch.Mask & what & ~FileChanges.IsFolder) != 0)
+        if (_watches.TryGetValue(watched, out var watch) && (watch.Mask & what & ~InotifyMask.IsFolder) != 0)
         {
             Enqueue(new Change(watch.Number, what, cookie, name));
-            _ = watch.Mask.HasFlag(FileChanges.Once) && Remove(watch.Number);
+            _ = watch.Mask.HasFlag(InotifyMask.Once) && Remove(watch.Number);
         }
     }
 
     // Linux merges an event with an equal one at the end of the queue.
     private void Enqueue(Change change)
     {
-        Change next = _events.Count < EventsMax ? change : new Change(-1, FileChanges.Overflow, 0, string.Empty);
+        Change next = _events.Count < EventsMax ? change : new Change(-1, InotifyMask.Overflow, 0, string.Empty);
         if (!HasEvents || next != _last)
         {
             _events.Enqueue(_last = next);
         }
     }
 
-    private sealed record Change(int Watch, FileChanges What, int Cookie, string Name)
+    private sealed record Change(int Watch, InotifyMask What, int Cookie, string Name)
     {
         public int NameBytes => Name.Length == 0 ? 0 : ((Encoding.UTF8.GetByteCount(Name) / HeaderBytes) + 1) * HeaderBytes;
     }

@@ -150,7 +150,7 @@ internal sealed class UdpSocket : HostedSocket
     protected override void OnFailedCall()
     {
         FaultMark? cause = MachineAt(RemoteAddress) is { } peer
-            ? Process.Causes.OnError(FaultSearch.OfRefusal(Process.Causes, peer)?.Relay(), peer) : null;
+            ? Process.Causes.OnError(FaultTrail.OfRefusal(Process.Causes, peer)?.Relay(), peer) : null;
         Process.Causes.Results?.OnFailure(cause);
     }
 

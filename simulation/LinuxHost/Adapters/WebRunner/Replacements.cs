@@ -19,10 +19,10 @@ internal sealed class Replacements(ApplicationSetup setup)
 {
     public void Apply(IServiceCollection services)
     {
-        foreach (ServiceDescriptor sender in services.Where(static one => !one.IsKeyedService && Mailbox.Replaces(one.ServiceType))
+        foreach (ServiceDescriptor sender in services.Where(static one => !one.IsKeyedService && MailSenderProxy.Replaces(one.ServiceType))
             .ToArray())
         {
-            services[services.IndexOf(sender)] = new(sender.ServiceType, Mailbox.For(sender.ServiceType, setup));
+            services[services.IndexOf(sender)] = new(sender.ServiceType, MailSenderProxy.For(sender.ServiceType, setup));
         }
 
         services.Decorate<IAuthenticationService>((inner, _) => new GrantedLogins(inner, setup.Replaced));

@@ -9,7 +9,7 @@ internal sealed class WatchFile(NativeProgram program) : EventFile(program)
 {
     public FileWatcher Watcher { get; } = new();
 
-    public void OnChange(string place, FileChanges what, int cookie)
+    public void OnChange(string place, InotifyMask what, int cookie)
     {
         Watcher.Notify(place, what, cookie);
         Watcher.NotifySelf(place, what);

@@ -46,7 +46,7 @@ internal static class ProcessFiles
             [] or ["fd"] => new LowerNode(folder),
             ["fd", var name] => FindDescriptor(process, name, folder),
             [var name] when Links.TryGetValue(name, out var target) => LowerNode.LinkTo(target(process), folder),
-            [var name] when Texts.TryGetValue(name, out var text) => TextFile.NodeOf(place, folder, length: 0, () => text(process)),
+            [var name] when Texts.TryGetValue(name, out var text) => SystemTextFile.NodeOf(place, folder, length: 0, () => text(process)),
             _ => null,
         };
     }

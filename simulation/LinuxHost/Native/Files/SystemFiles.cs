@@ -104,7 +104,7 @@ internal static class SystemFiles
         if (Texts.TryGetValue(place, out Func<NativeProcess, string>? text))
         {
             long length = IsKernels(place) ? 0 : Encoding.UTF8.GetByteCount(text(self));
-            return TextFile.NodeOf(place, folder, length, () => text(self));
+            return SystemTextFile.NodeOf(place, folder, length, () => text(self));
         }
 
         if (Links.TryGetValue(place, out Func<NativeProcess, string>? link))

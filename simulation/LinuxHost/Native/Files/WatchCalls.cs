@@ -11,7 +11,7 @@ internal static class WatchCalls
     {
         table.Add("inotify_init", static call => Open(call, flags: 0));
         table.Add("inotify_init1", static call => Open(call, flags: call.A));
-        table.Add<WatchFile>("inotify_add_watch", static (call, file) => Add(call, file.Watcher, path: call.B, mask: (FileChanges)call.C));
+        table.Add<WatchFile>("inotify_add_watch", static (call, file) => Add(call, file.Watcher, path: call.B, mask: (InotifyMask)call.C));
         table.Add<WatchFile>("inotify_rm_watch", static (call, file) => Remove(file, watch: (int)call.B));
         table.Add("inotify_add_watch inotify_rm_watch", static call => DescriptorCalls.Mismatch(call, ErrorNumber.InvalidArgument));
     }
@@ -22,8 +22,8 @@ internal static class WatchCalls
         if (opened is HostedFile { Inode: not null } file && (file.IsReadable || file.IsWritable))
         {
             // A file on the disk has no other change of readiness than its close.
-            files.Notify(file, FileChanges.Opened);
-            file.Changed += _ => files.Notify(file, file.IsWritable ? FileChanges.ClosedAfterWriting : FileChanges.ClosedAfterReading);
+            files.Notify(file, InotifyMask.Opened);
+            file.Changed += _ => files.Notify(file, file.IsWritable ? InotifyMask.ClosedAfterWriting : InotifyMask.ClosedAfterReading);
         }
     }
 
@@ -35,25 +35,25 @@ internal static class WatchCalls
         return result;
     }
 
-    private static long Add(SystemCall call, FileWatcher watcher, long path, FileChanges mask)
+    private static long Add(SystemCall call, FileWatcher watcher, long path, InotifyMask mask)
     {
-        if (mask == FileChanges.None || mask.HasFlag(FileChanges.OnlyNew | FileChanges.AddToMask))
+        if (mask == InotifyMask.None || mask.HasFlag(InotifyMask.OnlyNew | InotifyMask.AddToMask))
         {
             return -ErrorNumber.InvalidArgument;
         }
 
-        Target target = NativeFiles.At(call, NativeFiles.WorkingFolder, call.Thread.ReadText(path), !mask.HasFlag(FileChanges.NoFollow));
+        Target target = NativeFiles.At(call, NativeFiles.WorkingFolder, call.Thread.ReadText(path), !mask.HasFlag(InotifyMask.NoFollow));
         if (FileStatusCalls.Find(call, target, out NodeStatus status) is not 0 and int error)
         {
             return -error;
         }
 
-        if (mask.HasFlag(FileChanges.OnlyFolder) && status.Type != NodeStatus.Folder)
+        if (mask.HasFlag(InotifyMask.OnlyFolder) && status.Type != NodeStatus.Folder)
         {
             return -ErrorNumber.NotDirectory;
         }
 
-        bool isTaken = mask.HasFlag(FileChanges.OnlyNew) && watcher.Watches(target.Place);
+        bool isTaken = mask.HasFlag(InotifyMask.OnlyNew) && watcher.Watches(target.Place);
         return isTaken ? -ErrorNumber.FileExists : watcher.Add(target.Place, mask);
     }
 

@@ -78,7 +78,7 @@ internal static class MachineCalls
     {
         const int Stack = 3, Core = 4, OpenFiles = 7, Resources = 16;
         int files = call.Process.Descriptors.Limit;
-        long initial = resource switch { Stack => Launcher.StackBytes, Core => 0, OpenFiles => files, _ => Unlimited };
+        long initial = resource switch { Stack => TraceeLauncher.StackBytes, Core => 0, OpenFiles => files, _ => Unlimited };
         (long soft, long hard) = call.Process.Limits.GetValueOrDefault(resource, (initial, resource == OpenFiles ? initial : Unlimited));
         (long newSoft, long newHard) = wanted == 0 ? (soft, hard) : (call.Thread.Read<long>(wanted), call.Thread.Read<long>(wanted + 8));
         if (resource is < 0 or >= Resources || (ulong)newSoft > (ulong)newHard)

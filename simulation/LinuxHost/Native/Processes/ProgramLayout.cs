@@ -42,7 +42,7 @@ internal static class ProgramLayout
         // Kernels differ in whether a write of the simulator makes a stack grow, so it has its full size.
         var stack = new FirstStack(thread, oldStack.End, StackEnd, path, Moved);
         int access = oldStack.IsExecutable ? ReadWriteExecute : ReadWrite;
-        tracee.Require("mmap", StackEnd - Launcher.StackBytes, Launcher.StackBytes, access, FixedStack, -1, 0);
+        tracee.Require("mmap", StackEnd - TraceeLauncher.StackBytes, TraceeLauncher.StackBytes, access, FixedStack, -1, 0);
         stack.Write();
         ref Registers registers = ref tracee.ChangeRegisters();
         (registers.Rip, registers.Rsp) = (Moved(registers.Rip), stack.Start);

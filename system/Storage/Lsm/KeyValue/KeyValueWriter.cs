@@ -12,9 +12,9 @@ internal sealed class KeyValueWriter(
 {
     private const ulong Term = 1;
     private const int GatherTurnsMax = 2;
-    private readonly Mailbox<PendingWrite> _queue = new(options.QueueLengthMax);
+    private readonly Mailbox<QueuedBatch> _queue = new(options.QueueLengthMax);
     private readonly EndSignal _ended = new();
-    private readonly List<PendingWrite> _group = [];
+    private readonly List<QueuedBatch> _group = [];
     private readonly WriteBatch _joined = new();
     private ulong _lastIndex = lastIndex;
     private Exception? _failure;
@@ -22,7 +22,7 @@ internal sealed class KeyValueWriter(
     public async Task WriteAsync(WriteBatch batch, CancellationToken cancellationToken)
     {
         tree.CheckLimits(batch);
-        var write = new PendingWrite(batch);
+        var write = new QueuedBatch(batch);
         if (!_queue.TryPost(write) && !await _queue.PostAsync(write, cancellationToken))
         {
             throw NewClosedException();
@@ -40,8 +40,8 @@ internal sealed class KeyValueWriter(
 
     public async Task RunAsync(CancellationToken stopping)
     {
-        using TokenSubscription subscription = stopping.Subscribe(static queue => ((Mailbox<PendingWrite>)queue!).Close(), _queue);
-        PendingWrite? left = null;
+        using TokenSubscription subscription = stopping.Subscribe(static queue => ((Mailbox<QueuedBatch>)queue!).Close(), _queue);
+        QueuedBatch? left = null;
         try
         {
             while (left is not null || await _queue.WaitToReceiveAsync(Uninterrupted.Token))
@@ -75,14 +75,14 @@ internal sealed class KeyValueWriter(
     }
 
     // Takes the first write and as many following ones as fit. Returns the write that did not fit, if any.
-    private PendingWrite? TakeGroup(PendingWrite? first)
+    private QueuedBatch? TakeGroup(QueuedBatch? first)
     {
         _group.Clear();
         _joined.Clear();
         long bytes = 0;
         while (true)
         {
-            PendingWrite? next = first;
+            QueuedBatch? next = first;
             first = null;
             if (next is null && !_queue.TryReceive(out next))
             {
@@ -119,7 +119,7 @@ internal sealed class KeyValueWriter(
             }
         }
 
-        foreach (PendingWrite write in _group)
+        foreach (QueuedBatch write in _group)
         {
             if (failure is null)
             {
@@ -141,7 +141,7 @@ internal sealed class KeyValueWriter(
             return _group[0].Batch;
         }
 
-        foreach (PendingWrite write in _group)
+        foreach (QueuedBatch write in _group)
         {
             _joined.Append(write.Batch);
         }
@@ -175,17 +175,17 @@ internal sealed class KeyValueWriter(
         }
     }
 
-    private void Abandon(Exception exception, PendingWrite? left)
+    private void Abandon(Exception exception, QueuedBatch? left)
     {
         _queue.Close();
         var failure = new LsmException($"the store in '{options.Tree.Folder}' failed: {exception.Message}", exception);
         left?.Fail(failure);
-        foreach (PendingWrite write in _group)
+        foreach (QueuedBatch write in _group)
         {
             write.Fail(failure);
         }
 
-        while (_queue.TryReceive(out PendingWrite write))
+        while (_queue.TryReceive(out QueuedBatch write))
         {
             write.Fail(failure);
         }

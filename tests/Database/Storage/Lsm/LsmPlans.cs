@@ -64,22 +64,22 @@ internal static class LsmPlans
             yield return operation with { Kind = LsmOperationKind.Apply };
         }
 
-        foreach (IReadOnlyList<PlannedChange> fewer in Fewer(operation.Changes).Where(changes => changes.Count > 0))
+        foreach (IReadOnlyList<BatchEntry> fewer in Fewer(operation.Changes).Where(changes => changes.Count > 0))
         {
             yield return operation with { Changes = fewer };
         }
 
         for (int i = 0; i < operation.Changes.Count; i++)
         {
-            PlannedChange change = operation.Changes[i];
-            PlannedChange[] simpler =
+            BatchEntry change = operation.Changes[i];
+            BatchEntry[] simpler =
             [
                 .. change.Kind is PlannedChangeKind.DeleteRange or PlannedChangeKind.DeletePrefix
-                ? [change with { Kind = PlannedChangeKind.Delete, End = 0 }] : (PlannedChange[])[],
-                .. change.Size > 0 ? [change with { Size = change.Size / 2 }] : (PlannedChange[])[],
-                .. change.Key > 0 ? [change with { Key = change.Key / 2 }] : (PlannedChange[])[],
+                ? [change with { Kind = PlannedChangeKind.Delete, End = 0 }] : (BatchEntry[])[],
+                .. change.Size > 0 ? [change with { Size = change.Size / 2 }] : (BatchEntry[])[],
+                .. change.Key > 0 ? [change with { Key = change.Key / 2 }] : (BatchEntry[])[],
             ];
-            foreach (PlannedChange one in simpler)
+            foreach (BatchEntry one in simpler)
             {
                 yield return operation with { Changes = [.. operation.Changes.Take(i), one, .. operation.Changes.Skip(i + 1)] };
             }

@@ -119,7 +119,7 @@ public sealed class AppHostTests : IDisposable
     [Fact]
     public void A_generated_password_follows_its_rules_and_depends_on_its_name()
     {
-        var rules = new Reflected(new { MinLength = 12, Lower = true, Numeric = true, MinNumeric = 3 });
+        var rules = new AspireObject(new { MinLength = 12, Lower = true, Numeric = true, MinNumeric = 3 });
 
         Assert.Matches("^[0-9]{3}[a-z0-9]{9}$", ModelValues.PasswordOf("a", rules));
         Assert.Equal(ModelValues.PasswordOf("a", rules), ModelValues.PasswordOf("a", rules));

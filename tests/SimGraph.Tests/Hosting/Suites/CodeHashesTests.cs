@@ -119,7 +119,7 @@ public sealed class CodeHashesTests : IDisposable
             blob.WriteInt32(argument);
             blob.WriteSerializedString($"{new string(letter, length)}, Shop, Version={version}, Culture=neutral, PublicKeyToken=null");
             blob.WriteUInt16(0);
-            return AssemblyVersions.RemoveFromAttribute(blob.ToArray());
+            return VersionlessNames.RemoveFromAttribute(blob.ToArray());
         }
     }
 

@@ -43,7 +43,7 @@ public sealed class RouteStateTests
             RouteText.Lines(report with { Search = search }).Where(static line => line.StartsWith("Finished", StringComparison.Ordinal)));
         Assert.Equal(
             ["checked", $"partly checked: finished {Second}", "partly checked", "not tried"],
-            new RouteTable(search, []).Rows().Select(static row => row.State));
+            new RouteStates(search, []).Rows().Select(static row => row.State));
     }
 
     [Theory]

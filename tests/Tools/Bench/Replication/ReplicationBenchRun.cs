@@ -20,7 +20,7 @@ internal sealed class ReplicationBenchRun(ReplicationBenchOptions options, Termi
         BenchView.WriteMachine(terminal);
         var view = new ReplicationBenchView(terminal);
         ClusterContender[] contenders =
-            [SimGraphCluster.Contender, SimGraphCluster.Shared, .. others, LogCeiling.One, LogCeiling.Three, RelayedLogs.Contender];
+            [SimGraphCluster.Contender, SimGraphCluster.Shared, .. others, LogCeiling.One, LogCeiling.Three, MinimalReplication.Contender];
         view.WriteConditions(options, folders.FileSystem, contenders);
         await MeasureWritesAsync(contenders, others, folders, view);
         var fanout = new List<FanoutRate>();

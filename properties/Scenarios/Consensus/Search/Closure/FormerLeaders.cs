@@ -23,10 +23,10 @@ internal sealed class FormerLeaders
             return withoutLeftovers;
         }
 
-        ulong exact = StateHash.Append(withoutLeftovers, NodeHash.OfLeaderFields(node.Core));
+        ulong exact = ObjectGraphHash.Append(withoutLeftovers, NodeHash.OfLeaderFields(node.Core));
         if (!_hashes.TryGetValue(exact, out ulong hash))
         {
-            _hashes[exact] = hash = HashAsLeader(node.Core) is { } asLeader ? StateHash.Append(withoutLeftovers, asLeader) : exact;
+            _hashes[exact] = hash = HashAsLeader(node.Core) is { } asLeader ? ObjectGraphHash.Append(withoutLeftovers, asLeader) : exact;
         }
 
         return hash;

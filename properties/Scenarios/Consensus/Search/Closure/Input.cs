@@ -2,7 +2,7 @@ using SimGraph.Cluster.Consensus;
 
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
-internal enum InputKind
+internal enum ClosureInputKind
 {
     Crash,
     Timeout,
@@ -23,4 +23,4 @@ internal enum InputKind
 /// <param name="Kind">What happens.</param>
 /// <param name="Number">For a report, the id of the follower; for a read, the committed index, if that is known.</param>
 /// <param name="Message">The message that the node receives.</param>
-internal sealed record Input(InputKind Kind, int Number = 0, ConsensusMessage? Message = null);
+internal sealed record Input(ClosureInputKind Kind, int Number = 0, ConsensusMessage? Message = null);

@@ -69,10 +69,10 @@ internal sealed class LateMessages(StepTable table)
             (ulong after, ulong answers) = (NodeHash.Of(node), NodeHash.OfOutbox(node));
             CoreInternals.Outbox(node.Core!).Clear();
             node = after == unchanged ? node : _copy.Of(state);
-            return StateHash.Append(after, answers);
+            return ObjectGraphHash.Append(after, answers);
         }
 
-        ulong nothing = StateHash.Append(unchanged, NodeHash.OfOutbox(state));
+        ulong nothing = ObjectGraphHash.Append(unchanged, NodeHash.OfOutbox(state));
         Input[] late = [.. inputs.Where(input => input.Message?.Term < state.Core!.Term)];
         HashSet<ulong> allowed = [nothing, .. late.Where(static input => input.Message!.Term == 0).Select(EffectOf)];
         return Array.TrueForAll(late, input => allowed.Contains(EffectOf(input)));

@@ -78,7 +78,7 @@ internal sealed class NodeClosures(StepTable table, LateMessages? late)
         private PerNode _sent;
 
         /// <summary>Also appends the new states to <paramref name="open"/>.</summary>
-        public void Add(Step step, NumberSets sets, Queue<int>? open)
+        public void Add(ClosureStep step, NumberSets sets, Queue<int>? open)
         {
             _sent = _sent.Union(step.Sent, sets);
             foreach (int state in (ReadOnlySpan<int>)[step.Target, step.Continued])

@@ -52,10 +52,10 @@ internal sealed class NodeDriver(ClosureBounds bounds)
         bool leads = node.Core!.Role == ConsensusRole.Leader;
         return input.Kind switch
         {
-            InputKind.Crash or InputKind.Timeout or InputKind.Receive => true,
-            InputKind.Compact => bounds.HasSnapshots && node.AppliedIndex > node.Snapshot.Index,
-            InputKind.SnapshotDelivered or InputKind.SnapshotFailed => bounds.HasSnapshots && leads,
-            InputKind.Read => bounds.HasReads && leads && node.Evidence.ReadsAccepted < ClosureBounds.Reads,
+            ClosureInputKind.Crash or ClosureInputKind.Timeout or ClosureInputKind.Receive => true,
+            ClosureInputKind.Compact => bounds.HasSnapshots && node.AppliedIndex > node.Snapshot.Index,
+            ClosureInputKind.SnapshotDelivered or ClosureInputKind.SnapshotFailed => bounds.HasSnapshots && leads,
+            ClosureInputKind.Read => bounds.HasReads && leads && node.Evidence.ReadsAccepted < ClosureBounds.Reads,
             _ => leads,
         };
     }
@@ -65,35 +65,35 @@ internal sealed class NodeDriver(ClosureBounds bounds)
     {
         switch (input.Kind)
         {
-            case InputKind.Crash:
+            case ClosureInputKind.Crash:
                 Restart(node, script);
                 break;
-            case InputKind.Timeout:
+            case ClosureInputKind.Timeout:
                 int ticks = TickUntilTimeout(node.Core!);
                 script?.Add($"tick {node.Id} {ticks}");
                 break;
-            case InputKind.Heartbeat:
+            case ClosureInputKind.Heartbeat:
                 script?.Add($"tick {node.Id}");
                 node.Core!.Tick();
                 break;
-            case InputKind.Write:
+            case ClosureInputKind.Write:
                 script?.Add($"propose {node.Id} {Payload}");
                 node.Core!.TryPropose(LogEntryKind.Command, Encoding.UTF8.GetBytes(Payload), out _);
                 break;
-            case InputKind.Compact:
+            case ClosureInputKind.Compact:
                 script?.Add($"compact {node.Id} {node.AppliedIndex}");
                 node.TakeSnapshot(node.HandedAt(node.AppliedIndex)!.Term, tail: 0);
                 break;
-            case InputKind.SnapshotDelivered or InputKind.SnapshotFailed:
-                bool delivered = input.Kind == InputKind.SnapshotDelivered;
+            case ClosureInputKind.SnapshotDelivered or ClosureInputKind.SnapshotFailed:
+                bool delivered = input.Kind == ClosureInputKind.SnapshotDelivered;
                 script?.Add($"report-snapshot {node.Id} {input.Number} {(delivered ? "delivered" : "failed")}");
                 node.Core!.ReportSnapshot(new NodeId(input.Number), delivered);
                 break;
-            case InputKind.Unreachable:
+            case ClosureInputKind.Unreachable:
                 script?.Add($"report-unreachable {node.Id} {input.Number}");
                 node.Core!.ReportUnreachable(new NodeId(input.Number));
                 break;
-            case InputKind.Read:
+            case ClosureInputKind.Read:
                 script?.Add($"read {node.Id} {node.Evidence.ReadsAccepted + 1}");
                 node.RequestRead((ulong)node.Evidence.ReadsAccepted + 1, Math.Max((ulong)input.Number, node.Core!.CommitIndex));
                 break;

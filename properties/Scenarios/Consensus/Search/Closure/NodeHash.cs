@@ -4,7 +4,7 @@ using System.Reflection;
 using SimGraph.Cluster.Consensus;
 using SimGraph.Storage.Log;
 using static System.Linq.Expressions.Expression;
-using static SimGraph.Properties.Consensus.Search.StateHash;
+using static SimGraph.Properties.Consensus.Search.ObjectGraphHash;
 
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
@@ -47,7 +47,7 @@ internal static class NodeHash
     {
         ulong hash = Append(Append(Compiled<ConsensusCore>.Hash(node.Core!), NodeDriver.HasLiveLeader(node.Core!) ? 1UL : 0), View(node));
         hash = Append(hash, node.Promises.BoundTicks(node.Core) > 0 ? 1UL : 0);
-        foreach (PendingRead read in node.Evidence.Reads)
+        foreach (UnconfirmedRead read in node.Evidence.Reads)
         {
             hash = Append(Append(hash, read.Required), read.HasQuorum ? ulong.MaxValue : read.EarlierRound);
         }
@@ -133,7 +133,7 @@ internal static class NodeHash
         foreach (FieldInfo field in owner.Type.GetFields(Instance).ExceptBy(omitted, static field => field.Name))
         {
             Expression part = Condition(Matters(owner, field), OfValue(Field(owner, field)), Constant(0UL));
-            hash = Call(typeof(StateHash), nameof(Append), null, hash, part);
+            hash = Call(typeof(ObjectGraphHash), nameof(Append), null, hash, part);
         }
 
         return hash;
@@ -145,7 +145,7 @@ internal static class NodeHash
         Expression hash = Constant(1UL);
         foreach (string name in OfLeaders)
         {
-            hash = Call(typeof(StateHash), nameof(Append), null, hash, OfValue(Field(core, name)));
+            hash = Call(typeof(ObjectGraphHash), nameof(Append), null, hash, OfValue(Field(core, name)));
         }
 
         return Lambda<Func<ConsensusCore, ulong>>(hash, core).Compile();

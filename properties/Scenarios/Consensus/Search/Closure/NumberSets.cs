@@ -54,7 +54,7 @@ internal sealed class NumberSets
         ulong hash = 1;
         foreach (int item in sorted)
         {
-            hash = StateHash.Append(hash, (ulong)item);
+            hash = ObjectGraphHash.Append(hash, (ulong)item);
         }
 
         if (!_ids.TryGetValue(hash, out int id))

@@ -1,5 +1,5 @@
 using SimGraph.Cluster.Consensus;
-using static SimGraph.Properties.Consensus.Search.StateHash;
+using static SimGraph.Properties.Consensus.Search.ObjectGraphHash;
 
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
@@ -14,9 +14,9 @@ internal sealed class Observations
     /// <param name="before">The node as the history knows it, which includes the earlier inputs of the turn.</param>
     /// <param name="after">The node after the turn.</param>
     /// <param name="vote">The hash of the votes and the requests for votes that the step sends; 0 for none.</param>
-    public Observation? OfFlush(NodeState source, Input input, CoreNode before, CoreNode after, ulong vote)
+    public Observation? OfFlush(ClosureNode source, Input input, CoreNode before, CoreNode after, ulong vote)
     {
-        bool writesLog = input.Kind != InputKind.Compact
+        bool writesLog = input.Kind != ClosureInputKind.Compact
             && (after.Snapshot != before.Snapshot || NodeHash.OfLog(after.Handed) != NodeHash.OfLog(before.Handed));
         bool isElected = after.Core!.Role == ConsensusRole.Leader && before.Core!.Role != ConsensusRole.Leader;
         bool mayChangeHistory = writesLog || after.DurableHard != before.DurableHard || isElected || Commits(before, after);
@@ -30,7 +30,7 @@ internal sealed class Observations
     /// <param name="source">The state that gets the input.</param>
     /// <param name="input">The input.</param>
     /// <param name="after">The node just before its crash.</param>
-    public Observation? OfCrash(NodeState source, Input input, CoreNode after)
+    public Observation? OfCrash(ClosureNode source, Input input, CoreNode after)
     {
         bool appends = after.Core!.Role == ConsensusRole.Leader && after.Core.Last != source.Node.Core!.Last;
         return appends || Commits(source.Node, after)
@@ -41,7 +41,7 @@ internal sealed class Observations
     private static bool Commits(CoreNode before, CoreNode after) =>
         after.SeenLeadingTerm == after.Core!.Term && after.Core.CommitIndex > before.Core!.CommitIndex;
 
-    private Observation Intern(ulong key, NodeState source, Input input, bool mayChangeHistory)
+    private Observation Intern(ulong key, ClosureNode source, Input input, bool mayChangeHistory)
     {
         if (!_known.TryGetValue(key, out Observation? observation))
         {

@@ -1,6 +1,6 @@
 using SimGraph.Cluster.Consensus;
 using SimGraph.Runtime;
-using static SimGraph.Properties.Consensus.Search.StateHash;
+using static SimGraph.Properties.Consensus.Search.ObjectGraphHash;
 
 namespace SimGraph.Properties.Consensus.Search.Closure;
 
@@ -13,16 +13,16 @@ internal sealed class StepTable
     private readonly bool _hasSingleInputs;
     private readonly StateCopy _copy = new();
     private readonly FormerLeaders _formerLeaders = new();
-    private readonly List<NodeState> _states = [];
+    private readonly List<ClosureNode> _states = [];
     private readonly List<ulong> _hashes = [];
     private readonly Dictionary<ulong, int> _stateIds = [];
     private readonly List<Input>[] _inputs = [[], [], []];
     private readonly Dictionary<ulong, int> _messageIds = [];
-    private readonly List<Step?[]> _rows = [];
-    private readonly Dictionary<(int Target, int Continued, PerNode Sent, Observation? Observation), Step> _steps = [];
+    private readonly List<ClosureStep?[]> _rows = [];
+    private readonly Dictionary<(int Target, int Continued, PerNode Sent, Observation? Observation), ClosureStep> _steps = [];
     private readonly Observations _observations = new();
     private readonly Dictionary<int, int> _betweenTurns = [];
-    private readonly Step _none = new(-1, -1, default, null);
+    private readonly ClosureStep _none = new(-1, -1, default, null);
 
     // A copy of a state that its last input has not changed, for the next input.
     private (int State, CoreNode? Node) _spare = (-1, null);
@@ -33,14 +33,16 @@ internal sealed class StepTable
         _hasSingleInputs = bounds.HasSingleInputs;
         Driver = new NodeDriver(bounds);
         Histories = new Histories(Driver);
-        List<Input> events = [new(InputKind.Heartbeat), new(InputKind.Write), new(InputKind.Timeout), new(InputKind.Crash)];
-        events.AddRange(bounds.HasSingleInputs ? [] : [new Input(InputKind.BeginLostTurn)]);
-        events.AddRange(bounds.HasReads ? [new Input(InputKind.Read)] : []);
-        events.AddRange(bounds.HasSnapshots ? [new Input(InputKind.Compact)] : []);
+        List<Input> events =
+            [new(ClosureInputKind.Heartbeat), new(ClosureInputKind.Write), new(ClosureInputKind.Timeout), new(ClosureInputKind.Crash)];
+        events.AddRange(bounds.HasSingleInputs ? [] : [new Input(ClosureInputKind.BeginLostTurn)]);
+        events.AddRange(bounds.HasReads ? [new Input(ClosureInputKind.Read)] : []);
+        events.AddRange(bounds.HasSnapshots ? [new Input(ClosureInputKind.Compact)] : []);
         for (int id = 1; id <= ClosureBounds.Nodes; id++)
         {
-            events.Add(new Input(InputKind.Unreachable, id));
-            events.AddRange(bounds.HasSnapshots ? [new(InputKind.SnapshotDelivered, id), new(InputKind.SnapshotFailed, id)] : []);
+            events.Add(new Input(ClosureInputKind.Unreachable, id));
+            events.AddRange(
+                bounds.HasSnapshots ? [new(ClosureInputKind.SnapshotDelivered, id), new(ClosureInputKind.SnapshotFailed, id)] : []);
             Intern(Driver.Started(new CoreNode(new NodeId(id))));
         }
 
@@ -59,11 +61,11 @@ internal sealed class StepTable
     /// <summary>The inputs below this number need no message, and no history rules them out.</summary>
     public int Events { get; }
 
-    public IReadOnlyList<NodeState> States => _states;
+    public IReadOnlyList<ClosureNode> States => _states;
 
     public IReadOnlyList<Input> InputsOf(int node) => _inputs[node];
 
-    /// <summary>A value that no <see cref="Step.Mark"/> has yet.</summary>
+    /// <summary>A value that no <see cref="ClosureStep.Mark"/> has yet.</summary>
     public int NextMark() => ++_mark;
 
     /// <summary>Removes the states within a turn from a set. No turn needs to overlap another, because messages stay.</summary>
@@ -79,16 +81,16 @@ internal sealed class StepTable
 
     /// <summary>Returns null if the input is not possible, has no effect, or leads out of the bounds.</summary>
     /// <exception cref="ProtocolViolationException">A check fails.</exception>
-    public Step? Of(int state, int input, in History history)
+    public ClosureStep? Of(int state, int input, in History history)
     {
-        Step?[] row = _rows[state];
+        ClosureStep?[] row = _rows[state];
         if (input >= row.Length)
         {
             Array.Resize(ref row, input + 16);
             _rows[state] = row;
         }
 
-        Step step = row[input] ??= Execute(state, input, history) ?? _none;
+        ClosureStep step = row[input] ??= Execute(state, input, history) ?? _none;
         return step == _none ? null : step;
     }
 
@@ -100,7 +102,7 @@ internal sealed class StepTable
         {
             List<Input> inputs = _inputs[message.To.Value - 1];
             _messageIds[hash] = id = inputs.Count;
-            inputs.Add(new Input(InputKind.Receive, Message: message));
+            inputs.Add(new Input(ClosureInputKind.Receive, Message: message));
         }
 
         return id;
@@ -112,10 +114,10 @@ internal sealed class StepTable
     private int Intern(CoreNode node)
     {
         ulong hash = _formerLeaders.HashOf(node);
-        return _stateIds.TryGetValue(hash, out int id) ? id : Add(new NodeState(node), hash, key: hash);
+        return _stateIds.TryGetValue(hash, out int id) ? id : Add(new ClosureNode(node), hash, key: hash);
     }
 
-    private int Add(NodeState state, ulong hash, ulong key)
+    private int Add(ClosureNode state, ulong hash, ulong key)
     {
         _states.Add(state);
         _hashes.Add(hash);
@@ -123,18 +125,18 @@ internal sealed class StepTable
         return _stateIds[key] = _states.Count - 1;
     }
 
-    private Step? Execute(int state, int number, in History history)
+    private ClosureStep? Execute(int state, int number, in History history)
     {
-        NodeState source = _states[state];
+        ClosureNode source = _states[state];
         Input input = _inputs[source.Node.Id.Value - 1][number];
 
         // A crash before the Ready is taken has the same effect as a crash before the turn.
-        if (source.IsInTurn && input.Kind is InputKind.Crash or InputKind.BeginLostTurn)
+        if (source.IsInTurn && input.Kind is ClosureInputKind.Crash or ClosureInputKind.BeginLostTurn)
         {
             return null;
         }
 
-        if (input.Kind == InputKind.BeginLostTurn)
+        if (input.Kind == ClosureInputKind.BeginLostTurn)
         {
             ulong key = Append(_hashes[state], (ulong)TurnEnd.Crash);
             int begun = _stateIds.TryGetValue(key, out int id) ? id : Add(new(source.Node, TurnEnd.Crash, state), _hashes[state], key);
@@ -151,9 +153,9 @@ internal sealed class StepTable
         return Driver.IsEnabled(source.Node, input) ? Run(state, number, input, history) : null;
     }
 
-    private Step? Run(int state, int number, Input input, in History history)
+    private ClosureStep? Run(int state, int number, Input input, in History history)
     {
-        NodeState source = _states[state];
+        ClosureNode source = _states[state];
         CoreNode node = _spare.State == state ? _spare.Node! : _copy.Of(source.Node);
         _spare = (-1, null);
         Driver.Begin(node, input, script: null);
@@ -166,7 +168,7 @@ internal sealed class StepTable
         if (inTurn == _hashes[state] && OnlyRepeats(source, number, node, history))
         {
             CoreInternals.Outbox(node.Core!).Clear();
-            _spare = input.Kind == InputKind.Receive ? (state, node) : _spare;
+            _spare = input.Kind == ClosureInputKind.Receive ? (state, node) : _spare;
             return null;
         }
 
@@ -187,13 +189,13 @@ internal sealed class StepTable
         int target = Intern(node);
 
         // The real loop ticks after the other inputs of a turn.
-        bool goesOn = !_hasSingleInputs && input.Kind != InputKind.Timeout && inTurn != _hashes[target];
+        bool goesOn = !_hasSingleInputs && input.Kind != ClosureInputKind.Timeout && inTurn != _hashes[target];
         int continued = goesOn ? Continued(source with { Ended = target }, input, inTurn, history) : target;
         return StepTo(target, continued, sent, observation);
     }
 
     /// <summary>Whether an input that has left the state as it is sends nothing, or only what it also sends after the turn.</summary>
-    private bool OnlyRepeats(NodeState source, int input, CoreNode node, in History history)
+    private bool OnlyRepeats(ClosureNode source, int input, CoreNode node, in History history)
     {
         List<ConsensusMessage> outbox = CoreInternals.Outbox(node.Core!);
         if (node.Promises.Check(node.Core!) is not null)
@@ -232,7 +234,7 @@ internal sealed class StepTable
     }
 
     /// <summary>The state in which the turn continues. Few are new, so repeating their input is cheaper than copying each.</summary>
-    private int Continued(NodeState source, Input input, ulong hash, in History history)
+    private int Continued(ClosureNode source, Input input, ulong hash, in History history)
     {
         ulong key = Append(hash, (ulong)source.End);
         if (_stateIds.TryGetValue(key, out int id))
@@ -247,11 +249,11 @@ internal sealed class StepTable
         return Add(source with { Node = node }, hash, key);
     }
 
-    private Step StepTo(int target, int continued, PerNode sent, Observation? observation)
+    private ClosureStep StepTo(int target, int continued, PerNode sent, Observation? observation)
     {
-        if (!_steps.TryGetValue((target, continued, sent, observation), out Step? step))
+        if (!_steps.TryGetValue((target, continued, sent, observation), out ClosureStep? step))
         {
-            _steps[(target, continued, sent, observation)] = step = new Step(target, continued, sent, observation);
+            _steps[(target, continued, sent, observation)] = step = new ClosureStep(target, continued, sent, observation);
         }
 
         return step;

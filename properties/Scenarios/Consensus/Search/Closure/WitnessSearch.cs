@@ -20,7 +20,7 @@ internal sealed class WitnessSearch(StepTable table)
     public bool IsExhausted => _states >= StatesMax || _replays >= ReplaysMax;
 
     /// <summary>Returns null if it finds none.</summary>
-    public Witness? Find(HistorySets alarm, CancellationToken cancellation)
+    public FailingExecution? Find(HistorySets alarm, CancellationToken cancellation)
     {
         _distances = DistancesTo(alarm);
         _seen.Clear();
@@ -67,7 +67,7 @@ internal sealed class WitnessSearch(StepTable table)
         return distances;
     }
 
-    private Witness? Try(State state, int node, int input)
+    private FailingExecution? Try(State state, int node, int input)
     {
         try
         {
@@ -90,9 +90,9 @@ internal sealed class WitnessSearch(StepTable table)
                 moves.Insert(0, new WitnessMove(at.Mover, table.InputsOf(at.Mover)[at.Input], end));
             }
 
-            moves.RemoveAll(static move => move.Input.Kind == InputKind.BeginLostTurn);
+            moves.RemoveAll(static move => move.Input.Kind == ClosureInputKind.BeginLostTurn);
             _replays++;
-            return Witness.Shortest(moves, table.Driver);
+            return FailingExecution.Shortest(moves, table.Driver);
         }
     }
 

@@ -14,9 +14,9 @@ internal sealed record CauseNeed(string Without, bool FailsAtOnce, int Failing, 
     internal OccurredFault? Fault { get; init; }
 
     /// <summary>How the run ends without a needed fault, but with all that are not needed; null if there are none.</summary>
-    internal Shrinking.TrialResult? WithAllOthers { get; init; }
+    internal Shrinking.VariantEnd? WithAllOthers { get; init; }
 
-    internal bool HasSubstitute => WithAllOthers == Shrinking.TrialResult.FailsAlike;
+    internal bool HasSubstitute => WithAllOthers == Shrinking.VariantEnd.FailsAlike;
 
     /// <summary>An option with its value, or an item of a list, as a noun phrase.</summary>
     internal string Subject { get; init; } = Without;

@@ -176,7 +176,7 @@ internal sealed class CauseSearch
                 : Test(name, plan, PlanWith(kept.Except(left)), [.. _kept.Except(left.OfType<RandomFault>())])
                     ?? (left.Any(search.IsNeeded) ? new CauseNeed(name, FailsAtOnce: false, 0, 0) : null);
             object[] meant = need is { IsNeeded: true } ? left : [.. element];
-            TrialResult? withOthers = need is { IsNeeded: true } && kept.Count < all.Length ? search.TryWithout(left) : null;
+            VariantEnd? withOthers = need is { IsNeeded: true } && kept.Count < all.Length ? search.TryWithout(left) : null;
             OccurredFault fault = FaultOf(meant[^1]) with { Count = meant.Length };
             _needs.AddRange(need is null ? [] : [need with { Fault = fault, WithAllOthers = withOthers }]);
         }
@@ -199,10 +199,10 @@ internal sealed class CauseSearch
     private CauseNeed? Test(string name, object withElement, object plan, IReadOnlyList<RandomFault> faults)
     {
         Progress?.Invoke(name, _runs);
-        TrialResult trial = Try(plan, faults);
-        if (trial is TrialResult.Unknown or TrialResult.FailsAlike)
+        VariantEnd trial = Try(plan, faults);
+        if (trial is VariantEnd.Unknown or VariantEnd.FailsAlike)
         {
-            return trial == TrialResult.Unknown ? null : new CauseNeed(name, FailsAtOnce: true, 0, 0);
+            return trial == VariantEnd.Unknown ? null : new CauseNeed(name, FailsAtOnce: true, 0, 0);
         }
 
         // If other seeds pass with the element too, it proves nothing that they pass without it.
@@ -211,7 +211,7 @@ internal sealed class CauseSearch
         return ShouldStop ? null : new CauseNeed(name, FailsAtOnce: false, failing, usesOthers ? _options.Courses : 0);
     }
 
-    private TrialResult Try(object plan, IReadOnlyList<RandomFault> faults) => Execute([() => _unvaried.Observe(
+    private VariantEnd Try(object plan, IReadOnlyList<RandomFault> faults) => Execute([() => _unvaried.Observe(
         RequestOf(_case.Seed, new PinnedFaults(_case.CreateChoices(), faults)),
         observed => SameFailure.TryRun(_scenario, observed, plan))]).FirstOrDefault();
 
@@ -275,20 +275,20 @@ internal sealed class CauseSearch
     {
         IEnumerable<ulong> seeds = Enumerable.Range(1, _options.Courses).Select(number => Seeds.Derive(_case.Seed, (ulong)number));
         return Execute([.. seeds.Select(seed => (Func<ScenarioOutcome?>)(() => SameFailure.TryRun(_scenario, requestOf(seed), plan)))])
-            .Count(static trial => trial == TrialResult.FailsAlike);
+            .Count(static trial => trial == VariantEnd.FailsAlike);
     }
 
     /// <summary>Returns the results of the variants that have begun in time.</summary>
-    private List<TrialResult> Execute(Func<ScenarioOutcome?>[] variants)
+    private List<VariantEnd> Execute(Func<ScenarioOutcome?>[] variants)
     {
-        List<TrialResult> trials = [];
+        List<VariantEnd> trials = [];
         foreach (Func<ScenarioOutcome?>[] batch in variants.Chunk(_options.Jobs).TakeWhile(_ => !ShouldStop))
         {
             _runs += batch.Length;
             foreach (ScenarioOutcome? outcome in ParallelRunner.Run(batch, _options.Jobs, _options.Time - _clock.Elapsed, (_, _) => null))
             {
                 trials.Add(SameFailure.Judge(outcome?.Result, _wanted));
-                _failsWithoutFaults |= trials[^1] == TrialResult.FailsAlike && outcome!.Result.Faults.Count == 0;
+                _failsWithoutFaults |= trials[^1] == VariantEnd.FailsAlike && outcome!.Result.Faults.Count == 0;
             }
         }
 

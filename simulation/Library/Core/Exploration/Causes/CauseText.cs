@@ -66,8 +66,8 @@ internal static class CauseText
         string time = need.Fault?.Event is { } happened ? Invariant($", at {happened.At.TotalSeconds:0.000} s") : string.Empty;
         string proof = need.WithAllOthers switch
         {
-            TrialResult.FailsAlike => "other faults of this run can take its place",
-            TrialResult.Unknown => $"with fewer faults, this seed does not fail otherwise{others}",
+            VariantEnd.FailsAlike => "other faults of this run can take its place",
+            VariantEnd.Unknown => $"with fewer faults, this seed does not fail otherwise{others}",
             _ => $"this seed does not fail otherwise{others}",
         };
         return need.Fault is { } fault ? $"{context.Of(fault).Phrase}{time}: {proof}" : $"{need.Without}: nothing fails{others}";

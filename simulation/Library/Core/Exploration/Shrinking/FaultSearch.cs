@@ -11,12 +11,12 @@ namespace SimGraph.Simulation.Exploration.Shrinking;
 /// <param name="faults">The faults of the failing run, earliest first.</param>
 /// <param name="run">Runs a trial that has only the given faults.</param>
 /// <param name="canContinue">Returns false when the caller has no time left.</param>
-internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList<T>, TrialResult> run, Func<bool> canContinue)
+internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList<T>, VariantEnd> run, Func<bool> canContinue)
 {
     private const int HalvingTrialsMax = 48;
 
     private readonly int[] _all = [.. Enumerable.Range(0, faults.Count)];
-    private readonly List<(int[] Faults, TrialResult Result)> _trials = [([.. Enumerable.Range(0, faults.Count)], TrialResult.FailsAlike)];
+    private readonly List<(int[] Faults, VariantEnd Result)> _trials = [([.. Enumerable.Range(0, faults.Count)], VariantEnd.FailsAlike)];
     private int[] _kept = [.. Enumerable.Range(0, faults.Count)];
 
     /// <summary>Whether a fault is of a frequent and usually harmless kind. Bisection then prefers the others.</summary>
@@ -34,36 +34,36 @@ internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList
         .Max(static trial => (int?)trial.Length);
 
     /// <summary>Whether a trial with this fault fails in the same way, and the same trial without it does not.</summary>
-    public bool IsNeeded(T fault) => _trials.Exists(with => with.Result == TrialResult.FailsAlike
+    public bool IsNeeded(T fault) => _trials.Exists(with => with.Result == VariantEnd.FailsAlike
         && Array.FindAll(with.Faults, index => !Equals(faults[index], fault)) is var fewer
-        && Known(fewer) is TrialResult.Passes or TrialResult.FailsOtherwise);
+        && Known(fewer) is VariantEnd.Passes or VariantEnd.FailsOtherwise);
 
-    public TrialResult TryWithoutAny() => Try([]);
+    public VariantEnd TryWithoutAny() => Try([]);
 
     /// <summary>Runs a trial with all faults but these. <see cref="Kept"/> may change.</summary>
-    public TrialResult TryWithout(IReadOnlyList<T> some) => Try(Array.FindAll(_all, index => !some.Contains(faults[index])));
+    public VariantEnd TryWithout(IReadOnlyList<T> some) => Try(Array.FindAll(_all, index => !some.Contains(faults[index])));
 
     /// <summary>Searches for a passing run that differs little. Each trial omits one fault, or all from one on.</summary>
     /// <param name="suspect">The position of the fault that is tried first.</param>
     public void FindDeciding(int suspect)
     {
-        if (TryWithoutAny() == TrialResult.FailsAlike || Deciding is not null || PassesWithout(suspect))
+        if (TryWithoutAny() == VariantEnd.FailsAlike || Deciding is not null || PassesWithout(suspect))
         {
             return;
         }
 
-        PassesWithout(FindLastNeeded(static trial => trial != TrialResult.Passes));
+        PassesWithout(FindLastNeeded(static trial => trial != VariantEnd.Passes));
 
-        bool PassesWithout(int fault) => Try([.. _all.Where(index => index != fault)]) == TrialResult.Passes;
+        bool PassesWithout(int fault) => Try([.. _all.Where(index => index != fault)]) == VariantEnd.Passes;
     }
 
     /// <summary>Removes the faults after the last needed one, and then tries that one alone.</summary>
     public void RemoveLate()
     {
-        if (TryWithoutAny() != TrialResult.FailsAlike)
+        if (TryWithoutAny() != VariantEnd.FailsAlike)
         {
             // A trial that exceeds its steps is more likely a hang than a pass.
-            Try([FindLastNeeded(static trial => trial is TrialResult.FailsAlike or TrialResult.Unknown)]);
+            Try([FindLastNeeded(static trial => trial is VariantEnd.FailsAlike or VariantEnd.Unknown)]);
         }
     }
 
@@ -77,11 +77,11 @@ internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList
 
         int limit = _trials.Count + HalvingTrialsMax;
         Halving.Reduce(
-            _kept, fewer => Try([.. fewer]) == TrialResult.FailsAlike ? fewer : null, () => _trials.Count < limit && canContinue());
+            _kept, fewer => Try([.. fewer]) == VariantEnd.FailsAlike ? fewer : null, () => _trials.Count < limit && canContinue());
     }
 
     // The last fault is the likeliest, because a run ends at its violation.
-    private int FindLastNeeded(Func<TrialResult, bool> countsAsFailing)
+    private int FindLastNeeded(Func<VariantEnd, bool> countsAsFailing)
     {
         (int passing, int failing) = (0, _all.Length);
         for (int count = Array.FindLastIndex(_all, index => !IsMinor(faults[index])); failing - passing > 1 && canContinue();)
@@ -100,21 +100,21 @@ internal sealed class FaultSearch<T>(IReadOnlyList<T> faults, Func<IReadOnlyList
         return major.Length > 0 ? major[major.Length / 2] : IsMinor(faults[passing]) ? (passing + failing) / 2 : passing + 1;
     }
 
-    private IEnumerable<int[]> Passing() => from trial in _trials where trial.Result == TrialResult.Passes select trial.Faults;
+    private IEnumerable<int[]> Passing() => from trial in _trials where trial.Result == VariantEnd.Passes select trial.Faults;
 
-    private TrialResult? Known(int[] some) =>
+    private VariantEnd? Known(int[] some) =>
         _trials.FindIndex(trial => trial.Faults.AsSpan().SequenceEqual(some)) is >= 0 and var place ? _trials[place].Result : null;
 
-    private TrialResult Try(int[] some)
+    private VariantEnd Try(int[] some)
     {
         if (Known(some) is { } known)
         {
             return known;
         }
 
-        TrialResult result = canContinue() ? run([.. some.Select(index => faults[index])]) : TrialResult.Unknown;
+        VariantEnd result = canContinue() ? run([.. some.Select(index => faults[index])]) : VariantEnd.Unknown;
         _trials.Add((some, result));
-        _kept = result == TrialResult.FailsAlike && some.Length < _kept.Length ? some : _kept;
+        _kept = result == VariantEnd.FailsAlike && some.Length < _kept.Length ? some : _kept;
         return result;
     }
 }

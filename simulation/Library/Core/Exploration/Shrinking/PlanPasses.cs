@@ -60,7 +60,7 @@ internal sealed class PlanPasses : IShrinkPasses
         FailingCase first = loop.Smallest;
         IReadOnlyList<object> lines = PlanScripts.LinesOf(first.Plan);
         long stepsMax = SameFailure.StepsOfVariant(loop.First.Result.Steps);
-        TrialResult Run(IReadOnlyList<object> kept) => loop.TryWithin(
+        VariantEnd Run(IReadOnlyList<object> kept) => loop.TryWithin(
             stepsMax, first with { Plan = PlanScripts.Without(first.Plan, lines.Except(kept, ReferenceEqualityComparer.Instance)!) });
 
         object[] begun = [.. lines.Where(line => PlanScripts.StartOf(line) <= loop.First.Result.Violation!.At)];

@@ -36,7 +36,7 @@ internal static class PreemptionPasses
         var none = whole.Fixed.RemoveRange(taken.Sites).SetItem(PreemptionSites.Group, FixedAnswer.Least);
         FailingCase Keeping(IEnumerable<string> kept) =>
             whole with { Fixed = none.SetItems(kept.Select(static site => KeyValuePair.Create(site, FixedAnswer.Largest))) };
-        TrialResult Run(IReadOnlyList<string> kept) => loop.TryWithin(stepsMax, Keeping(kept));
+        VariantEnd Run(IReadOnlyList<string> kept) => loop.TryWithin(stepsMax, Keeping(kept));
 
         var search = new FaultSearch<string>(taken.Sites, Run, () => loop.CanContinue);
         search.RemoveLate();

@@ -15,11 +15,11 @@ internal static class SameFailure
 
     /// <param name="variant">The result of a variant; null if it has thrown, or was abandoned.</param>
     /// <param name="wanted">The violation of the failing run.</param>
-    public static TrialResult Judge(RunResult? variant, Violation wanted) => variant switch
+    public static VariantEnd Judge(RunResult? variant, Violation wanted) => variant switch
     {
-        { Violation: { } violation } => IsSame(violation, wanted) ? TrialResult.FailsAlike : TrialResult.FailsOtherwise,
-        { Stopped: false } => TrialResult.Passes,
-        _ => TrialResult.Unknown,
+        { Violation: { } violation } => IsSame(violation, wanted) ? VariantEnd.FailsAlike : VariantEnd.FailsOtherwise,
+        { Stopped: false } => VariantEnd.Passes,
+        _ => VariantEnd.Unknown,
     };
 
     /// <summary>Runs an edited plan. Returns null if the scenario throws.</summary>

@@ -121,11 +121,11 @@ internal sealed class ShrinkLoop(IPlannedScenario scenario, FailingCase failing,
     public bool Try(FailingCase candidate) => TryFirst([new ShrinkCandidate(string.Empty, candidate)], []);
 
     /// <summary>Accepts a case if it fails in the same way within a number of steps, even if its run is longer.</summary>
-    public TrialResult TryWithin(long stepsMax, FailingCase candidate)
+    public VariantEnd TryWithin(long stepsMax, FailingCase candidate)
     {
         ScenarioOutcome? outcome = Execute([(RequestOf(candidate), candidate.Plan)], stepsMax)[0];
-        TrialResult result = SameFailure.Judge(outcome?.Result, First.Result.Violation!);
-        if (result == TrialResult.FailsAlike)
+        VariantEnd result = SameFailure.Judge(outcome?.Result, First.Result.Violation!);
+        if (result == VariantEnd.FailsAlike)
         {
             FewestSteps = long.MaxValue;
             Accept(candidate, outcome!);

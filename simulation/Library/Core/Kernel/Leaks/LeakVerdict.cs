@@ -43,9 +43,9 @@ internal sealed class LeakVerdict(RunFindings findings, string check, Func<IRead
         [
             .. from first in open.DistinctBy(static one => one.Name)
                let message = messageOf([.. open.OrderBy(one => one.Name != first.Name)])
-               select new Violation(ViolationClass.Leak, check, isCancelled ? $"{message}\n{StopRule.Advice}" : message)
+               select new Violation(ViolationClass.Leak, check, isCancelled ? $"{message}\n{StopPolicy.Advice}" : message)
                {
-                   Detail = isCancelled ? StopRule.CancelledWork : null,
+                   Detail = isCancelled ? StopPolicy.CancelledWork : null,
                    Leak = first.Name,
                    IsOfPackage = first.Kind == LeftoverKind.OfPackage,
                },

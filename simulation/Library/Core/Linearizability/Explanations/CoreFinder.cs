@@ -15,7 +15,7 @@ namespace SimGraph.Simulation.Linearizability.Explanations;
 
 /// <summary>Finds a small part of a history that is not linearizable either.</summary>
 internal sealed class CoreFinder<TState, TAction>(
-    ISequentialModel<TState, TAction> model, Partition<TState, TAction> partition, Operation<TAction> broken, SearchBudget budget)
+    ISequentialModel<TState, TAction> model, Partition<TState, TAction> partition, Operation<TAction> broken, CheckBudget budget)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
 {
@@ -164,7 +164,7 @@ internal sealed class CoreFinder<TState, TAction>(
 
     private bool IsBroken(List<Kept<TAction>> rest)
     {
-        SearchBudget part = budget.Part(Math.Max(_stepsPerAttempt, StepsPerOperation * rest.Count), budget.MemoryBytesMax);
+        CheckBudget part = budget.Part(Math.Max(_stepsPerAttempt, StepsPerOperation * rest.Count), budget.MemoryBytesMax);
         Partition<TState, TAction> smaller = partition with { Operations = [.. rest.Select(static kept => kept.Now)] };
         Verdict verdict = new LinearizabilitySearch<TState, TAction>(model, smaller).Run(part).Verdict;
         budget.Charge(part);

@@ -7,7 +7,7 @@ namespace SimGraph.Simulation.Linearizability.Explanations;
 /// <param name="partition">A non-linearizable partition.</param>
 /// <param name="budget">Limits the work. If it runs out, the explanation is correct but not minimal.</param>
 internal sealed class Explainer<TState, TAction>(
-    ISequentialModel<TState, TAction> model, Partition<TState, TAction> partition, SearchBudget budget)
+    ISequentialModel<TState, TAction> model, Partition<TState, TAction> partition, CheckBudget budget)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
 {
@@ -30,7 +30,7 @@ internal sealed class Explainer<TState, TAction>(
         IEnumerable<Operation<TAction>> contradiction = first is null
             ? partition.Operations.Where(operation => operation.CalledAt <= blocked.ReturnedAt)
             : Until(partition.Operations, broken.ReturnedAt);
-        SearchBudget most = budget.Part(budget.StepsMax - (2 * _stepsPerSearch) - budget.Steps, budget.MemoryBytesMax);
+        CheckBudget most = budget.Part(budget.StepsMax - (2 * _stepsPerSearch) - budget.Steps, budget.MemoryBytesMax);
         var finder = new CoreFinder<TState, TAction>(model, partition, broken, most);
         List<Kept<TAction>> rest = finder.Reduce(contradiction);
         budget.Charge(most);
@@ -103,7 +103,7 @@ internal sealed class Explainer<TState, TAction>(
         return until;
     }
 
-    private List<Placed<TState, TAction>> Order(List<Operation<TAction>> operations, SearchResult found)
+    private List<Placed<TState, TAction>> Order(List<Operation<TAction>> operations, Linearization found)
     {
         TState state = partition.Initial;
         var order = new List<Placed<TState, TAction>>(found.Order.Length);
@@ -116,10 +116,10 @@ internal sealed class Explainer<TState, TAction>(
         return order;
     }
 
-    private SearchResult Search(List<Operation<TAction>> operations)
+    private Linearization Search(List<Operation<TAction>> operations)
     {
-        SearchBudget part = budget.Part(_stepsPerSearch, budget.MemoryBytesMax);
-        SearchResult result = new LinearizabilitySearch<TState, TAction>(model, partition with { Operations = operations }).Run(part);
+        CheckBudget part = budget.Part(_stepsPerSearch, budget.MemoryBytesMax);
+        Linearization result = new LinearizabilitySearch<TState, TAction>(model, partition with { Operations = operations }).Run(part);
         budget.Charge(part);
         return result;
     }

@@ -63,7 +63,7 @@ internal sealed class LinearizabilitySearch<TState, TAction>
     }
 
     /// <summary>Continues until there is a verdict or the budget runs out.</summary>
-    public SearchResult Run(SearchBudget budget)
+    public Linearization Run(CheckBudget budget)
     {
         while (_unanswered > 0)
         {
@@ -91,7 +91,7 @@ internal sealed class LinearizabilitySearch<TState, TAction>
         return Result(Verdict.Linearizable);
     }
 
-    private SearchResult Result(Verdict verdict) => new(
+    private Linearization Result(Verdict verdict) => new(
         verdict,
         verdict == Verdict.Linearizable ? _order[.._depth] : [],
         _visited.Count,

@@ -6,7 +6,7 @@
 namespace SimGraph.Simulation.Linearizability.Search;
 
 /// <summary>Searches partitions until one is not linearizable, all have a verdict, or a limit is reached.</summary>
-internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TAction> model, SearchBudget budget)
+internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TAction> model, CheckBudget budget)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
 {
@@ -18,7 +18,7 @@ internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TA
     /// <summary>Adds a partition.</summary>
     /// <param name="partition">The partition to search.</param>
     /// <param name="report">Receives the state of the search after every turn.</param>
-    public void Add(Partition<TState, TAction> partition, Action<SearchResult> report) => _open.Add(new Entry(partition, report));
+    public void Add(Partition<TState, TAction> partition, Action<Linearization> report) => _open.Add(new Entry(partition, report));
 
     public void Run()
     {
@@ -59,19 +59,19 @@ internal sealed class SearchInTurns<TState, TAction>(ISequentialModel<TState, TA
     private bool TakeTurn(Entry entry, long steps, long memory)
     {
         entry.Search ??= new LinearizabilitySearch<TState, TAction>(model, entry.Partition);
-        SearchBudget part = budget.Part(steps, memory);
-        SearchResult result = entry.Search.Run(part);
+        CheckBudget part = budget.Part(steps, memory);
+        Linearization result = entry.Search.Run(part);
         budget.Charge(part);
         entry.Report(result);
         _isBroken |= result.Verdict == Verdict.NotLinearizable;
         return result.Verdict != Verdict.Unknown;
     }
 
-    private sealed class Entry(Partition<TState, TAction> partition, Action<SearchResult> report)
+    private sealed class Entry(Partition<TState, TAction> partition, Action<Linearization> report)
     {
         public Partition<TState, TAction> Partition { get; } = partition;
 
-        public Action<SearchResult> Report { get; } = report;
+        public Action<Linearization> Report { get; } = report;
 
         public LinearizabilitySearch<TState, TAction>? Search { get; set; }
     }

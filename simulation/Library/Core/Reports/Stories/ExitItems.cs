@@ -17,7 +17,7 @@ internal static class ExitItems
             {
                 yield return new StoryItem(exit, $"{exit.Machine} exits by itself, and is still down at the end", StoryWeights.Fault)
                 {
-                    Evidence = Evidence.Exit,
+                    Evidence = ItemKind.Exit,
                     Explanations = [.. logged
                         .Where(item => item.Source.Kind == TraceKind.Output && item.Source.Machine == life.Key && item.Event > boot.Number)
                         .OrderBy(static item => item.Weight).TakeLast(1)],

@@ -35,12 +35,12 @@ internal sealed class FailedPart
 
     /// <summary>Returns the last thing that each hanging or leaking machine did itself.</summary>
     public IEnumerable<StoryItem> LastActions(List<StoryItem> items) => _machines.Take(_isWaiting ? LastActionsMax : 0)
-        .Select(machine => items.FindLast(item => item is Exchange exchange
+        .Select(machine => items.FindLast(item => item is StoryCall exchange
             ? exchange.Request.From == machine && !exchange.IsOpaque : !item.IsFault && item.Source.Machine == machine))
         .OfType<StoryItem>();
 
     // The fault of a link belongs to one machine, and names the other.
-    private static bool Concerns(StoryItem item, string machine) => item is Exchange exchange
-        ? exchange.Descendants.OfType<Exchange>().Prepend(exchange).Any(one => one.Request.From == machine || one.Request.To == machine)
+    private static bool Concerns(StoryItem item, string machine) => item is StoryCall exchange
+        ? exchange.Descendants.OfType<StoryCall>().Prepend(exchange).Any(one => one.Request.From == machine || one.Request.To == machine)
         : item.Source.Machine == machine || item.Text.Split(' ', ':', ',').Contains(machine);
 }

@@ -27,7 +27,7 @@ internal static partial class LogItems
         string line = $"{entry.Source.Machine} prints: {entry}";
         if (entry.Exception is not null)
         {
-            return new StoryItem(entry.Source, line, StoryWeights.Fault) { Evidence = Evidence.Exception };
+            return new StoryItem(entry.Source, line, StoryWeights.Fault) { Evidence = ItemKind.Exception };
         }
 
         double weight = WeightOf($"{entry.Source.Text} {entry.Message}");
@@ -54,20 +54,20 @@ internal static partial class LogItems
         string place = caller is null ? string.Empty : $"    {SourceFrame.WithoutNamespace(caller)}";
         string line = $"{machine}{level.ToString().ToUpperInvariant()} {StoryText.Clip(text, LoggedLengthMax)}{place}";
         return level == LogLevel.Warning ? new StoryItem(note, line, StoryWeights.Notable)
-            : new StoryItem(note, line, level == LogLevel.Error ? StoryWeights.Fault : StoryWeights.Severe) { Evidence = Evidence.Error };
+            : new StoryItem(note, line, level == LogLevel.Error ? StoryWeights.Fault : StoryWeights.Severe) { Evidence = ItemKind.Error };
     }
 
     private static StoryItem? OfTopic(TraceRecord note, Traffic traffic) =>
         (note.Kind == TraceKind.Note ? note.Text?.Split(": ", 2) : null) switch
         {
-            ["switch", var text] => new(note, $"SWITCH on {note.Machine}: {text}", StoryWeights.Background) { Evidence = Evidence.Switch },
+            ["switch", var text] => new(note, $"SWITCH on {note.Machine}: {text}", StoryWeights.Background) { Evidence = ItemKind.Switch },
             ["overlap", var text] => new(note, $"SWITCH on {note.Machine}: {text}", StoryWeights.Background)
             {
-                Evidence = Evidence.Overlap,
+                Evidence = ItemKind.Overlap,
                 Explanations = [.. traffic.Handlers.OpenAt(note).Take(2)],
             },
-            ["file lock", var text] => new(note, $"{note.Machine} {text}", StoryWeights.Notable) { Evidence = Evidence.Lock },
-            ["stop", _] => new(note, $"{note.Machine} {note.Text}", StoryWeights.Detail) { Evidence = Evidence.Stop },
+            ["file lock", var text] => new(note, $"{note.Machine} {text}", StoryWeights.Notable) { Evidence = ItemKind.Lock },
+            ["stop", _] => new(note, $"{note.Machine} {note.Text}", StoryWeights.Detail) { Evidence = ItemKind.Stop },
             ["stall", var text] => new(note, $"FAULT on {note.Machine}, {text}", StoryWeights.Detail) { IsFault = true },
             _ => null,
         };

@@ -65,7 +65,7 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         };
 
         // The fault precedes the send that it strikes, and follows the request whose answer it strikes.
-        Exchange[] affected = [.. traffic.On(fault.Second).Where(exchange => exchange.End > fault.Number
+        StoryCall[] affected = [.. traffic.On(fault.Second).Where(exchange => exchange.End > fault.Number
             && (kind == NetworkFault.Mute || traffic.EventAt(exchange.Request.Sent).At <= fault.At))];
         bool isLoss = kind is NetworkFault.Reset or NetworkFault.LostInFlight or NetworkFault.HalfOpen;
         return new StoryItem(fault, $"FAULT {text}", WeightOf(kind))
@@ -93,7 +93,7 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
             _ => $"slow network between {machine} and {other}",
         };
         long end = isCut ? heal?.Number ?? long.MaxValue : fault.Number;
-        Exchange[] affected = kind == NetworkFault.PartialRead ? [] : [.. traffic.Exchanges.Where(exchange =>
+        StoryCall[] affected = kind == NetworkFault.PartialRead ? [] : [.. traffic.Exchanges.Where(exchange =>
             exchange.Request.Sent < end && exchange.End > fault.Number && Joins(exchange.Request)
             && Consequence(exchange).Length > 0)];
         string until = heal is null ? string.Empty : $" until {StoryText.Seconds(heal.At)}";
@@ -108,7 +108,7 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         };
 
         // A cut only holds bytes back. They are lost if something else ends the connection.
-        string Consequence(Exchange exchange) => exchange switch
+        string Consequence(StoryCall exchange) => exchange switch
         {
             _ when !isCut => ConsequenceFor(exchange, kind),
             { HasArrived: false } => $": it holds back {exchange.Brief}",
@@ -121,7 +121,7 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         bool Leads(string from, string to) => from == machine && to == (other ?? to);
     }
 
-    private string ConsequenceFor(Exchange exchange, NetworkFault kind) => exchange switch
+    private string ConsequenceFor(StoryCall exchange, NetworkFault kind) => exchange switch
     {
         _ when kind is NetworkFault.Stall or NetworkFault.Clog or NetworkFault.SlowLink => DelayFor(exchange),
         { HasArrived: false } => $": {exchange.Brief} is lost",
@@ -129,7 +129,7 @@ internal sealed class NetworkFaultItems(IReadOnlyList<TraceRecord> events, Traff
         _ => string.Empty,
     };
 
-    private string DelayFor(Exchange exchange) => exchange switch
+    private string DelayFor(StoryCall exchange) => exchange switch
     {
         { HasArrived: false } => $" while {exchange.Brief} is in transit",
         _ when DelayOf(exchange.Request) is { } delay => $": {exchange.Brief} is delayed by {delay}",

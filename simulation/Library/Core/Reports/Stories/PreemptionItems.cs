@@ -26,7 +26,7 @@ internal static class PreemptionItems
             int others = begin == shown[0] ? all.Length - shown.Length : 0;
             yield return new StoryItem(begin, $"SWITCH on {begin.Machine}: {Begins}{place}", StoryWeights.Background)
             {
-                Evidence = Evidence.Preemption,
+                Evidence = ItemKind.Preemption,
                 Remark = others == 0 ? string.Empty : $" (the story omits {StoryText.Count(others, "earlier preemption")})",
                 Explanations = end is null ? []
                     : [new StoryItem(end, $"SWITCH on {end.Machine}: {Ends}{place.Split(", ")[0]}", StoryWeights.Background)],

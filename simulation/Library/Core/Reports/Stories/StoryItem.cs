@@ -25,7 +25,7 @@ internal class StoryItem(TraceRecord source, string text, double weight)
     public bool IsMinor { get; init; } = weight < StoryWeights.Notable;
 
     /// <summary>The kind of evidence that it is, if a story always shows some of that kind.</summary>
-    public Evidence Evidence { get; set; }
+    public ItemKind Evidence { get; set; }
 
     /// <summary>The items that a story shows with it, such as the holder of the lock for which it waits.</summary>
     public IReadOnlyList<StoryItem> Explanations { get; set; } = [];
@@ -34,16 +34,16 @@ internal class StoryItem(TraceRecord source, string text, double weight)
     public long Connection { get; init; }
 
     /// <summary>The request that the machine was handling.</summary>
-    public Exchange? Parent { get; set; }
+    public StoryCall? Parent { get; set; }
 
     /// <summary>The outermost request to which it belongs, or else the item itself.</summary>
     public StoryItem Root => Parent?.Root ?? this;
 
     /// <summary>The requests that a fault has affected.</summary>
-    public IReadOnlyList<Exchange> Affected { get; init; } = [];
+    public IReadOnlyList<StoryCall> Affected { get; init; } = [];
 
     /// <summary>Describes the effect on one of <see cref="Affected"/>, as a continuation of <see cref="Text"/>.</summary>
-    public Func<Exchange, string>? Consequence { get; init; }
+    public Func<StoryCall, string>? Consequence { get; init; }
 
     /// <summary>The end of the line, such as the time at which a fault ended.</summary>
     public string Remark { get; set; } = string.Empty;

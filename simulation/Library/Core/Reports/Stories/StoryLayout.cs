@@ -15,7 +15,7 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
     private const int AnswerLengthMax = 90;
 
     public List<StoryLine> Lines() =>
-        [.. chosen.OrderBy(static item => (item as Exchange)?.Position).SelectMany(LinesOf).OrderBy(static line => line.Event)];
+        [.. chosen.OrderBy(static item => (item as StoryCall)?.Position).SelectMany(LinesOf).OrderBy(static line => line.Event)];
 
     private static StoryLine Line(TraceRecord source, string text) =>
         new(source.Number, source.At, StoryText.Printable(text, LineLengthMax));
@@ -26,17 +26,17 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
 
     private IEnumerable<StoryLine> LinesOf(StoryItem item)
     {
-        if (item is Exchange exchange)
+        if (item is StoryCall exchange)
         {
             return LinesOf(exchange);
         }
 
-        Exchange? affected = item.Affected.OrderByDescending(chosen.Contains).ThenByDescending(static one => one.Score).FirstOrDefault();
+        StoryCall? affected = item.Affected.OrderByDescending(chosen.Contains).ThenByDescending(static one => one.Score).FirstOrDefault();
         string consequence = affected is null ? string.Empty : item.Consequence?.Invoke(affected) ?? string.Empty;
         return [Line(item.Source, $"{IndentOf(item)}{item.Text}{consequence}{item.Remark}{Times(item)}")];
     }
 
-    private IEnumerable<StoryLine> LinesOf(Exchange exchange)
+    private IEnumerable<StoryLine> LinesOf(StoryCall exchange)
     {
         TraceMessage request = exchange.Request;
         string label = IsConcurrent(exchange) ? Invariant($" [conn {exchange.Connection}]") : string.Empty;
@@ -64,7 +64,7 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
         string answered = StoryText.Clip(answer.Text, AnswerLengthMax) + (isLost ? " (never arrives)" : string.Empty);
         bool isOvertaken = exchange.IsRead && IsOvertaken(exchange, answer);
         if (!isOvertaken && !chosen.Any(other => exchange.Event < other.Event && other.Event < answer.Sent
-            && (!isCompact || other.IsFault || (other is Exchange && exchange.Parent is not null && other.Source.Machine == request.To
+            && (!isCompact || other.IsFault || (other is StoryCall && exchange.Parent is not null && other.Source.Machine == request.To
                 && other.Connection != exchange.Connection))))
         {
             return [Line(exchange.Source, $"{asked} ⇒ {answered}{remark}")];
@@ -80,19 +80,19 @@ internal sealed class StoryLayout(IReadOnlyList<StoryItem> chosen, Traffic traff
         ];
     }
 
-    private bool IsOvertaken(Exchange read, TraceMessage answer) => chosen.Any(other =>
-        other is Exchange { IsAnswered: true, IsWrite: true, Answer: { } newer } write && RequestData.SharedName(read, write) is not null
+    private bool IsOvertaken(StoryCall read, TraceMessage answer) => chosen.Any(other =>
+        other is StoryCall { IsAnswered: true, IsWrite: true, Answer: { } newer } write && RequestData.SharedName(read, write) is not null
         && newer.To == answer.To && other.Event > answer.Sent && newer.Delivered < answer.Delivered);
 
     /// <summary>Whether the sender works on several things at once, over different connections to the same machine.</summary>
-    private bool IsConcurrent(Exchange exchange) => exchange.ExpectsAnswer && chosen.OfType<Exchange>().Any(other =>
+    private bool IsConcurrent(StoryCall exchange) => exchange.ExpectsAnswer && chosen.OfType<StoryCall>().Any(other =>
         other.Connection != exchange.Connection && other.Request.From == exchange.Request.From && other.Request.To == exchange.Request.To
         && (other.Parent is null || other.Parent != exchange.Parent || other.IsControl)
         && ((other.Parent ?? other).Overlaps(exchange.Parent ?? exchange)
             || (exchange.Parent is null && Precedes(other, exchange) && Precedes(exchange, other))));
 
     /// <summary>Whether any chosen request on the connection of one comes before any on that of the other.</summary>
-    private bool Precedes(Exchange one, Exchange other) => chosen.OfType<Exchange>().Any(first =>
+    private bool Precedes(StoryCall one, StoryCall other) => chosen.OfType<StoryCall>().Any(first =>
         first.Connection == one.Connection
-        && chosen.OfType<Exchange>().Any(later => later.Connection == other.Connection && first.Event < later.Event));
+        && chosen.OfType<StoryCall>().Any(later => later.Connection == other.Connection && first.Event < later.Event));
 }

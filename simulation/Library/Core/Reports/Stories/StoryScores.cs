@@ -20,20 +20,20 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         StoryItem[] roots = [.. items.Where(static item => item.Parent is null)];
         foreach (StoryItem root in roots)
         {
-            root.Score = root is Exchange exchange ? ScoreOf(exchange) : root.Weight + (StoryWeights.Mention * root.Mention);
+            root.Score = root is StoryCall exchange ? ScoreOf(exchange) : root.Weight + (StoryWeights.Mention * root.Mention);
             root.Score *= 0.85 + (0.15 * root.Event / last.Number);
         }
 
-        (Exchange First, Exchange Second)[] repeats = [.. RequestPatterns.Repeats(traffic.Exchanges)];
-        (Exchange First, Exchange Second)[] races = [.. RequestPatterns.Races(traffic.Exchanges)];
+        (StoryCall First, StoryCall Second)[] repeats = [.. RequestPatterns.Repeats(traffic.Exchanges)];
+        (StoryCall First, StoryCall Second)[] races = [.. RequestPatterns.Races(traffic.Exchanges)];
         Raise(roots.SelectMany(static item => item.Weight >= StoryWeights.Severe ? item.Affected : []), StoryWeights.Notable);
         Raise(repeats.SelectMany(static pair => new[] { pair.First, pair.Second }), StoryWeights.Notable);
         Raise(races.SelectMany(static pair => new[] { pair.First, pair.Second }), StoryWeights.Pattern);
-        Dampen(roots.OfType<Exchange>());
+        Dampen(roots.OfType<StoryCall>());
         KeepTogether([.. repeats, .. races]);
-        AddContext([.. roots.OfType<Exchange>()]);
-        AddCompanions(roots.OfType<Exchange>());
-        foreach (Exchange root in roots.OfType<Exchange>())
+        AddContext([.. roots.OfType<StoryCall>()]);
+        AddCompanions(roots.OfType<StoryCall>());
+        foreach (StoryCall root in roots.OfType<StoryCall>())
         {
             ScoreSteps(root);
         }
@@ -47,11 +47,11 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
                 : fault.Score + (0.2 * affected.Score));
         }
 
-        Dampen(roots.Where(static item => item is not Exchange));
+        Dampen(roots.Where(static item => item is not StoryCall));
         AddElections(roots);
         if (!isHang && last is { Kind: TraceKind.Violation, Cause: > 0 } && traffic.EventAt(last.Cause).Machine is var failing)
         {
-            AddLastMessages([.. roots.OfType<Exchange>().Where(static one => one is { ExpectsAnswer: false, IsOpaque: false })], failing);
+            AddLastMessages([.. roots.OfType<StoryCall>().Where(static one => one is { ExpectsAnswer: false, IsOpaque: false })], failing);
             AddLastPromises([.. roots.Where(item => item.Source.Machine == failing)]);
         }
     }
@@ -71,15 +71,15 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     /// Raises what the failing machine has last received from its peers, because it has acted on that. A message that is still in transit
     /// has caused nothing, even if it is in the causal chain.
     /// </summary>
-    private static void AddLastMessages(Exchange[] messages, string machine)
+    private static void AddLastMessages(StoryCall[] messages, string machine)
     {
-        foreach (Exchange message in messages.Where(one => one.HasArrived && one.Request.To == machine).Reverse()
+        foreach (StoryCall message in messages.Where(one => one.HasArrived && one.Request.To == machine).Reverse()
             .DistinctBy(static one => one.Request.From).Take(PeersMax))
         {
             message.Score = Math.Max(message.Score, StoryWeights.Mention);
         }
 
-        foreach (Exchange message in messages.Where(static one => one is { HasArrived: false, End: long.MaxValue }))
+        foreach (StoryCall message in messages.Where(static one => one is { HasArrived: false, End: long.MaxValue }))
         {
             message.Score = 0;
         }
@@ -99,19 +99,19 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         }
 
         // The last message to the winner is the deciding vote, and answers the winner's last message to that voter.
-        Exchange? vote = elections is [.., var won] ? LastBefore(won, message => message.To == won.Source.Machine) : null;
-        Exchange? request = vote is null ? null
+        StoryCall? vote = elections is [.., var won] ? LastBefore(won, message => message.To == won.Source.Machine) : null;
+        StoryCall? request = vote is null ? null
             : LastBefore(vote, message => (message.From, message.To) == (vote.Request.To, vote.Request.From));
-        foreach (Exchange exchange in new[] { vote, request }.OfType<Exchange>())
+        foreach (StoryCall exchange in new[] { vote, request }.OfType<StoryCall>())
         {
             exchange.Score = Math.Max(exchange.Score, StoryWeights.Mention);
         }
 
-        Exchange? LastBefore(StoryItem item, Func<TraceMessage, bool> fits) => roots.OfType<Exchange>().LastOrDefault(exchange =>
+        StoryCall? LastBefore(StoryItem item, Func<TraceMessage, bool> fits) => roots.OfType<StoryCall>().LastOrDefault(exchange =>
             exchange is { HasArrived: true, ExpectsAnswer: false } && exchange.Event < item.Event && fits(exchange.Request));
     }
 
-    private static void Raise(IEnumerable<Exchange> requests, double bonus)
+    private static void Raise(IEnumerable<StoryCall> requests, double bonus)
     {
         foreach (StoryItem root in requests.Select(static request => request.Root).Distinct())
         {
@@ -120,25 +120,25 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     }
 
     // If not all steps fit, a reader needs the first read, the writes and the limits of a transaction.
-    private static void ScoreSteps(Exchange request)
+    private static void ScoreSteps(StoryCall request)
     {
         HashSet<StoryItem> rejected = [.. RequestPatterns.RejectedStepsOf(request)];
-        StoryItem? firstRead = request.Steps.Find(step => step is Exchange { IsRead: true } && !rejected.Contains(step));
+        StoryItem? firstRead = request.Steps.Find(step => step is StoryCall { IsRead: true } && !rejected.Contains(step));
         foreach (StoryItem step in request.Steps)
         {
             step.Score = request.Score * step switch
             {
                 _ when rejected.Contains(step) => 0.3,
-                Exchange { Answer.IsError: true } => 0.85,
-                Exchange { Remark.Length: > 0 } or Exchange { HasFailed: true } => 0.98,
-                Exchange { IsControl: true } control => control.BeginsTransaction || control.EndsTransaction ? 0.93 : 0,
-                Exchange { IsRead: true } => step == firstRead ? 0.97 : 0.88,
-                Exchange when request.Steps[0] is Exchange first && first.Request.To != step.Source.Machine => 0.9,
-                Exchange => 0.95,
+                StoryCall { Answer.IsError: true } => 0.85,
+                StoryCall { Remark.Length: > 0 } or StoryCall { HasFailed: true } => 0.98,
+                StoryCall { IsControl: true } control => control.BeginsTransaction || control.EndsTransaction ? 0.93 : 0,
+                StoryCall { IsRead: true } => step == firstRead ? 0.97 : 0.88,
+                StoryCall when request.Steps[0] is StoryCall first && first.Request.To != step.Source.Machine => 0.9,
+                StoryCall => 0.95,
                 _ when request.Request.IsSql => 0.3,
                 _ => request.Parent is null ? 0.95 : 0.5,
             };
-            if (step is Exchange inner)
+            if (step is StoryCall inner)
             {
                 ScoreSteps(inner);
             }
@@ -161,18 +161,18 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     // The same request is news if it gets another error, and so is the same message from another sender.
     private static string KindOf(StoryItem item) => item switch
     {
-        Exchange { Answer: { IsError: true } error } => $"{item.Shape} {StoryText.ShapeOf(error.Text)}",
-        Exchange { ExpectsAnswer: false, HasArrived: true } message => $"{item.Shape} {message.Request.From}",
+        StoryCall { Answer: { IsError: true } error } => $"{item.Shape} {StoryText.ShapeOf(error.Text)}",
+        StoryCall { ExpectsAnswer: false, HasArrived: true } message => $"{item.Shape} {message.Request.From}",
         _ => item.Shape,
     };
 
     // A program that uses a database directly has no outer request that would hold its transaction together.
-    private static void AddCompanions(IEnumerable<Exchange> roots)
+    private static void AddCompanions(IEnumerable<StoryCall> roots)
     {
-        foreach (Exchange best in roots.OrderByDescending(static root => root.Score).Take(2)
+        foreach (StoryCall best in roots.OrderByDescending(static root => root.Score).Take(2)
             .Where(static root => root.Steps is []).ToArray())
         {
-            foreach (Exchange other in best.Companions.Where(static one => !one.IsControl || one.BeginsTransaction || one.EndsTransaction))
+            foreach (StoryCall other in best.Companions.Where(static one => !one.IsControl || one.BeginsTransaction || one.EndsTransaction))
             {
                 other.Score = Math.Max(other.Score, 0.9 * best.Score);
             }
@@ -180,7 +180,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     }
 
     // One half of a pair explains nothing, so the best pair shares its score.
-    private static void KeepTogether((Exchange First, Exchange Second)[] pairs)
+    private static void KeepTogether((StoryCall First, StoryCall Second)[] pairs)
     {
         if (pairs.Length > 0 && pairs.MaxBy(static pair => Math.Max(pair.First.Root.Score, pair.Second.Root.Score)) is var (first, second))
         {
@@ -188,7 +188,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         }
     }
 
-    private double ScoreOf(Exchange root)
+    private double ScoreOf(StoryCall root)
     {
         // A message that is still in transit has caused nothing.
         if (!isHang && root is { HasArrived: false, End: long.MaxValue })
@@ -199,13 +199,13 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         StoryItem[] all = [root, .. root.Descendants];
         double score = (root.IsOpaque ? 0 : root.Weight) + (StoryWeights.Mention * all.Max(static item => item.Mention));
         bool isAwaited = isHang && root is { ExpectsAnswer: true, End: long.MaxValue };
-        bool hasFailed = all.Any(static item => item is Exchange { ExpectsAnswer: true, IsAnswered: false })
+        bool hasFailed = all.Any(static item => item is StoryCall { ExpectsAnswer: true, IsAnswered: false })
             || root.Answer is { IsError: true };
         return score + (isAwaited ? StoryWeights.Pattern : 0) + (hasFailed ? StoryWeights.Detail : 0);
     }
 
     /// <summary>Raises the requests that explain the best one: a successful one if it was interrupted, and concurrent ones.</summary>
-    private void AddContext(Exchange[] roots)
+    private void AddContext(StoryCall[] roots)
     {
         if (roots.MaxBy(static root => root.Score) is not { ExpectsAnswer: true } best)
         {
@@ -218,7 +218,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
             example.Score = Math.Max(example.Score, 0.6 * best.Score);
         }
 
-        foreach (Exchange other in roots.Where(other => other.Request.To == best.Request.To && other.Shape != best.Shape
+        foreach (StoryCall other in roots.Where(other => other.Request.To == best.Request.To && other.Shape != best.Shape
             && other.Steps.Count > 0 && best.IsAnswered && other.Overlaps(best)).Take(2))
         {
             other.Score = Math.Max(other.Score, 0.7 * best.Score);
@@ -228,10 +228,10 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
     /// <summary>Raises the last items of the violation's causal chain, such as the answer that a failed check has examined.</summary>
     private void AddCauses(TraceRecord last)
     {
-        ILookup<long, StoryItem> byEvent = items.Where(static item => item.Parent is null && item is not Exchange { IsOpaque: true })
+        ILookup<long, StoryItem> byEvent = items.Where(static item => item.Parent is null && item is not StoryCall { IsOpaque: true })
             .Where(static item => item.Source.Kind is not (TraceKind.StopRequested or TraceKind.Phase))
-            .ToLookup(static item => item is Exchange { IsAnswered: true } exchange ? exchange.End : item.Event);
-        ILookup<long, StoryItem> byConnection = items.Where(static item => item is not Exchange && item.Connection > 0)
+            .ToLookup(static item => item is StoryCall { IsAnswered: true } exchange ? exchange.End : item.Event);
+        ILookup<long, StoryItem> byConnection = items.Where(static item => item is not StoryCall && item.Connection > 0)
             .ToLookup(static item => item.Connection);
         var causes = new List<StoryItem>();
         for (long next = last.Number; next > 0 && causes.Count < CausesMax; next = traffic.EventAt(next).Cause)
@@ -245,7 +245,7 @@ internal sealed class StoryScores(IReadOnlyList<StoryItem> items, Traffic traffi
         foreach (StoryItem cause in causes)
         {
             // Each request of a sequential client is in the chain, whether it matters or not.
-            bool isOrdinary = cause != causes[0] && cause is Exchange { IsWrite: true, HasFailed: false };
+            bool isOrdinary = cause != causes[0] && cause is StoryCall { IsWrite: true, HasFailed: false };
             cause.Score = Math.Max(cause.Score, cause.Weight + (isOrdinary ? bonus / 2 : bonus) + cause.Mention);
             bonus *= CauseFactor;
         }

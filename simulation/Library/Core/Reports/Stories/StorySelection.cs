@@ -38,7 +38,7 @@ internal static class StorySelection
         StoryItem[] required =
         [
             .. faults.Required(), .. PreemptionItems.Read(events), .. new LockHolders(traffic).Link().TakeLast(1),
-            .. EvidenceIn(items.FindAll(item => item.Evidence != Evidence.Error || part.Includes(item))), .. part.LastActions(items),
+            .. EvidenceIn(items.FindAll(item => item.Evidence != ItemKind.Error || part.Includes(item))), .. part.LastActions(items),
         ];
         List<StoryItem> chosen = Choose(required, Best([.. items.Except(faults.Needless)]), traffic, linesMax - own.Length);
         List<StoryLine> lines = new StoryLayout(chosen, traffic, isCompact: false).Lines();
@@ -58,17 +58,17 @@ internal static class StorySelection
         List<StoryItem> best = [.. chosen.OrderByDescending(static item => item.Score)];
         return best.Find(static item => item is { IsFault: true, IsMinor: false })
             ?? best.Find(item => item.IsFault && need == FaultNeed.Needed)
-            ?? best.Find(static item => item.Evidence is Evidence.Overlap or Evidence.Switch or Evidence.Preemption)
-            ?? best.Find(static item => item is Exchange { Remark.Length: > 0 } or Exchange { LockRemark.Length: > 0 })
+            ?? best.Find(static item => item.Evidence is ItemKind.Overlap or ItemKind.Switch or ItemKind.Preemption)
+            ?? best.Find(static item => item is StoryCall { Remark.Length: > 0 } or StoryCall { LockRemark.Length: > 0 })
             ?? best.FirstOrDefault();
     }
 
     // An overlap includes its switch.
     private static IEnumerable<StoryItem> EvidenceIn(List<StoryItem> items)
     {
-        ILookup<Evidence, StoryItem> kinds = items.OrderByDescending(static item => item.Score).ToLookup(static item => item.Evidence);
-        Evidence threads = kinds.Contains(Evidence.Overlap) ? Evidence.Overlap : Evidence.Switch;
-        Evidence[] shown = [threads, Evidence.Stop, Evidence.Exit, Evidence.Exception, Evidence.Error, Evidence.Lock, Evidence.Row];
+        ILookup<ItemKind, StoryItem> kinds = items.OrderByDescending(static item => item.Score).ToLookup(static item => item.Evidence);
+        ItemKind threads = kinds.Contains(ItemKind.Overlap) ? ItemKind.Overlap : ItemKind.Switch;
+        ItemKind[] shown = [threads, ItemKind.Stop, ItemKind.Exit, ItemKind.Exception, ItemKind.Error, ItemKind.Lock, ItemKind.Row];
         return shown.SelectMany(kind => kinds[kind].DistinctBy(static item => item.Shape).Take(EvidenceMax));
     }
 
@@ -81,7 +81,8 @@ internal static class StorySelection
         StoryItem[] logged = [.. LogItems.Read(events, traffic, violation)];
         List<StoryItem> items =
         [
-            .. traffic.Exchanges, .. new MachineFaults(events, traffic, isHang).Read(), .. new NetworkFaultItems(events, traffic).Read(),
+            .. traffic.Exchanges, .. new MachineFaultItems(events, traffic, isHang).Read(),
+            .. new NetworkFaultItems(events, traffic).Read(),
             .. logged, .. ExitItems.Read(events, logged),
         ];
         items.RemoveAll(item => item.IsFault && run.Need == FaultNeed.NotNeeded);
@@ -119,19 +120,19 @@ internal static class StorySelection
         ? item.Text[(item.Source.Machine.Length + 1)..] : item.Text;
 
     private static bool AreAlike(StoryItem one, StoryItem next) => one.Source.Machine == next.Source.Machine && one.Parent == next.Parent
-        && (one is Exchange first && next is Exchange second
+        && (one is StoryCall first && next is StoryCall second
             ? first.Text == second.Text && first.Steps.Count + second.Steps.Count == 0 && first.Answer?.Text == second.Answer?.Text
                 && (first.HasFailed ? second.HasFailed : first.Connection == second.Connection && !second.HasFailed)
             : next.Affected.Count == 0 && one.Shape == next.Shape && one.Mention == next.Mention
                 && (one.Text == next.Text ? one.Remark == next.Remark
-                    : !one.IsFault && one.Evidence == Evidence.None && one.Mention < 0.5));
+                    : !one.IsFault && one.Evidence == ItemKind.None && one.Mention < 0.5));
 
     private static IEnumerable<StoryItem> Best(List<StoryItem> items)
     {
         double scoreMin = Math.Min(StoryWeights.Fault, ShareMin * items.Select(static item => item.Score).DefaultIfEmpty().Max());
-        return items.Where(item => item.Score > scoreMin && item.Evidence is not (Evidence.Switch or Evidence.Overlap))
+        return items.Where(item => item.Score > scoreMin && item.Evidence is not (ItemKind.Switch or ItemKind.Overlap))
             .OrderByDescending(static item => item.Score)
-            .DistinctBy(static item => item.Evidence is Evidence.Exception or Evidence.Error ? item.Text : (object)item)
+            .DistinctBy(static item => item.Evidence is ItemKind.Exception or ItemKind.Error ? item.Text : (object)item)
             .Take(CandidatesMax);
     }
 

@@ -9,7 +9,7 @@ internal sealed class Traffic
     private readonly IReadOnlyList<TraceRecord> _events;
     private readonly Dictionary<long, (string Client, string Server)> _ends = [];
     private readonly Dictionary<(long Connection, string Machine), long> _closes = [];
-    private readonly ILookup<long, Exchange> _byConnection;
+    private readonly ILookup<long, StoryCall> _byConnection;
 
     /// <param name="events">The events up to the violation.</param>
     /// <param name="messages">The messages of the whole run.</param>
@@ -23,13 +23,13 @@ internal sealed class Traffic
     }
 
     /// <summary>In the order in which the requests were sent, without routine ones.</summary>
-    public IReadOnlyList<Exchange> Exchanges { get; }
+    public IReadOnlyList<StoryCall> Exchanges { get; }
 
     public RequestHandlers Handlers { get; }
 
     public TraceRecord EventAt(long number) => _events[(int)number - 1];
 
-    public IEnumerable<Exchange> On(long connection) => _byConnection[connection];
+    public IEnumerable<StoryCall> On(long connection) => _byConnection[connection];
 
     /// <summary>Returns the time of an event, or that of the end for <see cref="long.MaxValue"/>.</summary>
     public TimeSpan TimeOf(long number) => EventAt(Math.Min(number, _events.Count)).At;
@@ -64,15 +64,15 @@ internal sealed class Traffic
         }
     }
 
-    private List<Exchange> Pair(IReadOnlyList<TraceMessage> messages)
+    private List<StoryCall> Pair(IReadOnlyList<TraceMessage> messages)
     {
-        var exchanges = new List<Exchange>();
-        var byPosition = new Dictionary<int, Exchange>();
+        var exchanges = new List<StoryCall>();
+        var byPosition = new Dictionary<int, StoryCall>();
         var answered = new HashSet<string>(StringComparer.Ordinal);
         for (int i = 0; i < messages.Count && messages[i].Sent <= _events.Count; i++)
         {
             TraceMessage message = messages[i].Delivered > _events.Count ? messages[i] with { Delivered = 0 } : messages[i];
-            if (byPosition.TryGetValue(message.Request, out Exchange? asked))
+            if (byPosition.TryGetValue(message.Request, out StoryCall? asked))
             {
                 asked.Answer = asked.Answer is null or { IsRoutine: true } || message.IsError ? message : asked.Answer;
                 answered.Add(VerbOf(asked.Request));
@@ -80,13 +80,13 @@ internal sealed class Traffic
             else if (!message.IsRoutine)
             {
                 TraceRecord source = EventAt(message.Delivered > 0 ? message.Delivered : message.Sent);
-                exchanges.Add(byPosition[i] = new Exchange(source, message) { Connection = message.Connection, Position = i });
+                exchanges.Add(byPosition[i] = new StoryCall(source, message) { Connection = message.Connection, Position = i });
             }
         }
 
         ILookup<string, long> boots = _events.Where(static happened => happened is { Kind: TraceKind.Boot, First: > 1 })
             .ToLookup(static boot => boot.Machine, static boot => boot.Number);
-        foreach (Exchange exchange in exchanges)
+        foreach (StoryCall exchange in exchanges)
         {
             TraceMessage request = exchange.Request;
             exchange.ExpectsAnswer = request.ExpectsAnswer || (!request.IsAnswer && answered.Contains(VerbOf(request)));

@@ -15,7 +15,7 @@ internal sealed class UnflushedFiles(Traffic traffic)
     public List<StoryItem> Items { get; } = [];
 
     /// <summary>The requests whose writes are not durable.</summary>
-    public IEnumerable<Exchange> Requests => _writes.Select(static write => write.Step?.Parent).OfType<Exchange>().Distinct();
+    public IEnumerable<StoryCall> Requests => _writes.Select(static write => write.Step?.Parent).OfType<StoryCall>().Distinct();
 
     public void Add(TraceRecord happened)
     {

@@ -17,23 +17,23 @@ internal static partial class ViolationTerms
     {
         Dictionary<string, double> terms = TermsOf(ratedLines);
         var row = FailingRow.Find(
-            TokensOf(ratedLines).Where(static term => term.Contains(' ', StringComparison.Ordinal)), items.OfType<Exchange>());
-        row?.LastWrite.Evidence = Evidence.Row;
+            TokensOf(ratedLines).Where(static term => term.Contains(' ', StringComparison.Ordinal)), items.OfType<StoryCall>());
+        row?.LastWrite.Evidence = ItemKind.Row;
         List<(StoryItem Item, string Term, double Share)> hits = [];
 
         // The numbers in a schema are sizes and versions, and not the keys of rows.
         foreach (StoryItem item in items
-            .Where(static item => item is not Exchange { HasFailed: false } one || !RequestData.DefinesSchema(one)))
+            .Where(static item => item is not StoryCall { HasFailed: false } one || !RequestData.DefinesSchema(one)))
         {
             // The number of a replica, as in "shop-2", is not a value.
-            string text = item is Exchange exchange ? TextOf(exchange)
+            string text = item is StoryCall exchange ? TextOf(exchange)
                 : message.Contains(item.Source.Machine, StringComparison.Ordinal) ? item.Text
                 : item.Text.Replace(item.Source.Machine, null, StringComparison.Ordinal);
 
             // An answer often lists many values, whereas a request is about the ones that it names.
             string[] asked = [.. Find(Quantity().Replace(text, " "))];
             hits.AddRange(asked.Select(term => (item, term, item.Source.Kind == TraceKind.Output ? 0.6 : 1)));
-            if (item is Exchange { Answer: { } answer } request)
+            if (item is StoryCall { Answer: { } answer } request)
             {
                 // The rows that a write returns are those that it has changed.
                 double share = answer.IsSql && request.IsWrite ? 1 : 0.5;
@@ -57,7 +57,7 @@ internal static partial class ViolationTerms
             item.Mention = 2 * item.Mention / (1 + item.Mention);
         }
 
-        string TextOf(Exchange request) =>
+        string TextOf(StoryCall request) =>
             row is not null && request.Request.IsSql ? row.WithoutCoincidences(request.Asked) : request.Asked;
 
         IEnumerable<string> Find(string text) => TokensOf(text).Where(terms.ContainsKey).Distinct();

@@ -3,7 +3,7 @@ namespace SimGraph.Simulation.Testing.Discovery;
 /// <summary>What one case of a test has handed to the <see cref="ScenarioCollector"/>, or why the test could not be invoked.</summary>
 /// <param name="Test">The test.</param>
 /// <param name="Name">The class, the method and the arguments, in characters that need no quotes in a shell.</param>
-internal sealed record CollectedTest(TestMethod Test, string Name)
+internal sealed record CollectedTest(FoundTest Test, string Name)
 {
     /// <summary>A scenario, or the subject of another entry point; null if there is a <see cref="Problem"/>.</summary>
     public object? Subject { get; init; }

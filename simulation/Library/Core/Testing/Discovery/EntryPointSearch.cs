@@ -16,7 +16,7 @@ internal sealed class EntryPointSearch(Assembly tests)
     private readonly Dictionary<Assembly, bool> _isFollowed = new() { [tests] = true };
     private readonly HashSet<MethodBase> _deadEnds = [];
 
-    private ILookup<string, MethodInfo> Virtuals => field ??= TestMethod.TypesOf(tests).SelectMany(static type => type.GetMethods(Declared))
+    private ILookup<string, MethodInfo> Virtuals => field ??= FoundTest.TypesOf(tests).SelectMany(static type => type.GetMethods(Declared))
         .Where(static method => method.IsVirtual).ToLookup(static method => method.Name, StringComparer.Ordinal);
 
     public bool Reaches(MethodInfo test)
@@ -57,7 +57,7 @@ internal sealed class EntryPointSearch(Assembly tests)
     private IEnumerable<MethodBase> CalleesOf(MethodBase method)
     {
         // Only the definitions of methods count, so that generic code has only so many.
-        IEnumerable<MethodBase> called = MethodCode.UsesOf(method, static operand => operand == OperandType.InlineMethod)
+        IEnumerable<MethodBase> called = UsedMembers.UsesOf(method, static operand => operand == OperandType.InlineMethod)
             .Where(static use => use.Member.DeclaringType is { IsArray: false })
             .Select(static use => use.Member.Module.ResolveMethod(use.Member.MetadataToken)!);
         IEnumerable<MethodBase> resumed = method.GetCustomAttribute<StateMachineAttribute>()?.StateMachineType.GetMethods(Declared) ?? [];

@@ -8,7 +8,7 @@ namespace SimGraph.Simulation.Testing.Discovery;
 internal static class Skips
 {
     /// <summary>Judges the method, its class, the classes around that, and the assembly; but not the rows.</summary>
-    public static bool Cover(TestMethod test)
+    public static bool Cover(FoundTest test)
     {
         IEnumerable<object> markers = test.Method.GetCustomAttributes(inherit: true).Where(static one => !TestRows.IsSource(one.GetType()));
         for (Type? type = test.Class; type is not null; type = type.DeclaringType ?? type.BaseType)
@@ -28,7 +28,7 @@ internal static class Skips
             || (marker is Attribute && type.GetMethods().Any(IsOwnDecision)));
 
     // MSTest needs an attribute on the class, and TUnit needs one for inherited tests.
-    private static bool IsUnlisted(TestMethod test)
+    private static bool IsUnlisted(FoundTest test)
     {
         bool Lacks(string name) => !test.Class.CustomAttributes.Any(one => one.Is(name));
         return test.Method.CustomAttributes.Any(one => one.Is("TestMethod") ? Lacks("TestClass")

@@ -30,7 +30,7 @@ internal static partial class TestDiscovery
     public static IReadOnlyList<CollectedTest> Collect(Assembly assembly)
     {
         var search = new EntryPointSearch(assembly);
-        return Numbered(TestMethod.In(assembly).Where(test => search.Reaches(test.Method)).SelectMany(Collect));
+        return Numbered(FoundTest.In(assembly).Where(test => search.Reaches(test.Method)).SelectMany(Collect));
     }
 
     /// <summary>Replaces the skipped test or row that has this whole name with its subjects, and so invokes it.</summary>
@@ -82,7 +82,7 @@ internal static partial class TestDiscovery
         ];
     }
 
-    private static IEnumerable<CollectedTest> Collect(TestMethod method)
+    private static IEnumerable<CollectedTest> Collect(FoundTest method)
     {
         (var test, bool isSkipped) = (new CollectedTest(method, method.Name), false);
         return ProblemOf(() => isSkipped = Skips.Cover(method)) is { } problem ? [test with { Problem = problem }]

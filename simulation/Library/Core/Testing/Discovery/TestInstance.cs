@@ -9,11 +9,11 @@ internal sealed class TestInstance : IDisposable
     private const BindingFlags Members = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static
         | BindingFlags.FlattenHierarchy;
 
-    private readonly TestMethod _test;
+    private readonly FoundTest _test;
     private readonly object? _target;
 
     /// <exception cref="NotSupportedException">The class needs something that only its test framework can provide.</exception>
-    public TestInstance(TestMethod test)
+    public TestInstance(FoundTest test)
     {
         _test = test;
         if (test.Method.ContainsGenericParameters)
@@ -35,7 +35,7 @@ internal sealed class TestInstance : IDisposable
     }
 
     /// <summary>Whether a test has only plain arguments, and its class needs nothing from the test framework.</summary>
-    public static bool IsSelfContained(TestMethod test) => !test.Class.GetMethods(Members).Any(IsSharedSetup)
+    public static bool IsSelfContained(FoundTest test) => !test.Class.GetMethods(Members).Any(IsSharedSetup)
         && test.Class.GetConstructors().SelectMany(static one => one.GetParameters())
             .All(static parameter => parameter.ParameterType.Name == "ITestOutputHelper")
         && test.Method.GetParameters().All(static parameter => parameter.ParameterType.IsAssignableTo(typeof(IConvertible)));

@@ -16,7 +16,7 @@ internal static class TestRows
 
     /// <summary>Returns the arguments of each case; one empty row for a test without parameters.</summary>
     /// <exception cref="NotSupportedException">Only the test framework can produce the rows.</exception>
-    public static List<(object?[] Values, bool IsSkipped)> Of(TestMethod test)
+    public static List<(object?[] Values, bool IsSkipped)> Of(FoundTest test)
     {
         ParameterInfo[] parameters = test.Method.GetParameters();
         IEnumerable<(object?[] Values, bool IsSkipped)> rows =
@@ -26,7 +26,7 @@ internal static class TestRows
 
     public static bool IsSource(Type attribute) => attribute.Is(Inline) || attribute.Is(OfMembers);
 
-    private static IEnumerable<(object?[] Values, bool IsSkipped)> RowsOf(CustomAttributeData attribute, TestMethod test)
+    private static IEnumerable<(object?[] Values, bool IsSkipped)> RowsOf(CustomAttributeData attribute, FoundTest test)
     {
         bool isSkipped = IsSource(attribute.AttributeType) && Skips.IsMarked(attribute.Create(), test.Class);
         if (attribute.Is(Inline))
@@ -47,7 +47,7 @@ internal static class TestRows
             : [];
     }
 
-    private static object? DataOf(CustomAttributeData attribute, TestMethod test)
+    private static object? DataOf(CustomAttributeData attribute, FoundTest test)
     {
         object?[] arguments = attribute.Arguments();
         int place = Array.FindIndex(arguments, static argument => argument is string);

@@ -1,7 +1,7 @@
 // .NET runs a static constructor under a lock of its own, which no interrupt ends. If the constructor waits, and Coyote switches to a
 // thread that needs the class, that thread would block there for good. So it waits in the schedule instead.
 //
-// Reflection and thread-static fields reach that lock through native code, without asking. HangWatch ends such a schedule.
+// Reflection and thread-static fields reach that lock through native code, without asking. BlockedThreadWatch ends such a schedule.
 
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;

@@ -30,11 +30,11 @@ internal sealed class AppHosts(Session session) : IObserver<DiagnosticListener>,
     {
         if (value.Key == "DistributedApplicationBuilding")
         {
-            ReplaceServices((IServiceCollection)new Reflected(value.Value)["Services"].Value!);
+            ReplaceServices((IServiceCollection)new AspireObject(value.Value)["Services"].Value!);
         }
         else if (value is { Key: "DistributedApplicationBuilt", Value: IHost application })
         {
-            application.Services.GetService<ResourceRunner>()?.Attach(new Reflected(application));
+            application.Services.GetService<ResourceRunner>()?.Attach(new AspireObject(application));
         }
     }
 

@@ -16,17 +16,17 @@ internal sealed class ResourceEvents(Assembly aspire, IServiceProvider services)
         return ReportAsync("ResourcesPrepared", default, cancellation);
     }
 
-    public Task AllocatedAsync(Reflected resource, CancellationToken cancellation) =>
+    public Task AllocatedAsync(AspireObject resource, CancellationToken cancellation) =>
         PublishAsync("ResourceEndpointsAllocatedEvent", resource, cancellation);
 
     /// <summary>Returns when the resources for which this one waits are ready.</summary>
-    public async Task StartingAsync(Reflected resource, CancellationToken cancellation)
+    public async Task StartingAsync(AspireObject resource, CancellationToken cancellation)
     {
         await ReportAsync("ConnectionStringAvailable", resource, cancellation);
         await ReportAsync("ResourceStarting", resource, cancellation);
     }
 
-    public Task RunningAsync(Reflected resource, CancellationToken cancellation)
+    public Task RunningAsync(AspireObject resource, CancellationToken cancellation)
     {
         object? status = Activator.CreateInstance(TypeOf("Dcp.ResourceStatus"), Running, DateTime.UtcNow, null);
         object? state = Activator.CreateInstance(TypeOf("ApplicationModel.ResourceStateSnapshot"), Running, null);
@@ -35,15 +35,15 @@ internal sealed class ResourceEvents(Assembly aspire, IServiceProvider services)
         return ReportAsync("ResourceChanged", resource, cancellation, ("Status", status), ("UpdateSnapshot", update));
     }
 
-    public Task FailedAsync(Reflected resource, CancellationToken cancellation) =>
+    public Task FailedAsync(AspireObject resource, CancellationToken cancellation) =>
         ReportAsync("ResourceFailedToStart", resource, cancellation);
 
     public Task CreatedAsync(CancellationToken cancellation) => PublishAsync("AfterResourcesCreatedEvent", default, cancellation);
 
     public static Func<T, T> WithState<T>(object state) =>
-        snapshot => (T)new Reflected(snapshot).Call("<Clone>$").Set("State", state).Value!;
+        snapshot => (T)new AspireObject(snapshot).Call("<Clone>$").Set("State", state).Value!;
 
-    private Task ReportAsync(string name, Reflected resource, CancellationToken cancellation, params (string, object?)[] details)
+    private Task ReportAsync(string name, AspireObject resource, CancellationToken cancellation, params (string, object?)[] details)
     {
         string? instance = resource.Last("DcpInstancesAnnotation")["Instances"].Items.FirstOrDefault()["Name"].Text;
         (string, object?)[] values =
@@ -54,7 +54,7 @@ internal sealed class ResourceEvents(Assembly aspire, IServiceProvider services)
         return SendAsync("Dcp.DcpExecutorEvents", $"Dcp.On{name}Context", values);
     }
 
-    private Task PublishAsync(string name, Reflected resource, CancellationToken cancellation)
+    private Task PublishAsync(string name, AspireObject resource, CancellationToken cancellation)
     {
         object model = ServiceOf("ApplicationModel.DistributedApplicationModel");
         (string, object?)[] values = [("resource", resource.Value), ("services", services), ("model", model)];
@@ -73,7 +73,7 @@ internal sealed class ResourceEvents(Assembly aspire, IServiceProvider services)
         IEnumerable<(string Name, object?)> defaults =
             type.GetConstructors()[0].GetParameters().Select(static one => (one.Name!, (object?)null));
         values = [.. values.UnionBy(defaults, static one => one.Name, StringComparer.OrdinalIgnoreCase)];
-        object?[] arguments = [Reflected.Create(type, values).Value, .. further];
+        object?[] arguments = [AspireObject.Create(type, values).Value, .. further];
         MethodInfo publish = TypeOf(receiver).GetMethods()
             .First(one => one.Name == "PublishAsync" && one.GetParameters().Length == arguments.Length);
         return (Task)publish.MakeGenericMethod(type).Invoke(ServiceOf(receiver), arguments)!;

@@ -12,10 +12,10 @@ namespace SimGraph.TestRunner.Aspire;
 internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, Session session) : IHostedService
 {
     private readonly Stack<string> _containers = [];
-    private Reflected _application;
+    private AspireObject _application;
 
     /// <summary>With the same passwords, all runs share the cached data folders.</summary>
-    public void Attach(Reflected application)
+    public void Attach(AspireObject application)
     {
         _application = application;
         var values = new ModelValues(application);
@@ -25,11 +25,11 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         var values = new ModelValues(_application);
-        Reflected[] programs = Array.FindAll(values.Resources, IsProgram);
+        AspireObject[] programs = Array.FindAll(values.Resources, IsProgram);
         AppResource[] described =
             Array.ConvertAll(programs, one => ModelReader.Describe(one) with { Endpoints = values.Publish(one, takePort) });
         await events.PreparedAsync(cancellationToken);
-        foreach (Reflected program in programs)
+        foreach (AspireObject program in programs)
         {
             await events.AllocatedAsync(program, cancellationToken);
         }
@@ -48,11 +48,11 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
 
     public void OnWaiting(string resource) => session.Awaits(resource);
 
-    private static bool IsProgram(Reflected resource) =>
+    private static bool IsProgram(AspireObject resource) =>
         resource.All("ContainerImageAnnotation") is not [] || resource.Is("ProjectResource") || resource.Is("ExecutableResource");
 
     // A resource that fails matters only to the tests that use it.
-    private async Task StartAsync(Reflected program, AppResource resource, CancellationToken cancellation)
+    private async Task StartAsync(AspireObject program, AppResource resource, CancellationToken cancellation)
     {
         if (resource.StartsExplicitly || SideCars.Contains(resource.Image))
         {
@@ -85,8 +85,8 @@ internal sealed class ResourceRunner(ResourceEvents events, Func<int> takePort, 
     private void Omit(AppResource resource, string reason)
     {
         session.Omits(resource.Name, reason, resource.Endpoints.Select(static one => one.HostPort).OfType<int>());
-        IEnumerable<Reflected> parts = new ModelValues(_application).Resources.Where(static one => !IsProgram(one));
-        foreach (Reflected child in parts.Where(one => one["Parent"]["Name"].Text == resource.Name))
+        IEnumerable<AspireObject> parts = new ModelValues(_application).Resources.Where(static one => !IsProgram(one));
+        foreach (AspireObject child in parts.Where(one => one["Parent"]["Name"].Text == resource.Name))
         {
             Omit(new AppResource(child["Name"].Text!), reason);
         }

@@ -68,7 +68,7 @@ internal sealed class MSTestHost(Session session, bool isParallel) : IRunContext
                 session.Skipped(test, testResult.ErrorMessage);
                 break;
             default:
-                (string? type, string? message) = ExceptionText.Split(testResult.ErrorMessage?.Split(Thrown, 2)[^1].TrimStart(), ": ");
+                (string? type, string? message) = ExceptionTypeName.Split(testResult.ErrorMessage?.Split(Thrown, 2)[^1].TrimStart(), ": ");
                 session.Failed(test, type, type is null ? testResult.ErrorMessage : message, testResult.ErrorStackTrace);
                 break;
         }

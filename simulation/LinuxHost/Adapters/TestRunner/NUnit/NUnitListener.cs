@@ -57,7 +57,7 @@ internal sealed class NUnitListener(Session session) : ITestListener
 
     private void Fail(TestMethod? test, ITestResult result)
     {
-        (string? type, string? message) = ExceptionText.Split(result.Message ?? result.ResultState.Label, " : ");
+        (string? type, string? message) = ExceptionTypeName.Split(result.Message ?? result.ResultState.Label, " : ");
         session.Failed(test, type, message, result.StackTrace);
     }
 }

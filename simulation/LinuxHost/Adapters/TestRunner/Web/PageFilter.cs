@@ -77,7 +77,7 @@ internal sealed class PageFilter(PageWatch watch) : IActionFilter, IPageFilter, 
         where field.FieldType == typeof(string) && field.Name.StartsWith('<') && field.Name.EndsWith("Field", StringComparison.Ordinal)
         let name = field.Name[1..].Split('>')[0]
         let value = field.GetValue(model)
-        where value is string text && text != inputs[name]?.AttemptedValue && (model is PageModel || MessageText.IsSentence(text))
+        where value is string text && text != inputs[name]?.AttemptedValue && (model is PageModel || UserMessages.IsSentence(text))
         orderby field.MetadataToken
         select KeyValuePair.Create<string, object?>(name, value);
 

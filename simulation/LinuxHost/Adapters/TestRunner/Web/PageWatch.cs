@@ -58,7 +58,7 @@ internal sealed class PageWatch
 
     public void NoteIfSentence(string source, string name, string text)
     {
-        if (MessageText.IsSentence(text))
+        if (UserMessages.IsSentence(text))
         {
             Note(source, name, text);
         }

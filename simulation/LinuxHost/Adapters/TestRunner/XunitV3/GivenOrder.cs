@@ -13,8 +13,8 @@ internal sealed class GivenOrder : ITestCaseOrderer, ITestCollectionOrderer
             return;
         }
 
-        Members.Replace<ITestCaseOrderer?>(testAssembly, static own => own ?? new GivenOrder());
-        Members.Replace<ITestCollectionOrderer?>(testAssembly, static own => own ?? new GivenOrder());
+        XunitApi.Replace<ITestCaseOrderer?>(testAssembly, static own => own ?? new GivenOrder());
+        XunitApi.Replace<ITestCollectionOrderer?>(testAssembly, static own => own ?? new GivenOrder());
         if (typeof(ITestCaseOrderer).Assembly.GetType("Xunit.v3.ITestMethodOrderer") is not null)
         {
             SinceVersion4.Install(testAssembly);
@@ -32,8 +32,8 @@ internal sealed class GivenOrder : ITestCaseOrderer, ITestCollectionOrderer
         public static void Install(object testAssembly)
         {
             var orderer = new Orderer();
-            Members.Replace<ITestClassOrderer?>(testAssembly, own => own ?? orderer);
-            Members.Replace<ITestMethodOrderer?>(testAssembly, own => own ?? orderer);
+            XunitApi.Replace<ITestClassOrderer?>(testAssembly, own => own ?? orderer);
+            XunitApi.Replace<ITestMethodOrderer?>(testAssembly, own => own ?? orderer);
         }
 
         private sealed class Orderer : ITestClassOrderer, ITestMethodOrderer

@@ -28,7 +28,7 @@ internal sealed class XunitV3Engine : ITestEngine
 
         Type factory = typeof(ITestFramework).Assembly.GetType("Xunit.v3.RegisteredEngineConfig")
             ?? typeof(ITestFramework).Assembly.GetType("Xunit.v3.ExtensibilityPointFactory", throwOnError: true)!;
-        _framework = (ITestFramework)Members.Call(factory.GetMethod("GetTestFramework")!, target: null, assembly)!;
+        _framework = (ITestFramework)XunitApi.Call(factory.GetMethod("GetTestFramework")!, target: null, assembly)!;
         if (_startup is not null)
         {
             _framework.SetTestPipelineStartup(_startup);
@@ -46,11 +46,11 @@ internal sealed class XunitV3Engine : ITestEngine
         foreach (ITestCase found in cases.Where(static one => one.TestMethod is not null))
         {
             // Version 4 has moved these properties to other interfaces.
-            var definition = Members.Get(found.TestCollection, "CollectionDefinition") as Type;
+            var definition = XunitApi.Get(found.TestCollection, "CollectionDefinition") as Type;
             yield return MessageSink.MethodOf(found) with
             {
                 ParallelGroup = settings.GroupOf(((ITestCollectionMetadata)found.TestCollection).TestCollectionDisplayName, definition),
-                IsOrdered = settings.IsOrdered(Members.Get(found.TestClass!, "Class") as Type, definition),
+                IsOrdered = settings.IsOrdered(XunitApi.Get(found.TestClass!, "Class") as Type, definition),
                 Traits = TestTraits.OfRow(((ITestCaseMetadata)found).Traits
                     .SelectMany(static trait => trait.Value, static (trait, value) => (trait.Key, value))
                     .Append(("DisplayName", ((ITestCaseMetadata)found).TestCaseDisplayName))),
@@ -71,13 +71,13 @@ internal sealed class XunitV3Engine : ITestEngine
         if (tests.Count > 1)
         {
             GivenOrder.Install(discoverer.TestAssembly);
-            GivenOrder.Install(Members.Get(executor, "TestAssembly"));
+            GivenOrder.Install(XunitApi.Get(executor, "TestAssembly"));
         }
 
         _options.SetValue<bool?>("xunit.execution.DisableParallelization", !isParallel);
         _options.SetValue("xunit.execution.ParallelMode", isParallel ? "Collections" : "None");
         _options.SetValue<int?>("xunit.execution.MaxParallelThreads", isParallel ? Math.Max(2, Environment.ProcessorCount) : null);
-        Blocking.Wait(Members.CallAsync(typeof(ITestFrameworkExecutor).GetMethod("RunTestCases")!, executor, cases, _sink, _options));
+        Blocking.Wait(XunitApi.CallAsync(typeof(ITestFrameworkExecutor).GetMethod("RunTestCases")!, executor, cases, _sink, _options));
         Stop();
     }
 
@@ -96,17 +96,17 @@ internal sealed class XunitV3Engine : ITestEngine
         }
 
         List<ITestCase> cases = [];
-        var creation = (ValueTask<IXunitTestClass>)Members.Call(Members.Method(discoverer, "CreateTestClass"), discoverer, type)!;
+        var creation = (ValueTask<IXunitTestClass>)XunitApi.Call(XunitApi.Method(discoverer, "CreateTestClass"), discoverer, type)!;
         IXunitTestClass testClass = Blocking.Result(creation.AsTask());
-        Members.Replace<IReadOnlyCollection<MethodInfo>>(testClass, all => [.. all.Where(method => methods.Contains(method.Name))]);
-        Blocking.Wait(Members.CallAsync(Members.Method(discoverer, "FindTestsForType"), discoverer, testClass, _options, AddTo(cases)));
+        XunitApi.Replace<IReadOnlyCollection<MethodInfo>>(testClass, all => [.. all.Where(method => methods.Contains(method.Name))]);
+        Blocking.Wait(XunitApi.CallAsync(XunitApi.Method(discoverer, "FindTestsForType"), discoverer, testClass, _options, AddTo(cases)));
         return cases;
     }
 
     private List<ITestCase> Find(ITestFrameworkDiscoverer discoverer, Type[]? types)
     {
         List<ITestCase> cases = [];
-        Blocking.Wait(Members.CallAsync(typeof(ITestFrameworkDiscoverer).GetMethod("Find")!, discoverer, AddTo(cases), _options, types));
+        Blocking.Wait(XunitApi.CallAsync(typeof(ITestFrameworkDiscoverer).GetMethod("Find")!, discoverer, AddTo(cases), _options, types));
         return cases;
     }
 

@@ -31,7 +31,7 @@ internal sealed class ImageCache(string cache, CancellationToken cancellation)
         }
 
         StoredImage[] images = [];
-        ImageArchive.Read(archive, _images, files => images = new ManifestReader(files, cancellation).Read(), cancellation);
+        ImageArchive.Read(archive, _images, files => images = new ImageManifestReader(files, cancellation).Read(), cancellation);
         if (File.Exists(archive))
         {
             _listings.Add(key, Encoding.ASCII.GetBytes(RecordCodec.Encode(new Listing(images))));

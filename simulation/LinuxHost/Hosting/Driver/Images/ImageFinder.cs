@@ -122,7 +122,7 @@ internal sealed class ImageFinder(Func<string, string?> variables, Action<string
         try
         {
             return File.Exists(path) || IsLayout(path) ? [path] : Directory.GetFileSystemEntries(path).Order(StringComparer.Ordinal)
-                .Where(static entry => ManifestReader.Extension.IsMatch(entry) || IsLayout(entry));
+                .Where(static entry => ImageManifestReader.Extension.IsMatch(entry) || IsLayout(entry));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

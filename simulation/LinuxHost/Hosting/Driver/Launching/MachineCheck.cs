@@ -11,7 +11,7 @@ namespace SimGraph.Hosting.Driver.Launching;
 /// <summary>Finds the problems of this machine before the first run, in which they would look like failures of the programs.</summary>
 internal static class MachineCheck
 {
-    private static readonly Lazy<string?> NativeProblem = new(Launcher.FindProblem);
+    private static readonly Lazy<string?> NativeProblem = new(TraceeLauncher.FindProblem);
 
     private static readonly ServerDifference NoIcu = new(
         "the machine has no ICU, so only the invariant culture exists", "install libicu", "(?i)globalization.invariant mode")

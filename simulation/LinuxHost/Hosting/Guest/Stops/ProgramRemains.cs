@@ -27,7 +27,7 @@ internal static partial class ProgramRemains
     private const string WaitThread = ".NET TP Wait";
 
     /// <summary>Describes each leak and its origin. What an <c>HttpClient</c> keeps for later requests is not a leak.</summary>
-    public static IReadOnlyList<Leftover> Of(HostedProcess process, IEnumerable<HostedThread> started)
+    public static IReadOnlyList<LeakedResource> Of(HostedProcess process, IEnumerable<HostedThread> started)
     {
         nint[] idle = [.. process.Activity.Pools.Idle()];
 
@@ -58,7 +58,7 @@ internal static partial class ProgramRemains
                     With(TypeOf(process, open.Number), string.Empty, open.Origin),
                     Resource(open.What, Array.Exists(awaited.Value, one => AwaitedOperation.DescriptorOf(one) == open.Number)))),
             .. process.Mappings.Views.Select(static view =>
-                Judge(new Leftover("view", string.Empty), Resource($"view of file /{view.File.Path}", isAwaited: false))),
+                Judge(new LeakedResource("view", string.Empty), Resource($"view of file /{view.File.Path}", isAwaited: false))),
             .. timers.Where(static timer => timer.State is not CancellationTokenSource)
                 .Concat(timers.Where(static timer => timer.State is CancellationTokenSource).Skip(attempts))
                 .Select(timer => Judge(
@@ -73,7 +73,7 @@ internal static partial class ProgramRemains
     }
 
     // The details below the title have the full names, by which --allow-leak accepts a leak.
-    private static Leftover Judge(Leftover details, ObservedWork work)
+    private static LeakedResource Judge(LeakedResource details, ObservedWork work)
     {
         StopRuling ruling = StopJudge.Judge(new StopEvidence(OwnerKind.Program, "Main") { Remaining = work })!;
         string separator = details.Text.StartsWith('\n') || details.Text.Length == 0 ? string.Empty : ": ";
@@ -119,10 +119,10 @@ internal static partial class ProgramRemains
         process.Descriptors.Socket(descriptor) is not null ? "socket"
         : process.Descriptors.Watcher(descriptor) is not null ? "watcher" : "file";
 
-    private static Leftover Describe(Delegate callback, object? state, string? place)
+    private static LeakedResource Describe(Delegate callback, object? state, string? place)
     {
         string origin = place is null ? string.Empty : $", created by {place}";
-        Leftover timer = state switch
+        LeakedResource timer = state switch
         {
             Task delay when AsyncStack.Of(delay).ToList() is { Count: > 0 } methods => With(
                 "delay", "a task waits for a time", string.Join(Environment.NewLine, methods.Select(static method => $"   in {method}"))),
@@ -145,7 +145,7 @@ internal static partial class ProgramRemains
             : method.Split('<')[0] + GeneratedName().Match(method).Groups["name"].Value;
     }
 
-    private static Leftover With(string type, string what, string? origin) =>
+    private static LeakedResource With(string type, string what, string? origin) =>
         new(type, string.IsNullOrEmpty(origin) ? what : $"{what}{Environment.NewLine}{origin}") { Place = PlaceIn(origin) };
 
     [GeneratedRegex(@"^.*g__(?<name>\w+)|<(?<name>[\w.]+)>")]

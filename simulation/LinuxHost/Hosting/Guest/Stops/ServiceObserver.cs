@@ -24,19 +24,19 @@ internal sealed class ServiceObserver(HostedProcess process) : IProcessObserver,
 
     public void OnMessage() => _stops.OnMessage();
 
-    public IReadOnlyList<Leftover> FindLeftovers(IEnumerable<HostedThread> started) =>
+    public IReadOnlyList<LeakedResource> FindLeftovers(IEnumerable<HostedThread> started) =>
         [.. ProgramRemains.Of(process, started), .. LateWork(isStuck: false)];
 
     public IEnumerable<string> DescribePendingStops() =>
         _stops.Review.HasPendingStop ? LateWork(isStuck: true).Take(1).Select(static stop => stop.Text) : [];
 
     /// <summary>Returns the work of a service that has outlived a stop, or that keeps one from ending.</summary>
-    private IEnumerable<Leftover> LateWork(bool isStuck) =>
+    private IEnumerable<LeakedResource> LateWork(bool isStuck) =>
         _stops.Review.Rulings(isStuck)
 
             // With --leaks, each of these is a violation. A timeout that may be intended, as for a peer that is down, leaks nothing.
             .Where(static one => one.Ruling is not { Rule: StopTimesOut, IsError: false })
-            .Select(static one => new Leftover("work", $"{one.Ruling.Title}\n{one.Ruling.Story()}")
+            .Select(static one => new LeakedResource("work", $"{one.Ruling.Title}\n{one.Ruling.Story()}")
             {
                 IsError = one.Ruling.IsError,
                 Place = one.Stop.PlaceOf(one.Ruling.Breach.Work),

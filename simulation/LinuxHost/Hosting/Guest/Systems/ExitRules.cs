@@ -80,7 +80,7 @@ internal sealed class ExitRules(HostedSystem system, SystemMachines machines, Ru
             HostedProcess hosted when (exit.Failure ?? hosted.Activity.HostFailure?.Exception) is { } failure =>
                 verdicts.CauseOf(hosted, failure),
             HostedProcess hosted => hosted.Exceptions.OfLatest(causes.Now - ShutdownTime, exit.Fault ?? error),
-            _ => error ?? FaultSearch.OfWait(causes, causes.Now - FaultMark.ReactionTime),
+            _ => error ?? FaultTrail.OfWait(causes, causes.Now - FaultMark.ReactionTime),
         };
     }
 

@@ -53,7 +53,7 @@ internal record HostedPlan : IJsonOnDeserialized
     [JsonInclude]
     internal bool NotesIdleLeaks { get; init; }
 
-    /// <summary>Types and creation sites of leaks that are not violations. See <see cref="Violations.Leftover.Matches"/>.</summary>
+    /// <summary>Types and creation sites of leaks that are not violations. See <see cref="Violations.LeakedResource.Matches"/>.</summary>
     [KeptInShrinking]
     public IReadOnlyList<string> AllowedLeaks { get; init; } = [];
 

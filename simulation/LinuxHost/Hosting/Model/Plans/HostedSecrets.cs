@@ -14,7 +14,7 @@ internal static class HostedSecrets
 
     public static SecretValues WithFiles(this SecretValues known, params IEnumerable<string> paths) => known.WithFiles(paths, InYaml);
 
-    /// <summary>Hides them in the names of calls. See <see cref="Rules.Calls.CallNames"/> for how a replay finds those.</summary>
+    /// <summary>Hides them in the names of calls. See <see cref="Rules.Calls.CallMatching"/> for how a replay finds those.</summary>
     public static RequestTrial Hide(this SecretValues secrets, RequestTrial trial) => trial with
     {
         Call = secrets.Hide(trial.Call),

@@ -143,7 +143,7 @@ internal sealed class CurrentInputs
     {
         if (Path.GetFileName(path) == ContentRoots)
         {
-            return AssemblyVersions.RemoveFrom(File.ReadAllText(path));
+            return VersionlessNames.RemoveFrom(File.ReadAllText(path));
         }
 
         return (_satellites.Contains(Path.GetFileName(path)) ? ResourcesOf(path) : null) ?? $"{FileContent.HashOf(path)}";

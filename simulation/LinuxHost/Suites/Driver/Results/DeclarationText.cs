@@ -56,7 +56,7 @@ internal static class DeclarationText
         attribute.AttributeType.Name is "AssemblyInformationalVersionAttribute" or "AssemblyFileVersionAttribute";
 
     private static string Of(CustomAttribute attribute) =>
-        $"{attribute.Constructor.FullName} {AssemblyVersions.RemoveFromAttribute(attribute.GetBlob())}";
+        $"{attribute.Constructor.FullName} {VersionlessNames.RemoveFromAttribute(attribute.GetBlob())}";
 
     // The attribute of a state machine has a position, and the body of its method names the same type.
     private static string AttributesOf(ICustomAttributeProvider owner) => string.Join(

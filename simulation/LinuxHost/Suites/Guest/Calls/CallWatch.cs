@@ -27,7 +27,7 @@ internal sealed class CallWatch : ICallWatch
     private readonly List<ArmedFault> _armed = [];
     private readonly List<WatchedConnection> _connections = [];
     private readonly List<(int Owner, CoverageGap Gap)> _gaps = [];
-    private AccessToken[] _earlierTokens = [];
+    private OAuthToken[] _earlierTokens = [];
 
     /// <param name="process">A process that runs tests, before it starts.</param>
     /// <param name="injector">The faults of its run.</param>
@@ -144,7 +144,7 @@ internal sealed class CallWatch : ICallWatch
     }
 
     /// <summary>See <see cref="RequestOutcome.Tokens"/>.</summary>
-    public AccessToken[] Tokens() => Caller.Unsimulated(() => _earlierTokens
+    public OAuthToken[] Tokens() => Caller.Unsimulated(() => _earlierTokens
         .Concat(from call in Calls where call.IssuedToken is not null select call.IssuedToken! with { IssuedAt = call.At })
         .TakeLast(KeptTokens).ToArray());
 
@@ -170,7 +170,7 @@ internal sealed class CallWatch : ICallWatch
             Skip = occurrence,
             Matches = () =>
                 _injector.Sending?.Call is { } call && call.Owner == owner && (call.IsOfReplica || !isOfReplica)
-                && CallNames.AreSame(call.Name, name),
+                && CallMatching.AreSame(call.Name, name),
         };
         _armed.Add(new ArmedFault(_injector, trigger, new Fault(fault, trigger.Machines, duration)));
         return _armed[^1];

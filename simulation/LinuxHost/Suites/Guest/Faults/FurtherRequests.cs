@@ -98,7 +98,7 @@ internal sealed class FurtherRequests(ObservedProcess process, HeldRequest held,
     private TrialResult? LeaveToOwnRun(TrialResult trial)
     {
         RequestOutcome first = held.Plan.References[0].First;
-        bool isOfWorker = first.Calls.Where(call => CallNames.AreSame(call.Name, trial.Trial.Call))
+        bool isOfWorker = first.Calls.Where(call => CallMatching.AreSame(call.Name, trial.Trial.Call))
             .Any(call => LaterWork.IsLater(call, first) || (first.HasUnawaitedWork && call.Handler is null));
         FurtherRequest way = isOfWorker && trial.Trial.Kind is CallFailureTrial ? Work.ChooseRequestAfter(trial) : FurtherRequest.None;
         return way == FurtherRequest.None ? null : trial with { Trial = trial.Trial with { FurtherRequest = way } };

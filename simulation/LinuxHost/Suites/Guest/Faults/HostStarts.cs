@@ -50,7 +50,7 @@ internal sealed class HostStarts(ObservedProcess process, HeldRequest? target)
             return;
         }
 
-        if (target?.Plan is { IsStart: true, State.Call: { } first } && _marked is null && CallNames.AreSame(call.Name, first))
+        if (target?.Plan is { IsStart: true, State.Call: { } first } && _marked is null && CallMatching.AreSame(call.Name, first))
         {
             _marked = host;
             process.Rows.Mark();

@@ -46,7 +46,7 @@ internal sealed class InjectedTrial(ObservedProcess process, HeldRequest held, R
     public bool IsAnswered => Leader.IsCompleted;
 
     public bool IsSentAgain =>
-        process.Calls.Latest is { Fault: null } latest && CallNames.AreSame(latest.Name, trial.Call) && latest.Owner == Call.Owner;
+        process.Calls.Latest is { Fault: null } latest && CallMatching.AreSame(latest.Name, trial.Call) && latest.Owner == Call.Owner;
 
     public bool IsSecondHeld => _secondSwitch is { IsInjected: true };
 

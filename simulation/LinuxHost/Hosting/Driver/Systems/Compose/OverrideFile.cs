@@ -8,7 +8,7 @@ namespace SimGraph.Hosting.Driver.Systems.Compose;
 /// <param name="settings">The top-level <c>x-simgraph</c>.</param>
 /// <param name="selection">The services of the system.</param>
 /// <param name="replacements">Finds other programs.</param>
-internal sealed class OverrideFile(ComposeNode settings, ServiceSelection selection, Replacements replacements)
+internal sealed class OverrideFile(ComposeNode settings, ServiceSelection selection, ReplacementProposals replacements)
 {
     private const string OmitHead = "    omit:  # or name a project, a program or another image in 'replace'";
 

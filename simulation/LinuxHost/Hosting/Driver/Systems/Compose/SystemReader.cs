@@ -191,7 +191,7 @@ internal sealed class SystemReader
     }
 
     private string Advice(string[] refused, bool hasWorkload) => string.Join(
-        '\n', new OverrideFile(_settings, _selection, new Replacements(_programs, _project.Line)).Propose(refused, hasWorkload));
+        '\n', new OverrideFile(_settings, _selection, new ReplacementProposals(_programs, _project.Line)).Propose(refused, hasWorkload));
 
     private HostedSystem WithOptions(HostedSystem system) => system with
     {

@@ -70,25 +70,25 @@ internal sealed class CallPlans(FrameworkEffects effects)
     {
         if (SourceOf(type) is { } source)
         {
-            return new CallPlan(ObjectUse.None, ([source], MemberKey.Enumerate));
+            return new CallPlan(ObjectUse.None, ([source], MethodKey.Enumerate));
         }
 
-        if (key.Split(MemberKey.Separator) is [var assembly, var extensions, var method])
+        if (key.Split(MethodKey.Separator) is [var assembly, var extensions, var method])
         {
             return Bind(type, effects.Of(assembly, extensions, overridden: []), method);
         }
 
-        string member = key.TrimStart(MemberKey.OfBase);
+        string member = key.TrimStart(MethodKey.OfBase);
         (Type framework, string[] overridden) = Split(type);
         if (Array.Exists(Opaque, name => Members.Is(subject, name) && (framework == type || name == DataHooks.Context.Type)))
         {
             // The rewriter has already decided which calls on a context write.
             return Members.Is(subject, DataHooks.Context.Type) ? new CallPlan(ObjectUse.Read)
-                : MemberKey.IsGetter(member) || member == "ToString/0" ? CallPlan.None : new CallPlan(ObjectUse.Write);
+                : MethodKey.IsGetter(member) || member == "ToString/0" ? CallPlan.None : new CallPlan(ObjectUse.Write);
         }
 
         // The program's own methods report their accesses themselves.
-        if (framework == typeof(object) || framework.IsArray || (member == key && overridden.Contains(MemberKey.NameOf(member))))
+        if (framework == typeof(object) || framework.IsArray || (member == key && overridden.Contains(MethodKey.NameOf(member))))
         {
             return CallPlan.None;
         }
@@ -112,7 +112,7 @@ internal sealed class CallPlans(FrameworkEffects effects)
             }
         }
 
-        return new CallPlan(found.Use, [.. calls]) { IsGetter = MemberKey.IsGetter(key) };
+        return new CallPlan(found.Use, [.. calls]) { IsGetter = MethodKey.IsGetter(key) };
     }
 
     /// <summary>Returns the nearest base class that belongs to the framework, and the names of its subclasses' virtual methods.</summary>
@@ -132,7 +132,7 @@ internal sealed class CallPlans(FrameworkEffects effects)
 
         // Reading the parameters could fail, because the type of one may be in an assembly that is missing.
         IEnumerable<string> names = derived.SelectMany(static one => one.GetMethods(Members.OfInstance | BindingFlags.DeclaredOnly))
-            .Where(static method => method.IsVirtual).Select(static method => MemberKey.NameOf(method.Name));
+            .Where(static method => method.IsVirtual).Select(static method => MethodKey.NameOf(method.Name));
         return (type, [.. names.Distinct().Order(StringComparer.Ordinal)]);
     }
 }

@@ -1,6 +1,6 @@
 namespace SimGraph.Hosting.Guest.Runtime.Effects;
 
-/// <summary>The kinds of <see cref="Effect"/>.</summary>
+/// <summary>The kinds of <see cref="MethodEffect"/>.</summary>
 internal enum EffectKind
 {
     Read,

@@ -8,7 +8,7 @@ internal sealed class GuardedEffects(MethodBody body)
 {
     private const string Threading = "System.Threading";
 
-    private readonly HashSet<(int Offset, Effect Effect)> _effects = [];
+    private readonly HashSet<(int Offset, MethodEffect Effect)> _effects = [];
     private readonly HashSet<(int Start, int End, string Path)> _ifNull = [];
     private readonly HashSet<(int Start, int End)> _unreached = [];
 
@@ -17,7 +17,7 @@ internal sealed class GuardedEffects(MethodBody body)
 
     public static bool IsAcquisition(MethodReference called) => BeginsWith(called, "Enter", "TryEnter", "Wait", "Acquire");
 
-    public void Add(Instruction instruction, Effect effect) => _effects.Add((instruction.Offset, effect));
+    public void Add(Instruction instruction, MethodEffect effect) => _effects.Add((instruction.Offset, effect));
 
     public void AddTestForNull(Instruction branch, string path, bool isTrueIfNull)
     {
@@ -32,27 +32,27 @@ internal sealed class GuardedEffects(MethodBody body)
 
     public void AddConstantTest(Instruction branch, bool isTrue) => _unreached.Add(CodeIf(branch, !isTrue));
 
-    public HashSet<Effect> Unguarded()
+    public HashSet<MethodEffect> Unguarded()
     {
         ExceptionHandler[] locks = [.. body.ExceptionHandlers.Where(ReleasesLock)];
         if (locks is [] && body.Instructions.Any(TakesLock))
         {
-            return [new Effect(EffectKind.Synchronize)];
+            return [new MethodEffect(EffectKind.Synchronize)];
         }
 
         List<(int Start, int End)> guarded = [.. locks.Select(static one => (one.TryStart.Offset, EndOf(one)))];
 
         // A lock that protects no store, as that of a serialization, says nothing about the class.
         bool locksStores = _effects.Any(one => one.Effect.Kind is EffectKind.Store or EffectKind.Change && IsIn(guarded, one.Offset));
-        HashSet<Effect> unguarded = locksStores && _effects.Any(static one => one.Effect.Kind == EffectKind.Lock)
-            ? [new Effect(EffectKind.Lock)] : [];
+        HashSet<MethodEffect> unguarded = locksStores && _effects.Any(static one => one.Effect.Kind == EffectKind.Lock)
+            ? [new MethodEffect(EffectKind.Lock)] : [];
         guarded.AddRange(_unreached);
         foreach ((int start, int end, string path) in _ifNull)
         {
             if (_effects.Any(one => one.Offset >= start && one.Offset < end && Fills(one.Effect, path)))
             {
                 guarded.Add((start, end));
-                unguarded.Add(new Effect(EffectKind.Initialize, path));
+                unguarded.Add(new MethodEffect(EffectKind.Initialize, path));
             }
         }
 
@@ -94,7 +94,7 @@ internal sealed class GuardedEffects(MethodBody body)
         return start != end;
     }
 
-    private static bool Fills(Effect effect, string path) =>
+    private static bool Fills(MethodEffect effect, string path) =>
         effect.Path == path && effect.Kind is EffectKind.Store or EffectKind.Change or EffectKind.Initialize;
 
     private static int EndOf(ExceptionHandler handler) => handler.HandlerEnd?.Offset ?? int.MaxValue;

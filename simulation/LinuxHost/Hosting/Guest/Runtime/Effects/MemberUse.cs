@@ -1,7 +1,7 @@
 namespace SimGraph.Hosting.Guest.Runtime.Effects;
 
 /// <summary>What a method does without synchronization.</summary>
-/// <param name="Key">Its <see cref="MemberKey"/>.</param>
+/// <param name="Key">Its <see cref="MethodKey"/>.</param>
 /// <param name="Use">What it does with its own object.</param>
 /// <param name="Calls">The <see cref="FieldPath"/> of each inner object that it uses, and the key of that use.</param>
 internal sealed record MemberUse(string Key, ObjectUse Use, (string Path, string Key)[] Calls)

@@ -146,7 +146,7 @@ internal sealed class MethodFlow
         }
 
         MethodSummary summary = called is MethodReference ? _call(call, creates ? [default, .. arguments] : arguments) : MethodSummary.None;
-        foreach (Effect effect in summary.Effects)
+        foreach (MethodEffect effect in summary.Effects)
         {
             _effects.Add(call, effect);
         }
@@ -232,10 +232,10 @@ internal sealed class MethodFlow
         }
 
         bool isVolatile = access.Previous.OpCode.Code == Code.Volatile;
-        _effects.Add(access, new Effect(isVolatile ? EffectKind.ReadVolatile : EffectKind.Read, FieldPath.RootOf(path)));
+        _effects.Add(access, new MethodEffect(isVolatile ? EffectKind.ReadVolatile : EffectKind.Read, FieldPath.RootOf(path)));
         if (FieldPath.IsInnerObject(owner) && !isVolatile && field.Resolve() is { IsInitOnly: false })
         {
-            _effects.Add(access, new Effect(EffectKind.Call, owner, MemberKey.OfField(field.Name)));
+            _effects.Add(access, new MethodEffect(EffectKind.Call, owner, MethodKey.OfField(field.Name)));
         }
 
         return code == Code.Ldfld && IsPlain(field.FieldType) ? new Value(Source: path) : new Value(path);
@@ -254,7 +254,7 @@ internal sealed class MethodFlow
     {
         bool isUpdate = value.IsComputed && value.Source == path;
         bool keepsArgument = value.IsFromCaller && (isLink || FieldPath.IsInArray(path));
-        _effects.Add(store, new Effect(isUpdate || keepsArgument ? EffectKind.Change : EffectKind.Store, path));
+        _effects.Add(store, new MethodEffect(isUpdate || keepsArgument ? EffectKind.Change : EffectKind.Store, path));
         return default;
     }
 }

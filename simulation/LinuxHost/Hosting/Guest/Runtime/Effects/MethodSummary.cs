@@ -1,7 +1,7 @@
 namespace SimGraph.Hosting.Guest.Runtime.Effects;
 
 /// <summary>What a method and its callees may do with the analyzed object outside of locks, and what it returns.</summary>
-internal sealed record MethodSummary(IReadOnlyCollection<Effect> Effects, Value Result)
+internal sealed record MethodSummary(IReadOnlyCollection<MethodEffect> Effects, Value Result)
 {
     public static MethodSummary None { get; } = new([], default);
 

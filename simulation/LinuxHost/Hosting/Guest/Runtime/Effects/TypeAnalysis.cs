@@ -44,7 +44,7 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
 
         // An inner object that is created on demand does not exist before the first call. Its owner stands for it.
         HashSet<string> created = [.. entries.SelectMany(static one => PathsOf(one.Summary, EffectKind.Initialize))];
-        HashSet<Effect> lazy =
+        HashSet<MethodEffect> lazy =
         [
             .. entries.SelectMany(static one => one.Summary.Effects).Distinct()
                 .Where(effect => effect.Kind == EffectKind.ChangeInner && created.Contains(effect.Path) && WritesInner(effect)),
@@ -84,29 +84,29 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
     private static IEnumerable<string> PathsOf(MethodSummary summary, EffectKind kind) =>
         summary.Effects.Where(effect => effect.Kind == kind).Select(static effect => effect.Path);
 
-    private static IEnumerable<string> ChangedRoots(MethodSummary summary, HashSet<Effect> lazy) =>
+    private static IEnumerable<string> ChangedRoots(MethodSummary summary, HashSet<MethodEffect> lazy) =>
         summary.Effects.Where(effect => effect.Kind == EffectKind.Change || lazy.Contains(effect))
             .Select(static effect => FieldPath.RootOf(effect.Path)).Where(static root => root != FieldPath.Extended);
 
     private static MemberUse UseOf(
-        MethodDefinition method, MethodSummary summary, HashSet<string> state, HashSet<Effect> lazy, bool allowsReaders)
+        MethodDefinition method, MethodSummary summary, HashSet<string> state, HashSet<MethodEffect> lazy, bool allowsReaders)
     {
-        string key = MemberKey.Of(method);
+        string key = MethodKey.Of(method);
 
         // Closing an object is a common way to end its use by other threads.
         bool closes = method.Name is nameof(IDisposable.Dispose) or nameof(IAsyncDisposable.DisposeAsync) or nameof(Stream.Close);
         bool storesState = PathsOf(summary, EffectKind.Store).Any(path => state.Contains(path.TrimEnd('*', '/')));
         bool writes = ChangedRoots(summary, lazy).Any(state.Contains) || (storesState && !closes);
         bool reads = !closes && !allowsReaders && PathsOf(summary, EffectKind.Read).Any(state.Contains);
-        bool counts = !MemberKey.IsGetter(key) && !ReplacesElement(method);
+        bool counts = !MethodKey.IsGetter(key) && !ReplacesElement(method);
         ObjectUse use = writes && counts ? ObjectUse.Write : reads ? ObjectUse.Read : ObjectUse.None;
-        IEnumerable<Effect> calls = summary.Effects.Where(static effect => effect.Kind == EffectKind.Call);
+        IEnumerable<MethodEffect> calls = summary.Effects.Where(static effect => effect.Kind == EffectKind.Call);
         return new MemberUse(key, use, [.. calls.Select(static call => (call.Path, call.Member))]);
     }
 
     // Threads may replace different elements of a list, as in Parallel.For. They lose only an increment of its version.
     private static bool ReplacesElement(MethodDefinition method) =>
-        MemberKey.Of(method) == "set_Item/2" && method.Parameters[0].ParameterType.MetadataType == MetadataType.Int32
+        MethodKey.Of(method) == "set_Item/2" && method.Parameters[0].ParameterType.MetadataType == MetadataType.Int32
         && method.DeclaringType.Interfaces.Any(static one => one.InterfaceType.Name == nameof(System.Collections.IList));
 
     // A method that changes a number of its object atomically follows a lock-free protocol, so none of its effects count. An atomic store
@@ -117,18 +117,18 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
             && (target.EndsWith('&') || called.ReturnType.IsPrimitive) && FieldPath.RootOf(target) is FieldPath.Extended or [.., '&'];
         if (isProtocol)
         {
-            return new MethodSummary([new Effect(EffectKind.Synchronize)], default);
+            return new MethodSummary([new MethodEffect(EffectKind.Synchronize)], default);
         }
 
         if (called.DeclaringType.Name is nameof(Monitor) or nameof(Lock) && arguments is [{ Path: { } gate }, ..]
             && FieldPath.RootOf(gate) == gate)
         {
-            return new MethodSummary([new Effect(EffectKind.Lock)], default);
+            return new MethodSummary([new MethodEffect(EffectKind.Lock)], default);
         }
 
         bool readsVolatile = called is { DeclaringType.Name: nameof(Volatile), Name: nameof(Volatile.Read) };
         return readsVolatile && arguments[0].Path is { } path
-            ? new([new Effect(EffectKind.ReadVolatile, FieldPath.RootOf(path))], default) : MethodSummary.None;
+            ? new([new MethodEffect(EffectKind.ReadVolatile, FieldPath.RootOf(path))], default) : MethodSummary.None;
     }
 
     // A method has one summary for each list of arguments, so only constants of type bool are kept.
@@ -145,7 +145,7 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
             || pair.Second.ParameterType.ContainsGenericParameter);
 
     // The class of the inner object may be thread-safe although the method changes something, as Socket is.
-    private bool WritesInner(Effect call)
+    private bool WritesInner(MethodEffect call)
     {
         if (_isOfInnerObject)
         {
@@ -179,7 +179,7 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
     {
         bool isOfInterface = called.DeclaringType.Resolve().IsInterface;
         return Array.Find(_methods, method => method.IsVirtual && method.Parameters.Count == called.Parameters.Count
-            && (method.Name == called.Name || (isOfInterface && MemberKey.Of(method) == MemberKey.Of(called)))
+            && (method.Name == called.Name || (isOfInterface && MethodKey.Of(method) == MethodKey.Of(called)))
             && HaveSameParameters(method, called));
     }
 
@@ -249,16 +249,17 @@ internal sealed class TypeAnalysis(TypeDefinition type, IReadOnlyCollection<stri
         // The method is analyzed as one of the inner object, so that all its callers share the summary.
         Value[] own = [new Value(FieldPath.Extended), .. arguments[1..].Select(static one => one with { Path = null, Source = null })];
         MethodSummary summary = Summarize(target, own);
-        List<Effect> effects = isVirtual || summary.Effects.Count > 0 ? [new Effect(EffectKind.Call, inner, MemberKey.Of(target))] : [];
+        List<MethodEffect> effects =
+            isVirtual || summary.Effects.Count > 0 ? [new MethodEffect(EffectKind.Call, inner, MethodKey.Of(target))] : [];
 
         // An inner object that synchronizes protects only itself, unless it is a lock, such as an asynchronous one.
         if (summary.Has(EffectKind.Synchronize) && GuardedEffects.IsAcquisition(target))
         {
-            effects.Add(new Effect(EffectKind.Synchronize));
+            effects.Add(new MethodEffect(EffectKind.Synchronize));
         }
         else if (summary.Has(EffectKind.Change) || summary.Has(EffectKind.ChangeInner))
         {
-            effects.Add(new Effect(EffectKind.ChangeInner, inner, MemberKey.Of(target)) { Inner = target.DeclaringType });
+            effects.Add(new MethodEffect(EffectKind.ChangeInner, inner, MethodKey.Of(target)) { Inner = target.DeclaringType });
         }
 
         return new MethodSummary(effects, isVirtual ? default : new Value(FieldPath.Rebase(summary.Result.Path, inner)));

@@ -17,5 +17,5 @@ internal sealed record HostedExit(int Code, Exception? Failure)
     public FaultMark? Fault { get; init; }
 
     /// <summary>The resources that the program leaked. Empty unless leak checks are enabled.</summary>
-    public IReadOnlyList<Leftover> Leftovers { get; init; } = [];
+    public IReadOnlyList<LeakedResource> Leftovers { get; init; } = [];
 }

@@ -66,7 +66,7 @@ internal sealed class HostedProcess : MachineProgram
         Core = new ProcessCore(machine);
         Mappings = new FileMappings(machine);
         Randomness = platform.Random.Get("hosted");
-        Pool = new WorkerPool(this, threads, threads.Scheduling);
+        Pool = new ProcessThreadPool(this, threads, threads.Scheduling);
         Timing = new ProcessTiming(machine, threads.Scheduling);
         BusyLoops = new BusyLoops(machine, threads);
         Races = new RaceFinder(this, threads);
@@ -103,7 +103,7 @@ internal sealed class HostedProcess : MachineProgram
     /// <summary>The task under which thread pool work items are scheduled.</summary>
     public SimulatedTask PoolTask { get; }
 
-    public WorkerPool Pool { get; }
+    public ProcessThreadPool Pool { get; }
 
     public ProcessTiming Timing { get; }
 

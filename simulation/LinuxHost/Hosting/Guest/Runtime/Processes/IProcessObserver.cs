@@ -24,7 +24,7 @@ internal interface IProcessObserver
     void OnFailFast(string? reason, string stack) { }
 
     /// <summary>Returns what the process still holds. The simulator calls it after <c>Main</c> has returned.</summary>
-    IReadOnlyList<Leftover> FindLeftovers(IEnumerable<HostedThread> started) => [];
+    IReadOnlyList<LeakedResource> FindLeftovers(IEnumerable<HostedThread> started) => [];
 
     /// <summary>Describes the stops for which the process is waiting. The simulator calls it after the run.</summary>
     IEnumerable<string> DescribePendingStops() => [];

@@ -22,7 +22,7 @@ internal sealed partial class RaceDetector
             Guide?.OnUseByTest(subject);
         }
 
-        if (Unsafe.UsedBy(subject, key.IsEmpty ? MemberKey.Enumerate : key, out (object, ObjectUse)[] others) is not { } first)
+        if (Unsafe.UsedBy(subject, key.IsEmpty ? MethodKey.Enumerate : key, out (object, ObjectUse)[] others) is not { } first)
         {
             return;
         }

@@ -22,7 +22,7 @@ internal sealed class UnsafeObjects(CallPlans plans, Func<Func<object?>, object?
 
     /// <summary>Returns the first object that the call uses, or null. Most calls use no further one.</summary>
     /// <param name="subject">The receiver.</param>
-    /// <param name="key">The <see cref="MemberKey"/> of the method.</param>
+    /// <param name="key">The <see cref="MethodKey"/> of the method.</param>
     /// <param name="others">The further objects.</param>
     public (object Subject, ObjectUse Use)? UsedBy(object subject, ReadOnlySpan<char> key, out (object Subject, ObjectUse Use)[] others)
     {

@@ -14,7 +14,7 @@ namespace SimGraph.Hosting.Guest.Runtime.Rewriting;
 
 /// <summary>
 /// The framework reports no accesses, so the program reports the objects that it hands to the framework. What a call does with its receiver
-/// depends on the type of that object, so the detector decides it at run time, by the <see cref="MemberKey"/> of the method.
+/// depends on the type of that object, so the detector decides it at run time, by the <see cref="MethodKey"/> of the method.
 /// </summary>
 internal static class FrameworkCalls
 {
@@ -44,14 +44,14 @@ internal static class FrameworkCalls
 
         if (UseOfReceiver(call, called) is { } kind)
         {
-            string key = MemberKey.Of(called);
-            yield return (Receiver, kind, call.OpCode.Code == Code.Call ? MemberKey.OfBase + key : key);
+            string key = MethodKey.Of(called);
+            yield return (Receiver, kind, call.OpCode.Code == Code.Call ? MethodKey.OfBase + key : key);
         }
 
         MethodDefinition? extension = ExtensionOf(called);
         if (extension is not null)
         {
-            yield return (0, MemoryEvent.ReadObject, MemberKey.OfExtension(extension));
+            yield return (0, MemoryEvent.ReadObject, MethodKey.OfExtension(extension));
         }
 
         for (int i = extension is null ? 0 : 1; i < called.Parameters.Count; i++)
@@ -73,7 +73,7 @@ internal static class FrameworkCalls
         }
 
         // Even a query changes its context.
-        bool isGetter = MemberKey.IsGetter(called.Name);
+        bool isGetter = MethodKey.IsGetter(called.Name);
         if (isGetter ? called.ReturnType.Name == "DbSet`1" && !StackTypes.IsStruct(owner) : owner.Name is "DbContext" or "DbSet`1")
         {
             return MemoryEvent.WriteObject;

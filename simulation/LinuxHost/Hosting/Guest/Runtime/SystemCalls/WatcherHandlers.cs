@@ -32,7 +32,7 @@ internal static unsafe class WatcherHandlers
 
         return !CallerPaths.TryResolve(path, followsLast: true, ref real, out string place) ? -1
             : MachineFiles.Find(Caller.Process.Machine, place) is not null ? Errno.Fail(ErrorNumber.NotDirectory)
-            : CallerPaths.Exists(place) ? watcher.Add(place, (FileChanges)mask)
+            : CallerPaths.Exists(place) ? watcher.Add(place, (InotifyMask)mask)
             : Errno.Fail(ErrorNumber.NoSuchFile);
     }
 

@@ -48,7 +48,7 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
     }
 
     /// <summary>Returns the methods that await the running runtime-async method in its own task, innermost first.</summary>
-    public static List<AsyncFrame> CallersOfResumed() => Of(RuntimeAsyncFrame.From(RuntimeAsyncThread.Callers));
+    public static List<AsyncFrame> CallersOfResumed() => Of(RuntimeAsyncFrame.From(RuntimeAsyncContinuations.Callers));
 
     /// <summary>
     /// Returns the type that contains the code of an async method. Call it while its task is constructed. If several methods share
@@ -91,7 +91,7 @@ internal sealed unsafe record AsyncFrame(MethodBase Method, object State, nint A
     /// <summary>Finds the source line of <see cref="Address"/>, as the runtime does for the stack trace of an exception.</summary>
     public StackFrame? Locate() => RuntimeAsyncFrame.Locate(Address);
 
-    private static List<AsyncFrame> Suspending() => Of(RuntimeAsyncFrame.From(RuntimeAsyncThread.Suspending));
+    private static List<AsyncFrame> Suspending() => Of(RuntimeAsyncFrame.From(RuntimeAsyncContinuations.Suspending));
 
     private static List<AsyncFrame> Of(List<RuntimeAsyncFrame> frames) =>
         frames.ConvertAll(static frame => new AsyncFrame(frame.Method, frame.State, frame.Address));

@@ -6,7 +6,7 @@ namespace SimGraph.Hosting.Guest.Runtime.Threads;
 internal static class PoolCalls
 {
     /// <summary>Returns null for calls that do not concern the pool.</summary>
-    public static int? Answer(WorkerPool pool, HostedThread self, ThreadCall call, object? subject, int number) => call switch
+    public static int? Answer(ProcessThreadPool pool, HostedThread self, ThreadCall call, object? subject, int number) => call switch
     {
         ThreadCall.ProcessorCount when pool.Processors > 0 => pool.Processors,
         ThreadCall.ThreadCount => pool.ThreadCount,
@@ -26,13 +26,13 @@ internal static class PoolCalls
 
     private static int Select((int Workers, int Ports) counts, int index) => index == 0 ? counts.Workers : counts.Ports;
 
-    private static int CountBlocked(WorkerPool pool, int change)
+    private static int CountBlocked(ProcessThreadPool pool, int change)
     {
         pool.Size.Blocked += change;
         return Adjust(pool, succeeded: true);
     }
 
-    private static int Adjust(WorkerPool pool, bool succeeded)
+    private static int Adjust(ProcessThreadPool pool, bool succeeded)
     {
         pool.Adjust();
         return succeeded ? 1 : 0;

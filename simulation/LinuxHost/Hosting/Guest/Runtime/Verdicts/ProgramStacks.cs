@@ -78,7 +78,7 @@ internal sealed class ProgramStacks : IDisposable
                 return WaitingTasks(process, resumed).SelectMany(AsyncFrame.In);
             }
 
-            return RuntimeAsyncThread.Resumed is { IsCompleted: false } running
+            return RuntimeAsyncContinuations.Resumed is { IsCompleted: false } running
                 ? AsyncFrame.CallersOfResumed().Concat(AsyncStack.ContinuationsOf(running).SelectMany(AsyncFrame.In))
                 : [];
         }

@@ -97,9 +97,10 @@ internal sealed class RunVerdicts
     public void CheckLeaks(HostedProcess process, HostedExit exit)
     {
         string name = process.Machine.Name;
-        ILookup<bool, Leftover> byError = exit.Leftovers.Where(leak => IsOn(HostedChecks.Leak) && !_plan.AllowedLeaks.Any(leak.Matches))
+        ILookup<bool, LeakedResource> byError = exit.Leftovers
+            .Where(leak => IsOn(HostedChecks.Leak) && !_plan.AllowedLeaks.Any(leak.Matches))
             .ToLookup(leak => leak.IsError || !_plan.NotesIdleLeaks);
-        foreach (Leftover idle in byError[false])
+        foreach (LeakedResource idle in byError[false])
         {
             Count(HostedChecks.LeftoverPrefix, $"{idle.Type}{(idle.Place is { } place ? $" of {place}" : null)} on {name}");
         }

@@ -86,15 +86,15 @@ internal sealed class RequestSearches
     {
         _generated?.TimeLeft = timeLeft;
         return _search.Turns(leadOfTrials, _history.HasRaced)
-            .Where(turn => !OnlyFirstPass || turn <= Turn.FirstPass).Select(turn => turn switch
+            .Where(turn => !OnlyFirstPass || turn <= TurnKind.FirstPass).Select(turn => turn switch
         {
-            Turn.FirstRun => nextTest(),
-            Turn.Generation => _generated is { HasMore: true } && !_hasAllTests ? _generated : null,
-            Turn.ServerError => _generated?.NextAlone(static file => file.ShowsServerError),
-            Turn.FirstPass => _generated is { IsUrgent: true } && !_hasAllTests ? _generated : NextUpTo(Pass.First),
-            Turn.SecondPass => NextUpTo(Pass.Second),
-            Turn.LaterPasses => NextUpTo(Pass.Last),
-            Turn.SimultaneousCopies => _copies.HasMore ? _copies : null,
+            TurnKind.FirstRun => nextTest(),
+            TurnKind.Generation => _generated is { HasMore: true } && !_hasAllTests ? _generated : null,
+            TurnKind.ServerError => _generated?.NextAlone(static file => file.ShowsServerError),
+            TurnKind.FirstPass => _generated is { IsUrgent: true } && !_hasAllTests ? _generated : NextUpTo(Pass.First),
+            TurnKind.SecondPass => NextUpTo(Pass.Second),
+            TurnKind.LaterPasses => NextUpTo(Pass.Last),
+            TurnKind.SimultaneousCopies => _copies.HasMore ? _copies : null,
             _ => _generated?.NextAlone(static _ => true),
         }).FirstOrDefault(static series => series is not null);
     }

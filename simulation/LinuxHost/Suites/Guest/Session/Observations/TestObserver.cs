@@ -20,7 +20,7 @@ internal sealed class TestObserver : IProcessObserver
 
     private readonly TestSession _session;
     private readonly TestSchedule _schedule;
-    private readonly StaticFields _fields = new();
+    private readonly TouchedStaticFields _fields = new();
     private readonly FailedTasks _failures;
     private readonly ServerExceptions _serverExceptions;
     private readonly TestRemains _leaks;
@@ -29,7 +29,7 @@ internal sealed class TestObserver : IProcessObserver
     // Flows into the work that a class constructor starts, which belongs to a singleton and not to the test that happens to trigger it.
     private readonly AsyncLocal<object?> _singleton = new();
     private readonly List<HostedThread> _applications = [];
-    private StaticFields? _fieldsAfterEnd;
+    private TouchedStaticFields? _fieldsAfterEnd;
     private (TestRunResult? Leak, bool IsKnown) _afterGrace;
     private TestUsage _usage;
     private bool _hasBegun;
@@ -61,7 +61,7 @@ internal sealed class TestObserver : IProcessObserver
             if (_hasBegun)
             {
                 Hangs.Restart();
-                _fieldsAfterEnd = new StaticFields();
+                _fieldsAfterEnd = new TouchedStaticFields();
                 threads.Wait(static () => false, GraceMilliseconds - ResumeMilliseconds, "the work of the tests to end");
                 _leaks.NoteReadyMethods();
                 threads.Wait(static () => false, ResumeMilliseconds, "the work of the tests to end");

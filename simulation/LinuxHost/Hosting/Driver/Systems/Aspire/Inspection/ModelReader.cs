@@ -2,14 +2,14 @@ namespace SimGraph.Hosting.Driver.Systems.Aspire.Inspection;
 
 /// <summary>Reads the annotations of Aspire's resources.</summary>
 /// <param name="application">The built <c>DistributedApplication</c>.</param>
-internal sealed class ModelReader(Reflected application)
+internal sealed class ModelReader(AspireObject application)
 {
     private readonly ModelValues _values = new(application);
 
     public AppResource[] Read()
     {
         // A rebuilder is a button of the dashboard.
-        Reflected[] resources = Array.FindAll(_values.Resources, static one => !one.Is("ProjectRebuilderResource"));
+        AspireObject[] resources = Array.FindAll(_values.Resources, static one => !one.Is("ProjectRebuilderResource"));
 
         // A callback of one resource may use the address or the password of any other.
         AppResource[] described = Array.ConvertAll(resources, one => Describe(one) with { Endpoints = _values.Allocate(one) });
@@ -17,7 +17,7 @@ internal sealed class ModelReader(Reflected application)
         return [.. resources.Zip(described, Evaluate)];
     }
 
-    public static AppResource Describe(Reflected resource) =>
+    public static AppResource Describe(AspireObject resource) =>
         new(resource["Name"].Text!, [.. resource.Classes.Select(static type => type.Name)])
         {
             Parent = resource["Parent"]["Name"].Text,
@@ -40,21 +40,21 @@ internal sealed class ModelReader(Reflected application)
                 ?? resource.Last("MySqlCreateDatabaseScriptAnnotation")["Script"].Text,
         };
 
-    private static string? ImageOf(Reflected image)
+    private static string? ImageOf(AspireObject image)
     {
         string? registry = image["Registry"].Text is [_, ..] host ? $"{host}/" : null;
         string version = image["SHA256"].Text is { } digest ? $"@sha256:{digest}" : $":{image["Tag"].Text ?? "latest"}";
         return image.Value is null ? null : registry + image["Image"].Text + version;
     }
 
-    private static AppResource.Mount MountOf(Reflected annotation)
+    private static AppResource.Mount MountOf(AspireObject annotation)
     {
         var mount = new AppResource.Mount(annotation["Target"].Text!) { IsReadOnly = annotation["IsReadOnly"].Value is true };
         string? source = annotation["Source"].Text;
         return annotation["Type"].Text == "BindMount" ? mount with { Source = source } : mount with { Name = source };
     }
 
-    private static IEnumerable<AppResource.Mount> MountsOf(string? folder, Reflected[] entries) => entries.SelectMany(entry =>
+    private static IEnumerable<AppResource.Mount> MountsOf(string? folder, AspireObject[] entries) => entries.SelectMany(entry =>
     {
         string path = Path.Join(folder, entry["Name"].Text);
         return entry.Is("ContainerDirectory") ? MountsOf(path, entry["Entries"].Items)
@@ -62,7 +62,7 @@ internal sealed class ModelReader(Reflected application)
     });
 
     // The failure of a callback matters only if its resource becomes part of the system.
-    public AppResource Evaluate(Reflected resource, AppResource described)
+    public AppResource Evaluate(AspireObject resource, AppResource described)
     {
         try
         {
@@ -83,7 +83,7 @@ internal sealed class ModelReader(Reflected application)
         }
     }
 
-    private AppResource.ImageBuild BuildOf(Reflected build) => new(
+    private AppResource.ImageBuild BuildOf(AspireObject build) => new(
         build["ContextPath"].Text!, build["DockerfilePath"].Text!, build["Stage"].Text,
         Array.ConvertAll(build["BuildArguments"].Items, one => _values.VariableOf(one["Key"].Text!, one["Value"])));
 }

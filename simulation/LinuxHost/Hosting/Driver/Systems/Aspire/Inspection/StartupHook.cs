@@ -39,10 +39,10 @@ internal sealed class StartupHook(string result) : IObserver<DiagnosticListener>
             switch (value.Key)
             {
                 case "DistributedApplicationBuilderConstructing":
-                    new Reflected(((ITuple)value.Value!)[0]).Set("DisableDashboard", true);
+                    new AspireObject(((ITuple)value.Value!)[0]).Set("DisableDashboard", true);
                     break;
                 case "DistributedApplicationBuilt":
-                    File.WriteAllText(result, JsonSerializer.Serialize(new ModelReader(new Reflected(value.Value)).Read()));
+                    File.WriteAllText(result, JsonSerializer.Serialize(new ModelReader(new AspireObject(value.Value)).Read()));
                     Environment.Exit(0);
                     break;
             }

@@ -137,9 +137,9 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
         TimeSpan lately = Now - FaultMark.ReactionTime;
         _origins.Add(new ExceptionOrigin(exception, Now, Current)
         {
-            Delay = Causes.EndedBy ?? _cancellation?.Since(lately) ?? FaultSearch.OfWait(Causes, lately) ?? Causes.ClockJump?.Since(lately),
+            Delay = Causes.EndedBy ?? _cancellation?.Since(lately) ?? FaultTrail.OfWait(Causes, lately) ?? Causes.ClockJump?.Since(lately),
             Error = Causes.EndedBy ?? Causes.ErrorWithin(FaultMark.ReactionTime),
-            Answer = Current.Answer is { } answer ? FaultSearch.OfAnswer(Causes, answer.Server, countsDelays: true) : null,
+            Answer = Current.Answer is { } answer ? FaultTrail.OfAnswer(Causes, answer.Server, countsDelays: true) : null,
             Clients = ListClients(lately),
             Witnesses = _witnesses.ConvertAll(known => (known.Method, known.Fault, Causes.PeerOf(known.Fault.Peer!).Outage is not null)),
         });
@@ -164,8 +164,8 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
         // Work that has spent its time on one call does not depend on what else the process waits for.
         FaultMark? cause = start is { HasOtherCalls: false, Call: { WaitingSince: { } since } call }
             && !DelayLog.Matters((since - start.At).Duration(), Now - start.At)
-            ? FaultSearch.OfCall(Causes, call.Peer, start.At)
-            : FaultSearch.OfWait(Causes, start.At) ?? Causes.Peers.Find(IsReconnecting)?.Outage;
+            ? FaultTrail.OfCall(Causes, call.Peer, start.At)
+            : FaultTrail.OfWait(Causes, start.At) ?? Causes.Peers.Find(IsReconnecting)?.Outage;
         return cause is null ? null : cause with { At = Now };
     }
 
@@ -179,8 +179,8 @@ internal sealed class WorkTrails(HostedProcess process) : ICallResults
         {
             // A complete response has the content that the server intended, so a delay does not explain an exception about it.
             FaultMark? fault = Current.Answer is { } answer && answer.Server == peer.Machine
-                ? peer.Outage?.Since(answer.At) ?? FaultSearch.OfAnswer(Causes, peer.Machine, countsDelays: false)
-                : peer.Outage ?? FaultSearch.OfCall(Causes, peer, lately);
+                ? peer.Outage?.Since(answer.At) ?? FaultTrail.OfAnswer(Causes, peer.Machine, countsDelays: false)
+                : peer.Outage ?? FaultTrail.OfCall(Causes, peer, lately);
             peer.Clients.ForEach(client => clients.Add((client, fault)));
         }
 

@@ -1,0 +1,65 @@
+// "No task outlives Stop" has one meaning for the program of a machine, the component of a StopTest and the function of a CoyoteTest:
+//
+// 1. Work of the user that is still alive when the queued continuations have run continues its job. That is always a violation. What the
+//    user's code has called and not awaited is its work too, also inside .NET or a package.
+// 2. Work of the user that the stop had to await, and that ends within those continuations, is a lesser violation. AllowsCancelledLoops
+//    accepts it. Other cancelled work may end within those continuations, such as the loser of a Task.WhenAny.
+// 3. Work of a package is a violation if it can still act after those continuations. The user cannot add an await to it, so it
+//    may also end with an exception, as an accept does whose socket the stop has closed.
+// 4. A timer that runs no code of the user or of a package, a connection in a pool, and what belongs to the process, may stay.
+//
+// LeftoverOwners classifies the work, and StopCheck reports it. A strict machine promises more: nothing at all is left at the very moment
+// at which its stop returns.
+
+using System.Diagnostics;
+using SimGraph.Runtime.Tasks;
+using SimGraph.Simulation.Kernel.Interception;
+using SimGraph.Simulation.Kernel.Tasks;
+
+namespace SimGraph.Simulation.Kernel;
+
+/// <summary>Decides what may remain of a process, or of a component in it, after its stop.</summary>
+internal sealed class StopPolicy(Incarnation process)
+{
+    /// <summary>The detail of a violation that only concerns cancelled work which a stop has not awaited.</summary>
+    public const string CancelledWork = "cancelled work";
+
+    public const string Advice = "This work only ends, and needs no time for that. Await it in the stop, or accept it with the option "
+        + $"{nameof(MachineOptions.AllowsCancelledLoops)}.";
+
+    /// <summary>The shortest virtual time. It passes only when no continuation is queued.</summary>
+    public static readonly TimeSpan Instant = TimeSpan.FromTicks(1);
+
+    private HashSet<Task>? _background;
+    private HashSet<Exception>? _earlierFailures;
+
+    public static bool MayStay(LedgerEntry entry) => entry.Timer is { IsAbandoned: true } || entry.BelongsToProcess;
+
+    // The methods of the platform may report their end through another task.
+    public static bool IsUnawaited(WaitingMethod method) =>
+        method.Method.Module != typeof(TaskScope).Module && !TaskInternals.IsAwaited(method.Task);
+
+    /// <summary>Notes the methods that nothing awaits when the first stop begins, such as background loops.</summary>
+    public void BeginStop()
+    {
+        _background ??= [.. process.AsyncMethods.Waiting().Where(IsUnawaited).Select(static method => method.Task)];
+        _earlierFailures ??=
+            [.. process.AsyncMethods.Unobserved().Select(static one => one.Exception), .. process.World.Tasks?.Unobserved.Suspects ?? []];
+    }
+
+    /// <summary>Whether an exception that nothing has observed is only how a stop or a disposal has ended a task of a package.</summary>
+    public bool IsEndOfPackage(Exception exception)
+    {
+        using PatchedRuntime.Scope real = PatchedRuntime.Use(null);
+        return process.Calls is { } calls && !Incarnation.IsDefect(exception)
+            && (exception is ObjectDisposedException || _earlierFailures?.Contains(exception) is false)
+            && !new StackTrace(exception).GetFrames().Any(static frame => frame.GetMethod() is { } method
+                && CallSites.IsOwn(method.DeclaringType) && CodeOwners.IsOfUser(method.Module.Assembly))
+            && !calls.IsOfUser(exception);
+    }
+
+    public bool WasInBackground(WaitingMethod method) => _background!.Contains(method.Task);
+
+    /// <summary>Whether the stop has to wait for the end of a method: it was in the background, or the stop has put it there.</summary>
+    public bool MustAwait(WaitingMethod method) => WasInBackground(method) || IsUnawaited(method);
+}
