@@ -226,7 +226,7 @@ public sealed class ArchitectureTests
     [InlineData("tests/Tools")]
     public void The_namespace_of_an_internal_type_follows_its_folder(string folder) => AssertNone(
         from project in SourceFilesIn(RepositoryFiles.Find(folder))
-        where Path.GetExtension(project) == ".csproj" && !project.Split(Path.DirectorySeparatorChar)[^3..].Contains("Template")
+        where Path.GetExtension(project) == ".csproj" && !project.Split(Path.DirectorySeparatorChar).TakeLast(3).Contains("Template")
         let root = XDocument.Load(project).Descendants("RootNamespace").FirstOrDefault()?.Value ?? Path.GetFileNameWithoutExtension(project)
         from type in SourceType.AllIn(Path.GetRelativePath(RepositoryFiles.Find(), Path.GetDirectoryName(project)!))
         let expected = string.Join('.', type.Folders.Prepend(root))
