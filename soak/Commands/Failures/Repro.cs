@@ -4,6 +4,7 @@ using SimGraph.Hosting.Driver.Scenarios;
 using SimGraph.Hosting.Suites.Driver.Campaigns;
 using SimGraph.Hosting.Suites.Driver.Failures;
 using SimGraph.Hosting.Suites.Model;
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Simulation.Linearizability;
@@ -28,6 +29,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     private RunCommands _commands = null!;
     private FixQuestion? _question;
     private bool _isInconclusive;
+    private bool _runsOnlyPlan;
 
     public int OfSeed(ulong seed, string profile)
     {
@@ -75,7 +77,22 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             return _question.Answer(replay: null);
         }
 
-        return ShowReplay(RecordedPartners.Restore(artifact, scenario, terminal.Interrupted));
+        return ShowReplay(WithUsableChoices(RecordedPartners.Restore(artifact, scenario, terminal.Interrupted)));
+    }
+
+    /// <summary>Other code may ask for other choices than the recorded ones, but it can still run a recorded plan.</summary>
+    private RunArtifact WithUsableChoices(RunArtifact artifact)
+    {
+        _runsOnlyPlan = scenario is not HostedScenario && artifact is { Plan: not null, Choices.Picks: false }
+            && scenario.Build.DifferencesFrom(artifact.Build).Count > 0
+            && Replay.Run(scenario, artifact, new ScenarioRequest { Seed = 0, Abort = terminal.Interrupted }).Diverged;
+        if (!_runsOnlyPlan)
+        {
+            return artifact;
+        }
+
+        terminal.Out.WriteLine("The recording is from another version of the code. Its choices do not fit, so only its plan is used.");
+        return artifact with { Choices = new ChoiceRecording { Omitted = long.MaxValue } };
     }
 
     private int ShowReplay(RunArtifact artifact)
@@ -120,7 +137,8 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
             return ExitCodes.Nondeterminism;
         }
 
-        return _question?.Answer(first) ?? (isUnexplained ? ExitCodes.Nondeterminism : ExitCode(outcome));
+        return _question?.Answer(first) ?? (isUnexplained ? ExitCodes.Nondeterminism
+            : _runsOnlyPlan && _isInconclusive && outcome.Result.Violation is null ? ExitCodes.Harness : ExitCode(outcome));
     }
 
     private void Begin(string heading, string command)
@@ -279,7 +297,7 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
     /// <summary>A changed scenario may turn the same choices into other steps, which miss a defect that is still there.</summary>
     private bool IsInconclusive(ReplayReport report) => scenario is not HostedScenario
         && report is { Artifact.Violation: not null, HashCameBack: false, ViolationCameBack: false }
-        && report.ChangedAssemblies.Contains(TestScenario.AssemblyOf(scenario).GetName().Name);
+        && (_runsOnlyPlan || report.ChangedAssemblies.Contains(TestScenario.AssemblyOf(scenario).GetName().Name));
 
     private void WriteReplayVerdict(ReplayReport report)
     {
@@ -297,7 +315,8 @@ internal sealed class Repro(IScenario scenario, ReproOptions options, Terminal t
         terminal.Out.WriteLine(verdict);
         if (_isInconclusive)
         {
-            terminal.Out.WriteLine("That does not show a repair: the scenario's own assembly has changed, and the replay is another run.");
+            string changed = _runsOnlyPlan ? "the choices have changed" : "the scenario's own assembly has changed";
+            terminal.Out.WriteLine($"That does not show a repair: {changed}, and the replay is another run.");
             terminal.Out.WriteLine($"Search again: {ReproduceCommand.ForCampaign(scenario, report.Artifact.Profile)}");
         }
     }

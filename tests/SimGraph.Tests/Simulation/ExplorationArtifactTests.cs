@@ -1,5 +1,6 @@
 using System.IO.Hashing;
 using System.Text;
+using SimGraph.Properties.Cluster;
 using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Exploration;
 using SimGraph.Simulation.Kernel;
@@ -71,6 +72,26 @@ public sealed class ExplorationArtifactTests
         Assert.True(Replay.Run(scenario, artifact, new ScenarioRequest { Seed = 0 }).Diverged);
         Assert.Equal((int)ViolationClass.Nondeterminism, repro.ExitCode);
         Assert.Contains("The run left its recording", repro.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_plan_of_another_version_runs_without_its_choices_and_shows_no_repair()
+    {
+        using var folder = new TemporaryFolder();
+        var scenario = new ClusterScenario();
+        RunArtifact old = Record(ExplorationScenario.LostUpdate()) with
+        {
+            Scenario = scenario.Name,
+            Plan = """{ "Nodes": 1, "Clients": 1, "SafetyTime": "00:00:01" }""",
+            Violation = new Violation(ViolationClass.Safety, "test.lost", "an update is lost"),
+        };
+
+        CommandRun repro = CommandRun.Of([scenario], "repro", old.Save(folder.Path), "--no-events");
+
+        Assert.Equal((int)ViolationClass.Harness, repro.ExitCode);
+        Assert.Contains("from another version", repro.Out, StringComparison.Ordinal);
+        Assert.Contains("This one run passes", repro.Out, StringComparison.Ordinal);
+        Assert.Contains("does not show a repair", repro.Out, StringComparison.Ordinal);
     }
 
     [Theory]
