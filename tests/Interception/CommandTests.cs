@@ -47,7 +47,7 @@ public sealed class CommandTests
     [TestClass]
     private static class Listed
     {
-        [FoundTest]
+        [TestMethod]
         public static void Run()
         {
         }
@@ -55,7 +55,7 @@ public sealed class CommandTests
 
     private static class Unlisted
     {
-        [FoundTest]
+        [TestMethod]
         public static void Run()
         {
         }
