@@ -1,4 +1,4 @@
-// Coyote can only search at random or replay a trace exactly. This pass lets Coyote/Hooks/Steering.cs replace each choice of a
+// Coyote can only search at random or replay a trace exactly. This pass lets Coyote/Hooks/SwitchSteering.cs replace each choice of a
 // strategy before it enters the trace. During a search, the hooks change nothing.
 
 using Mono.Cecil;
@@ -12,8 +12,9 @@ internal static class ChoiceHooks
     internal static void AddTo(CoyoteModule module)
     {
         TypeSystem types = module.Types;
-        MethodReference operation = module.Hook("Steering", "ChooseOperation", types.Object, types.Object, types.Object, types.Boolean);
-        MethodReference value = module.Hook("Steering", "ChooseValue", types.Int32, types.Int32, types.Int32);
+        MethodReference operation =
+            module.Hook("SwitchSteering", "ChooseOperation", types.Object, types.Object, types.Object, types.Boolean);
+        MethodReference value = module.Hook("SwitchSteering", "ChooseValue", types.Int32, types.Int32, types.Int32);
         Replace(module, "GetNextOperation", OpCodes.Ldind_Ref, OpCodes.Stind_Ref, load =>
         [
             load("current"), load("isYielding"), Instruction.Create(OpCodes.Call, operation),
