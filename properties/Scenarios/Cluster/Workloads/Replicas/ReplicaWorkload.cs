@@ -190,15 +190,13 @@ internal sealed class ReplicaWorkload : Workload
         await (_foreigner?.Machine.StopAsync(Run.Plan.StopLimit) ?? Task.CompletedTask);
     }
 
+    /// <summary>The silence lasts until all faults heal.</summary>
     private async Task SilenceNamesAsync(CancellationToken cancellationToken)
     {
         if (Run.Plan.Network.ResolvesNames && _plan.NamesSilentFrom > TimeSpan.Zero)
         {
             await Run.Platform.Clock.DelayAsync(_plan.NamesSilentFrom, cancellationToken);
-            TimeSpan latency = World.Network.Names.Latency;
             World.Network.Names.Latency = Timeout.InfiniteTimeSpan;
-            await Run.Platform.Clock.TryDelayAsync(Timeout.InfiniteTimeSpan, cancellationToken);
-            World.Network.Names.Latency = latency;
         }
     }
 
