@@ -1,4 +1,5 @@
 using SimGraph.Runtime;
+using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Disk;
 using SimGraph.Runtime.Network;
 using SimGraph.Runtime.Probes;
@@ -207,6 +208,28 @@ public sealed class StandingRulesTests
                     await platform.Clock.DelayAsync(Millisecond * pause, stop);
                 }
             }
+        },
+        new MachineOptions()));
+
+    [Theory]
+    [InlineData(0, "liveness.busy-retry")]
+    [InlineData(1, null)]
+    public void Callers_that_queue_for_a_lock_each_have_their_pause(int pause, string? expected) => Assert.Equal(expected, ViolationOf(
+        async (platform, stop) =>
+        {
+            var connecting = new AsyncLock();
+            await Task.WhenAll(Enumerable.Range(0, 50).Select(async _ =>
+            {
+                for (int attempt = 0; attempt < 50; attempt++)
+                {
+                    using (await connecting.EnterAsync(stop))
+                    {
+                        await Assert.ThrowsAsync<NetworkException>(() => platform.Network.ConnectAsync(Here, stop).AsTask());
+                    }
+
+                    await platform.Clock.DelayAsync(Millisecond * pause, stop);
+                }
+            }));
         },
         new MachineOptions()));
 

@@ -1,6 +1,9 @@
 // A pause is a wait that the program has chosen, and not the latency of a call. So a call continues the series of the one that has just
 // ended, whichever task begins it, unless the process has waited since, a timer has fired or data has arrived. One task may have several
 // series at a time, such as a retry loop beside a periodic check.
+//
+// Callers that queue for a lock also follow each other without a gap, although each has paused or serves a new request. So each timer that
+// has fired and each piece of data that has arrived is an occasion for one more attempt.
 
 using SimGraph.Runtime.Disk;
 
@@ -11,11 +14,13 @@ namespace SimGraph.Simulation.Kernel;
 internal sealed class CallSeries(bool allowsFallback)
 {
     // By the path of the task, because a retry may start a new task for each attempt.
-    private readonly Dictionary<(string Task, Type Kind, string? Target), (int Count, long LastAt)> _failures = [];
+    private readonly Dictionary<(string Task, Type Kind, string? Target), (int Count, long LastAt, long Occasions)> _failures = [];
     private readonly HashSet<(string Task, Type Kind, string? Target)> _endedByFallback = [];
 
-    /// <summary>Returns how often the call has failed in a row. One that overlaps the last failure is no retry of it.</summary>
-    public int Add((string Task, Type Kind, string? Target) call, long begunAt, long now, Exception? failure)
+    /// <summary>
+    /// Returns how often the call has failed in a row without an occasion. One that overlaps the last failure is no retry of it.
+    /// </summary>
+    public int Add((string Task, Type Kind, string? Target) call, long begunAt, long now, long occasions, Exception? failure)
     {
         if (failure is null)
         {
@@ -35,10 +40,11 @@ internal sealed class CallSeries(bool allowsFallback)
             _endedByFallback.Add(call);
         }
 
-        (int count, long lastAt) = _failures.GetValueOrDefault(call);
+        (int count, long lastAt, long used) = _failures.GetValueOrDefault(call, (0, 0, occasions));
         if (begunAt >= lastAt)
         {
-            _failures[call] = (++count, now);
+            count = (int)Math.Max(0, count + 1 - (occasions - used));
+            _failures[call] = (count, now, occasions);
         }
 
         return count;

@@ -20,6 +20,7 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
     private readonly Dictionary<SimulatedTask, (int Count, long LastAt)> _wakeUps = [];
     private readonly bool _isTight = machine.Options.ReportsObligations;
     private long _countedSince;
+    private long _occasions;
     private (CallSeries? Series, long WaitedTicks) _justEnded;
 
     // A process without a network contains its own clients, whose timers are its input.
@@ -59,19 +60,17 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
     public bool OpensAtOnce(SimulatedTask task, string path, Exception? failure) =>
         Count(CallBegins(), task, (typeof(File), path), Now, failure, InstantFailuresMax) && Machine.World.Violation is not null;
 
-    /// <summary>Lets the next call continue a series. The lookup of a name does only that: it is neither a pause nor a fallback.</summary>
-    public void Continue(CallSeries? series)
+    /// <summary>The lookup of a name is neither a pause nor a fallback, although a timer simulates its latency.</summary>
+    public void LookupEnds(CallSeries? series, bool hasUsedTimer)
     {
-        if (series is not null)
-        {
-            _justEnded = (series, Machine.World.Scheduler.WaitedTicks);
-        }
+        _occasions -= hasUsedTimer ? 1 : 0;
+        Continue(series);
     }
 
     public void Receives()
     {
         _usesNetwork = true;
-        _justEnded = default;
+        NoteOccasion();
         NoteInput();
     }
 
@@ -89,7 +88,7 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
     public void TimerFires(SimulatedTask? task, long armedAt)
     {
         Activity++;
-        _justEnded = default;
+        NoteOccasion();
         if (task is null || !_usesNetwork)
         {
             return;
@@ -130,7 +129,8 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
     private bool Count(CallSeries? series, SimulatedTask? task, (Type Kind, string? Target) call, long begunAt, Exception? failure, int max)
     {
         series ??= failure is null ? null : new CallSeries(allowsFallback: !_isTight);
-        if (task is null || series is null || series.Add((task.Path, call.Kind, call.Target), begunAt, Now, failure) <= max)
+        long occasions = _isTight ? 0 : _occasions;
+        if (task is null || series is null || series.Add((task.Path, call.Kind, call.Target), begunAt, Now, occasions, failure) <= max)
         {
             Continue(series);
             return false;
@@ -151,6 +151,17 @@ internal sealed class StandingRules(Machine machine) : StopObligations(machine)
             Machine.World.FailUnlessAccepted(new(ViolationClass.Liveness, rule, message) { Machine = Machine.Name, Task = task.Path });
         }
     }
+
+    /// <summary>Lets the next call continue a series.</summary>
+    private void Continue(CallSeries? series)
+    {
+        if (series is not null)
+        {
+            _justEnded = (series, Machine.World.Scheduler.WaitedTicks);
+        }
+    }
+
+    private void NoteOccasion() => (_justEnded, _occasions) = (default, _occasions + 1);
 
     private void NoteInput()
     {

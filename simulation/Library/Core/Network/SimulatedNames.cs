@@ -116,7 +116,7 @@ public sealed class SimulatedNames
 
             CallSeries? series = process.Rules?.CallBegins();
             await process.Clock.DelayAsync(latency == Timeout.InfiniteTimeSpan ? Forever : latency, cancellationToken);
-            process.Rules?.Continue(series);
+            process.Rules?.LookupEnds(series, hasUsedTimer: latency > TimeSpan.Zero);
             return names.Find(name);
         }
     }
