@@ -186,6 +186,7 @@ internal sealed class InboundServer
     {
         if (_registry.TryAdmit(connection) is not { } admitted)
         {
+            _platform.Probes.Reachable("repl.no-room-for-connection");
             ReplicationLog.Refused(_logger, connection.RemoteAddress, "too many connections wait for their handshake, or it is stopping");
             return false;
         }
@@ -377,7 +378,12 @@ internal sealed class InboundServer
         int pipelinedMax = _platform.Probes.Buggify("repl.one-request-at-a-time") ? 1 : _options.PipelinedRequestsMax;
         var memory = new BufferLease(_clientMemory.Open(), _options.ClientBufferBytes / 2);
         var link = new ClientLink(inbound.Connection, _platform.Clock, pipelinedMax, _options.FramePayloadMax, memory) { Permit = permit };
-        return _registry.TryBecomeClient(inbound, link) ? (HandshakeVerdict.Accepted, string.Empty)
-            : (HandshakeVerdict.Busy, "too many clients");
+        if (_registry.TryBecomeClient(inbound, link))
+        {
+            return (HandshakeVerdict.Accepted, string.Empty);
+        }
+
+        _platform.Probes.Reachable("repl.no-room-for-connection");
+        return (HandshakeVerdict.Busy, "too many clients");
     }
 }

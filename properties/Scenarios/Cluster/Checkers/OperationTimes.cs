@@ -1,8 +1,9 @@
 // A client's retry hides a lost request or a missed wake-up, and the checks of progress wait for minutes. So while nothing is wrong, each
 // operation must end in a time that follows from the cluster's own timeouts.
 //
-// The cluster counts as healthy from a success of the client until the next fault. That success shows that the cluster has worked off the
-// earlier faults, and that the client has found it.
+// The cluster counts as healthy from a success of the client until the next fault. That success shows that the client has found the
+// cluster, but not that each member has worked off the earlier faults. So it counts only if every member has caught up, and if each pause
+// that those faults have begun is over.
 
 using SimGraph.Replication.Client;
 using SimGraph.Simulation.Kernel;
@@ -25,6 +26,7 @@ internal sealed class OperationTimes(
     private const int ElectionTimeouts = 2;
 
     private TimeSpan? _healthySince;
+    private ulong _committedBefore;
 
     private World World => cluster.World;
 
@@ -32,12 +34,16 @@ internal sealed class OperationTimes(
 
     private TimeSpan ElectionTimeout => cluster.Nodes[0].Options.ElectionTimeout;
 
+    /// <summary>After a failure, a tree waits before it flushes again, and a member before it forwards again.</summary>
+    private TimeSpan LongestPause => new[] { cluster.Nodes[0].Options.State.Tree.RetryDelay, cluster.ClientOfServer.RetryDelayMax }.Max();
+
     /// <summary>Call it when an operation ends in any way, unless it has had to wait for all members.</summary>
     public void Ended(TimeSpan begunAt, bool isServed)
     {
         if (_healthySince is not { } since || !IsHealthy(since))
         {
-            _healthySince = isServed && IsHealthy(begunAt) && Health.HaveRecovered(Machines) ? begunAt : null;
+            _healthySince = isServed && HasRecovered(begunAt) ? begunAt : null;
+            _committedBefore = cluster.Commits.Newest;
         }
         else if (!Exemptions.HastyClient.AppliesIf(attemptLimit < ElectionTimeout, World))
         {
@@ -59,6 +65,9 @@ internal sealed class OperationTimes(
 
     private TimeSpan PausesOf(ClientOptions options) => TimeSpan.FromTicks(Enumerable.Range(0, cluster.Nodes.Count)
         .Sum(pause => Math.Min(options.RetryDelayMin.Ticks << pause, options.RetryDelayMax.Ticks)));
+
+    private bool HasRecovered(TimeSpan begunAt) => IsHealthy(begunAt - LongestPause) && Health.HaveRecovered(Machines)
+        && cluster.Nodes.All(node => cluster.Commits.AppliedBy(node.Id) >= _committedBefore);
 
     private bool IsHealthy(TimeSpan since) => cluster.Leader?.Office?.IsSettled(since) is true
         && Machines.All(one => one.Process is { } process && Health.IsUndisturbed(process, since, Disturbance.OfBackground)

@@ -9,6 +9,7 @@ internal sealed class Disturbances(World world)
 {
     private long _processUntil = long.MinValue;
     private long _anyUntil = long.MinValue;
+    private int _lasting;
 
     /// <summary>When the first one of any kind began.</summary>
     public long FirstAt { get; private set; } = long.MaxValue;
@@ -22,6 +23,22 @@ internal sealed class Disturbances(World world)
         _processUntil = kind == Disturbance.OfProcess ? Math.Max(_processUntil, now + ticks) : _processUntil;
     }
 
+    /// <summary>Records a wait of the process whose length is not known yet, until it ends.</summary>
+    public async Task NoteWhileAsync(Task wait)
+    {
+        _lasting++;
+        Note(Disturbance.OfProcess);
+        try
+        {
+            await wait;
+        }
+        finally
+        {
+            _lasting--;
+            Note(Disturbance.OfProcess);
+        }
+    }
+
     /// <summary>Records a call that begins now, if it takes longer than <see cref="World.ToleratedDelay"/>.</summary>
     public void NoteDelay(long ticks)
     {
@@ -32,5 +49,5 @@ internal sealed class Disturbances(World world)
     }
 
     /// <summary>When the last one has ended or will end, counting this kind and graver ones.</summary>
-    public long Until(Disturbance least) => least == Disturbance.OfProcess ? _processUntil : _anyUntil;
+    public long Until(Disturbance least) => _lasting > 0 ? long.MaxValue : least == Disturbance.OfProcess ? _processUntil : _anyUntil;
 }

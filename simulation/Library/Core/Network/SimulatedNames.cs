@@ -109,13 +109,15 @@ public sealed class SimulatedNames
                 names._world.CountFault(latency == Timeout.InfiniteTimeSpan ? "names.silence" : "names.failure");
             }
 
-            if (!names.IsHealthy || names.StaleTime > TimeSpan.Zero || latency > names._world.ToleratedDelay)
+            CallSeries? series = process.Rules?.CallBegins();
+            Task answer = process.Clock.DelayAsync(latency == Timeout.InfiniteTimeSpan ? Forever : latency, cancellationToken);
+            bool isLate = latency == Timeout.InfiniteTimeSpan || latency > names._world.ToleratedDelay;
+            await (isLate ? process.Disturbances.NoteWhileAsync(answer) : answer);
+            if (names.IsFailing || names.StaleTime > TimeSpan.Zero)
             {
-                process.Disturbances.Note(Disturbance.OfProcess, Math.Max(0, latency.Ticks));
+                process.Disturbances.Note(Disturbance.OfProcess);
             }
 
-            CallSeries? series = process.Rules?.CallBegins();
-            await process.Clock.DelayAsync(latency == Timeout.InfiniteTimeSpan ? Forever : latency, cancellationToken);
             process.Rules?.LookupEnds(series, hasUsedTimer: latency > TimeSpan.Zero);
             return names.Find(name);
         }

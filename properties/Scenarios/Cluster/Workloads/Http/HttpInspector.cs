@@ -55,7 +55,6 @@ internal sealed class HttpInspector(
             Plan.NeedsTokens ? FollowAsGuestAsync(platform, stop) : Task.CompletedTask,
             .. members.Where(_ => Plan.FollowsMembers).Select(member => FollowMemberAsync(platform, member, stop)),
         ]);
-        await platform.Clock.DelayAsync(Timeout.InfiniteTimeSpan, stop);
     }
 
     private async Task InspectAsync(IPlatform platform, CancellationToken stop)

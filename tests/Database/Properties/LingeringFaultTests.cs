@@ -1,0 +1,68 @@
+using SimGraph.Properties.Cluster;
+using SimGraph.Properties.Cluster.Plan;
+using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
+using Xunit;
+
+namespace SimGraph.Tests.Properties;
+
+/// <summary>The rules for undisturbed machines do not blame the database for the late or indirect effects of a fault.</summary>
+public sealed class LingeringFaultTests
+{
+    private static readonly TimeSpan Millisecond = TimeSpan.FromMilliseconds(1);
+    private static readonly ClusterPlan Short = new() { Clients = new() { Count = 1 }, SafetyTime = Millisecond * 5_000 };
+
+    [Fact]
+    public void A_leader_cannot_dial_while_its_lookup_hangs()
+    {
+        RunResult[] results = Run(Short with
+        {
+            SafetyTime = Millisecond * 7_000,
+            Network = new() { ResolvesNames = true },
+            Replicas = new() { Replicas = 1, NamesSilentFrom = Millisecond * 2_000, ThinkTimeMax = Millisecond * 200 },
+            Faults = [new(Millisecond * 3_000, MachineFaultKind.Crash, FaultTarget.Follower, 0, Millisecond * 4_000, 0)],
+        });
+
+        Assert.All(results, static result => Assert.Contains("names.silence", result.Faults.Keys));
+    }
+
+    [Theory]
+    [InlineData(400)]
+    [InlineData(3_600_000)]
+    public void A_mute_connection_keeps_other_machines_from_their_handshakes(int ageOfPeerConnections)
+    {
+        RunResult[] results = Run(Short with
+        {
+            Clients = new() { ConnectionAgeLimit = Millisecond * 200 },
+            ConnectionAgeLimit = Millisecond * ageOfPeerConnections,
+            Limits = new(0, 0, 0, 0, PendingHandshakes: 1, IdleLimit: Millisecond * 8_000),
+            Network = new() { Faults = new() { MutePartsPerMillion = 20_000 } },
+        });
+
+        Assert.Contains(results, static result => result.Probes.ContainsKey("repl.no-room-for-connection"));
+    }
+
+    [Fact]
+    public void A_log_fills_up_while_its_tree_pauses_after_a_failed_flush()
+    {
+        RunResult[] results = Run(Short with
+        {
+            Nodes = 1,
+            HeartbeatInterval = Millisecond * 50,
+            ElectionTimeout = Millisecond * 150,
+            Clients = new() { ThinkTimeMax = Millisecond * 50 },
+            Sizes = new(LargePercent: 50, LargeBytes: 20_000, LogCommands: 1),
+            Triggers = [new(Millisecond * 1_000, "file", Skip: 0, Machine: 0, MachineFaultKind.FailedDiskCall, Argument: 0, Millisecond)],
+        });
+
+        Assert.All(results, static result => Assert.True(result.Counters["client.operations-on-healthy-cluster"] > 0));
+    }
+
+    private static RunResult[] Run(ClusterPlan plan)
+    {
+        RunResult[] results =
+            [.. Enumerable.Range(1, 5).Select(seed => new ClusterScenario().Run(new WorldOptions { Seed = (ulong)seed }, plan).Result)];
+        Assert.All(results, static result => Assert.Null(result.Violation?.Message));
+        return results;
+    }
+}
