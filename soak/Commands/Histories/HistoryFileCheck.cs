@@ -95,7 +95,7 @@ internal sealed class HistoryFileCheck(HistoryModel model, TimeSpan timeout, lon
         }
     }
 
-    private CheckLimits Limits(Stopwatch time, TimeSpan timeout) => new()
+    private JudgeLimits Limits(Stopwatch time, TimeSpan timeout) => new()
     {
         MemoryBytesMax = memoryBytes,
         IsTimeUp = () => time.Elapsed > timeout || terminal.Interrupted.IsCancellationRequested,

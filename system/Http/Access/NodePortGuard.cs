@@ -20,15 +20,15 @@ internal sealed class NodePortGuard(MemberKey key, Func<AccessTokens>? tokens, C
         return (audit is null ? key : key.ForAuditedChanges()).PresentedOn(platform);
     }
 
-    public string? Admit(Caller caller, out IClientPermit? permit)
+    public string? Admit(Claimant caller, out IClientPermit? permit)
     {
         if (tokens is not null && caller.Token is { } token)
         {
             permit = new NodePortPermit(caller.Host, new PresentedToken(tokens, token), audit);
-            return permit.IsRevoked ? $"{Caller.Denied}: this node does not know the token" : null;
+            return permit.IsRevoked ? $"{Claimant.Denied}: this node does not know the token" : null;
         }
 
         permit = audit is null || caller.IsAudited ? null : new NodePortPermit(caller.Host, token: null, audit);
-        return caller.IsMember ? null : $"{Caller.Denied}: this node needs a token (--token-file, or ClientOptions.Credential)";
+        return caller.IsMember ? null : $"{Claimant.Denied}: this node needs a token (--token-file, or ClientOptions.Credential)";
     }
 }

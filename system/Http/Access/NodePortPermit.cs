@@ -29,7 +29,7 @@ internal sealed class NodePortPermit(string client, PresentedToken? token, Chang
                 await audit.TryAppendAsync(NodePortLine.Of(request, granted?.Owner, client) with { Outcome = AuditOutcome.Denied });
             }
 
-            return Answer(ResponseStatus.Refused, $"{Caller.Denied}: this needs a token with the role '{AccessControl.NameOf(needed)}'");
+            return Answer(ResponseStatus.Refused, $"{Claimant.Denied}: this needs a token with the role '{AccessControl.NameOf(needed)}'");
         }
 
         if (audit is null || needed == AccessRole.Read || NodePortLine.OnlyPrepares(request))

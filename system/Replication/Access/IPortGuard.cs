@@ -9,5 +9,5 @@ internal interface IPortGuard
     /// <param name="caller">The client.</param>
     /// <param name="permit">Checks the requests of the connection; null if they need no check.</param>
     /// <returns>Why the client is refused; null if it is admitted.</returns>
-    string? Admit(Caller caller, out IClientPermit? permit);
+    string? Admit(Claimant caller, out IClientPermit? permit);
 }

@@ -133,7 +133,7 @@ internal sealed class DiscoveryServer(
     private async Task AnswerRequestsAsync(Guest guest, FrameReader reader, CancellationToken cancellationToken)
     {
         var writer = new FrameWriter();
-        var caller = new Caller(platform, options.Key, guest.Connection);
+        var caller = new Claimant(platform, options.Key, guest.Connection);
         do
         {
             while (reader.TryRead(out FrameKind kind, out ReadOnlyMemory<byte> payload))

@@ -264,7 +264,7 @@ internal sealed class InboundServer
         using var deadline = Deadline.After(_platform.Clock, _options.HandshakeLimit, cancellationToken);
         try
         {
-            var caller = new Caller(_platform, _options.Key, inbound.Connection);
+            var caller = new Claimant(_platform, _options.Key, inbound.Connection);
             if (await caller.ReadHelloAsync(reader, deadline.Token) is not { } hello)
             {
                 return null;

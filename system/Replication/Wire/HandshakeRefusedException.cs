@@ -10,7 +10,7 @@ internal sealed class HandshakeRefusedException : Exception
         : this($"{address} refused the handshake: {reply.Reason}", reply.Verdict == HandshakeVerdict.Refused)
     {
         Folder = reply.Reason == HandshakeReply.OtherName ? null : reply.Folder;
-        IsDenied = reply.Reason.StartsWith(Caller.Denied, StringComparison.Ordinal);
+        IsDenied = reply.Reason.StartsWith(Claimant.Denied, StringComparison.Ordinal);
     }
 
     /// <summary>The dialling side refuses the node that has answered.</summary>

@@ -10,7 +10,7 @@ public class LinearizabilityBenchmarks
 {
     private const int Operations = 1000;
     private const int Clients = 8;
-    private readonly HistoryChecker<RegisterState, RegisterAction> _checker = new(new RegisterModel(), new CheckLimits());
+    private readonly HistoryChecker<RegisterState, RegisterAction> _checker = new(new RegisterModel(), new JudgeLimits());
     private readonly List<Operation<RegisterAction>> _history = [];
 
     /// <summary>

@@ -55,7 +55,7 @@ public sealed partial class ShippedServerTests(PatchingFixture fixture)
         // The checker detects a read of a value that was never written.
         int read = history.FindIndex(static line => AnswerOfRead().IsMatch(line));
         history[read] = AnswerOfRead().Replace(history[read], "987654321");
-        JudgedHistory judged = WorkloadModels.Find(system.HistoryModel!).Judge("history", history, new CheckLimits());
+        JudgedHistory judged = WorkloadModels.Find(system.HistoryModel!).Judge("history", history, new JudgeLimits());
         Assert.Equal(Verdict.NotLinearizable, judged.Verdict.Verdict);
 
         static HostedScript Fault(MachineFaultKind kind, double seconds, params string[] targets) => new(

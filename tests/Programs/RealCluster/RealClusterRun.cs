@@ -156,7 +156,7 @@ internal sealed class RealClusterRun(RealClusterOptions options, Action<string> 
     {
         long began = Stopwatch.GetTimestamp();
         var model = new GraphModel();
-        var limits = new CheckLimits { IsTimeUp = () => Stopwatch.GetElapsedTime(began) > options.CheckTimeout };
+        var limits = new JudgeLimits { IsTimeUp = () => Stopwatch.GetElapsedTime(began) > options.CheckTimeout };
         HistoryVerdict<PartitionGraph, GraphAction> verdict = new HistoryChecker<PartitionGraph, GraphAction>(model, limits)
             .Check(round.History.Operations());
         TimeSpan took = Stopwatch.GetElapsedTime(began);

@@ -20,7 +20,7 @@ public sealed class ExplanationLimitTests
         for (int seed = 1; seed <= 8; seed++)
         {
             List<Operation<KeyValueAction>> history = ManyClients.History(seed);
-            Explanation<KeyValueState, KeyValueAction> explanation = Explain(history, new CheckLimits { ExplanationStepsMax = steps });
+            Explanation<KeyValueState, KeyValueAction> explanation = Explain(history, new JudgeLimits { ExplanationStepsMax = steps });
 
             AssertIsCorrect(history, explanation);
             string text = ExplanationText.Write(explanation, Model, "line");
@@ -35,13 +35,13 @@ public sealed class ExplanationLimitTests
     public void An_explanation_with_no_time_budget_is_correct()
     {
         List<Operation<KeyValueAction>> history = ManyClients.History(1);
-        Explanation<KeyValueState, KeyValueAction> explanation = Explain(history, new CheckLimits { IsTimeUp = static () => true });
+        Explanation<KeyValueState, KeyValueAction> explanation = Explain(history, new JudgeLimits { IsTimeUp = static () => true });
 
         Assert.False(explanation.IsSmallest);
         AssertIsCorrect(history, explanation);
     }
 
-    private static Explanation<KeyValueState, KeyValueAction> Explain(List<Operation<KeyValueAction>> history, CheckLimits limits)
+    private static Explanation<KeyValueState, KeyValueAction> Explain(List<Operation<KeyValueAction>> history, JudgeLimits limits)
     {
         HistoryVerdict<KeyValueState, KeyValueAction> verdict = Judge(history);
         return new HistoryChecker<KeyValueState, KeyValueAction>(Model, limits).Explain(verdict).Broken!.Explanation!;
@@ -68,5 +68,5 @@ public sealed class ExplanationLimitTests
         operation with { Action = Model.Forget(operation.Action), ReturnedAt = Operation<KeyValueAction>.Never };
 
     private static HistoryVerdict<KeyValueState, KeyValueAction> Judge(IReadOnlyList<Operation<KeyValueAction>> operations) =>
-        new HistoryChecker<KeyValueState, KeyValueAction>(Model, new CheckLimits()).Judge(operations);
+        new HistoryChecker<KeyValueState, KeyValueAction>(Model, new JudgeLimits()).Judge(operations);
 }

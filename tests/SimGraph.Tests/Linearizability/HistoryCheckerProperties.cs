@@ -175,5 +175,5 @@ public sealed class HistoryCheckerProperties
         ISequentialModel<TState, TAction> model, IReadOnlyList<Operation<TAction>> history)
         where TState : IEquatable<TState>
         where TAction : IEquatable<TAction>
-        => new HistoryChecker<TState, TAction>(model, new CheckLimits()).Check(history);
+        => new HistoryChecker<TState, TAction>(model, new JudgeLimits()).Check(history);
 }

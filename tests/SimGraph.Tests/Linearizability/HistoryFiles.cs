@@ -12,8 +12,8 @@ internal static class HistoryFiles
 
     public static string[] Lines(string file) => File.ReadAllLines(Path.Combine(Folder, file));
 
-    public static HistoryReport Check(string model, params string[] lines) => Model(model).Check("test", lines, new CheckLimits());
+    public static HistoryReport Check(string model, params string[] lines) => Model(model).Check("test", lines, new JudgeLimits());
 
-    public static HistoryReport Check(this HistoryModel model, string title, IEnumerable<string> lines, CheckLimits limits) =>
+    public static HistoryReport Check(this HistoryModel model, string title, IEnumerable<string> lines, JudgeLimits limits) =>
         model.Judge(title, lines, limits).Explain(limits, isDrawn: true);
 }

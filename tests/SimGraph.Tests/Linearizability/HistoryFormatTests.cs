@@ -127,7 +127,7 @@ public sealed class HistoryFormatTests
             try
             {
                 HistoryFiles.Model(model).Check(
-                    "test", Encoding.UTF8.GetString(bytes).Split('\n'), new CheckLimits { StepsMax = 2000, ExplanationStepsMax = 1 });
+                    "test", Encoding.UTF8.GetString(bytes).Split('\n'), new JudgeLimits { StepsMax = 2000, ExplanationStepsMax = 1 });
             }
             catch (HistoryFormatException)
             {

@@ -68,7 +68,7 @@ public sealed class RunHistoryTests
 
         public ScenarioOutcome Run(ScenarioRequest request)
         {
-            var history = new RunHistory("register", static _ => { }) { Limits = new CheckLimits { StepsMax = steps } };
+            var history = new RunHistory("register", static _ => { }) { Limits = new JudgeLimits { StepsMax = steps } };
             Array.ForEach(JsonHistoryTests.Events(events), line => history.Add(Sent(boot: 1, line)));
             return new ScenarioOutcome(history.Judge(EmptyRun(request.Seed)), []);
         }

@@ -19,7 +19,7 @@ public sealed class SearchCostTests
         const int StatesMax = 50_000;
         List<Operation<KeyValueAction>> history = ManyClients.History(seed);
 
-        HistoryVerdict<KeyValueState, KeyValueAction> verdict = Judge(history, new CheckLimits());
+        HistoryVerdict<KeyValueState, KeyValueAction> verdict = Judge(history, new JudgeLimits());
         Linearization first = new LinearizabilitySearch<KeyValueState, KeyValueAction>(Model, verdict.Partitions[0].Partition)
             .Run(new CheckBudget(1_000_000, long.MaxValue, null));
 
@@ -33,13 +33,13 @@ public sealed class SearchCostTests
     {
         // Each of the two partitions needs more than half of this memory to be proven non-linearizable.
         const long Memory = 2L << 20;
-        IReadOnlyList<PartitionVerdict<KeyValueState, KeyValueAction>> parts = Judge(ManyClients.History(5), new CheckLimits()).Partitions;
+        IReadOnlyList<PartitionVerdict<KeyValueState, KeyValueAction>> parts = Judge(ManyClients.History(5), new JudgeLimits()).Partitions;
         List<Operation<KeyValueAction>> history = [.. parts[1].Partition.Operations, .. parts[2].Partition.Operations];
 
-        Assert.Equal(Verdict.Unknown, Judge(history, new CheckLimits { MemoryBytesMax = Memory / 2 }).Verdict);
-        Assert.Equal(Verdict.NotLinearizable, Judge(history, new CheckLimits { MemoryBytesMax = Memory }).Verdict);
+        Assert.Equal(Verdict.Unknown, Judge(history, new JudgeLimits { MemoryBytesMax = Memory / 2 }).Verdict);
+        Assert.Equal(Verdict.NotLinearizable, Judge(history, new JudgeLimits { MemoryBytesMax = Memory }).Verdict);
     }
 
-    private static HistoryVerdict<KeyValueState, KeyValueAction> Judge(List<Operation<KeyValueAction>> history, CheckLimits limits) =>
+    private static HistoryVerdict<KeyValueState, KeyValueAction> Judge(List<Operation<KeyValueAction>> history, JudgeLimits limits) =>
         new HistoryChecker<KeyValueState, KeyValueAction>(Model, limits).Judge(history);
 }

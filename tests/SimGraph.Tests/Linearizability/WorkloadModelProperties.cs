@@ -30,9 +30,9 @@ public sealed class WorkloadModelProperties
             // The set promises linearizability for each element.
             bool expected = model == "set" ? "abc".All(element => Explains([.. About(calls, $"{element}")], string.Empty))
                 : Explains(calls, string.Empty);
-            JudgedHistory judged = HistoryFiles.Model(model).Judge("test", lines, new CheckLimits());
+            JudgedHistory judged = HistoryFiles.Model(model).Judge("test", lines, new JudgeLimits());
             Assert.True(judged.Verdict.Verdict == (expected ? Verdict.Linearizable : Verdict.NotLinearizable), string.Join('\n', lines));
-            Assert.Equal(expected, judged.Explain(new CheckLimits(), isDrawn: false).Explanation is null);
+            Assert.Equal(expected, judged.Explain(new JudgeLimits(), isDrawn: false).Explanation is null);
             linearizable += expected ? 1 : 0;
         }
 

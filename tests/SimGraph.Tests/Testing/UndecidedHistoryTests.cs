@@ -44,7 +44,7 @@ public sealed class UndecidedHistoryTests
     {
         Operation<KeyValueAction> Call(int client, KeyValueActionKind kind) => new(client, new(kind, "key", "1", Outcome.Done), 0, 1);
 
-        CheckLimits limits = isHard ? new() { StepsMax = 1 } : new();
+        JudgeLimits limits = isHard ? new() { StepsMax = 1 } : new();
         Operation<KeyValueAction>[] history = [Call(0, KeyValueActionKind.Get), Call(1, KeyValueActionKind.Put)];
         HistoryJudge.Judge(world, new KeyValueModel(), limits, history, new HistoryTimes(), "call");
         return Task.CompletedTask;

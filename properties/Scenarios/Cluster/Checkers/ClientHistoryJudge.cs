@@ -10,7 +10,7 @@ internal static class ClientHistoryJudge
 {
     private const string Hint =
         "\nLines are those of the file that 'repro' writes with '--history FILE'; 'check --model graph FILE --picture PAGE' draws it.";
-    private static readonly CheckLimits Limits = new() { StepsMax = 300_000, MemoryBytesMax = 64L << 20, ExplanationStepsMax = 2_000_000 };
+    private static readonly JudgeLimits Limits = new() { StepsMax = 300_000, MemoryBytesMax = 64L << 20, ExplanationStepsMax = 2_000_000 };
 
     public static void Judge(World world, ClientHistory history)
     {

@@ -7,7 +7,7 @@ using SimGraph.Simulation.Linearizability.Search;
 namespace SimGraph.Simulation.Linearizability;
 
 /// <summary>Checks histories for linearizability against a sequential model.</summary>
-internal sealed class HistoryChecker<TState, TAction>(ISequentialModel<TState, TAction> model, CheckLimits limits)
+internal sealed class HistoryChecker<TState, TAction>(ISequentialModel<TState, TAction> model, JudgeLimits limits)
     where TState : IEquatable<TState>
     where TAction : IEquatable<TAction>
 {

@@ -16,7 +16,7 @@ internal static class HistoryJudge
     /// <param name="hint">Added to the explanation.</param>
     /// <returns>Whether the history has operations, and was decided within the limits.</returns>
     public static bool Judge<TState, TAction>(
-        World world, ISequentialModel<TState, TAction> model, CheckLimits limits, IReadOnlyList<Operation<TAction>> history,
+        World world, ISequentialModel<TState, TAction> model, JudgeLimits limits, IReadOnlyList<Operation<TAction>> history,
         HistoryTimes times, string unit, string hint = "")
         where TState : IEquatable<TState>
         where TAction : IEquatable<TAction>

@@ -3,9 +3,9 @@ namespace SimGraph.Simulation.Linearizability;
 /// <summary>A kind of history that can be parsed and checked.</summary>
 internal sealed class HistoryModel
 {
-    private readonly Func<string, IEnumerable<string>, CheckLimits, JudgedHistory> _judge;
+    private readonly Func<string, IEnumerable<string>, JudgeLimits, JudgedHistory> _judge;
 
-    public HistoryModel(string name, string description, Func<string, IEnumerable<string>, CheckLimits, JudgedHistory> judge)
+    public HistoryModel(string name, string description, Func<string, IEnumerable<string>, JudgeLimits, JudgedHistory> judge)
     {
         Name = name;
         Description = description;
@@ -22,5 +22,5 @@ internal sealed class HistoryModel
     /// <param name="lines">The lines of the history.</param>
     /// <param name="limits">The limits of the check.</param>
     /// <exception cref="Formats.HistoryFormatException">A line cannot be parsed.</exception>
-    public JudgedHistory Judge(string title, IEnumerable<string> lines, CheckLimits limits) => _judge(title, lines, limits);
+    public JudgedHistory Judge(string title, IEnumerable<string> lines, JudgeLimits limits) => _judge(title, lines, limits);
 }

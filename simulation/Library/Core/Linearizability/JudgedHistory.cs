@@ -9,7 +9,7 @@ namespace SimGraph.Simulation.Linearizability;
 /// Explains why the history is not linearizable, as text and optionally as a picture; null if there is nothing to explain.
 /// </param>
 internal sealed class JudgedHistory(
-    HistoryReport verdict, Func<CheckLimits, bool, (string Text, ConflictCore Core, string? Picture)>? explain = null)
+    HistoryReport verdict, Func<JudgeLimits, bool, (string Text, ConflictCore Core, string? Picture)>? explain = null)
 {
     private const string Unit = "line";
 
@@ -22,7 +22,7 @@ internal sealed class JudgedHistory(
     /// <param name="limits">The limits of the check.</param>
     /// <param name="legend">Returns text about the clients of an explanation, which is appended to it.</param>
     public static JudgedHistory Of<TState, TAction>(
-        ISequentialModel<TState, TAction> model, IReadOnlyList<Operation<TAction>> operations, string title, CheckLimits limits,
+        ISequentialModel<TState, TAction> model, IReadOnlyList<Operation<TAction>> operations, string title, JudgeLimits limits,
         Func<IEnumerable<int>, string>? legend = null)
         where TState : IEquatable<TState>
         where TAction : IEquatable<TAction>
@@ -43,7 +43,7 @@ internal sealed class JudgedHistory(
     /// <summary>Returns the verdict, with an explanation if the history is not linearizable.</summary>
     /// <param name="limits">The limits for minimizing the explanation.</param>
     /// <param name="isDrawn">Whether to draw a picture as well.</param>
-    public HistoryReport Explain(CheckLimits limits, bool isDrawn)
+    public HistoryReport Explain(JudgeLimits limits, bool isDrawn)
     {
         if (explain is null)
         {

@@ -11,7 +11,7 @@ namespace SimGraph.Simulation.Linearizability;
 public sealed class KeyValueHistory(World world)
 {
     // Limits in steps and bytes, not real time, so that the verdict is deterministic.
-    private static readonly CheckLimits Limits = new() { StepsMax = 1_000_000, MemoryBytesMax = 256L << 20 };
+    private static readonly JudgeLimits Limits = new() { StepsMax = 1_000_000, MemoryBytesMax = 256L << 20 };
     private readonly List<Operation<KeyValueAction>?> _operations = [];
     private readonly Dictionary<string, int> _clients = new(StringComparer.Ordinal);
     private readonly HistoryTimes _times = new();

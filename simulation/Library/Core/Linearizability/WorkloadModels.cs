@@ -19,7 +19,7 @@ internal static class WorkloadModels
     /// <summary>The number of lines in which the first event must appear for the format to be recognized as JSON.</summary>
     private const int PreambleLinesMax = 100_000;
 
-    private delegate JudgedHistory JsonJudge(JsonHistory history, string title, CheckLimits limits);
+    private delegate JudgedHistory JsonJudge(JsonHistory history, string title, JudgeLimits limits);
 
     public static IReadOnlyList<HistoryModel> All { get; } =
     [
@@ -38,7 +38,7 @@ internal static class WorkloadModels
     public static HistoryModel Find(string name) => All.FirstOrDefault(model => model.Name == name) ?? throw new UsageException(
         $"there is no history model '{name}'; there are: {string.Join(", ", All.Select(static model => model.Name))}");
 
-    private static Func<string, IEnumerable<string>, CheckLimits, JudgedHistory> FromJson(
+    private static Func<string, IEnumerable<string>, JudgeLimits, JudgedHistory> FromJson(
         IReadOnlyList<JsonFunction> functions, JsonJudge judge) => (title, lines, limits) =>
         {
             var history = new JsonHistory(lines, functions);
@@ -53,9 +53,9 @@ internal static class WorkloadModels
         };
 
     // Reads the lines only once, because they may come from a pipe.
-    private static Func<string, IEnumerable<string>, CheckLimits, JudgedHistory> JsonOr(
-        Func<string, IEnumerable<string>, CheckLimits, JudgedHistory> json,
-        Func<string, IEnumerable<string>, CheckLimits, JudgedHistory> jepsen) => (title, lines, limits) =>
+    private static Func<string, IEnumerable<string>, JudgeLimits, JudgedHistory> JsonOr(
+        Func<string, IEnumerable<string>, JudgeLimits, JudgedHistory> json,
+        Func<string, IEnumerable<string>, JudgeLimits, JudgedHistory> jepsen) => (title, lines, limits) =>
         {
             using IEnumerator<string> rest = lines.GetEnumerator();
             var first = new List<string>();

@@ -18,35 +18,32 @@ internal sealed class CommittedGraph(ClusterUnderTest cluster)
     private ulong _newest;
 
     /// <summary>The highest index that any member has applied.</summary>
-    public ulong Newest => Updated._newest;
+    public ulong ReadNewest() => CatchUp()._newest;
 
     /// <summary>The indexes of the commands that were not refused.</summary>
-    public IReadOnlyList<ulong> Commands => Updated._commands;
+    public IReadOnlyList<ulong> ReadCommands() => CatchUp()._commands;
 
     /// <summary>The property keys for which a step of an index build was applied.</summary>
-    public HashSet<string> IndexesBegun => Updated._indexesBegun;
+    public HashSet<string> ReadIndexesBegun() => CatchUp()._indexesBegun;
 
-    public State Current => Updated._states[^1];
-
-    private CommittedGraph Updated
-    {
-        get
-        {
-            while (_newest < cluster.Commits.NewestApplied)
-            {
-                if (cluster.Model.ChangeAt(++_newest) is { } change)
-                {
-                    Add(_newest, change.Command, change.Outcome);
-                }
-            }
-
-            return this;
-        }
-    }
+    public State ReadCurrent() => CatchUp()._states[^1];
 
     /// <summary>Returns every state that was current at some index of the inclusive range.</summary>
     public IEnumerable<State> Between(ulong first, ulong last) =>
-        Updated._states.Skip(_states.FindLastIndex(state => state.Index <= first)).TakeWhile(state => state.Index <= last);
+        CatchUp()._states.Skip(_states.FindLastIndex(state => state.Index <= first)).TakeWhile(state => state.Index <= last);
+
+    private CommittedGraph CatchUp()
+    {
+        while (_newest < cluster.Commits.NewestApplied)
+        {
+            if (cluster.Model.ChangeAt(++_newest) is { } change)
+            {
+                Add(_newest, change.Command, change.Outcome);
+            }
+        }
+
+        return this;
+    }
 
     private void Add(ulong index, GraphCommand command, GraphOutcome outcome)
     {

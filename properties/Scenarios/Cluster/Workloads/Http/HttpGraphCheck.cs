@@ -66,7 +66,7 @@ internal sealed class HttpGraphCheck(World world, CommittedGraph graph, HttpGrap
             ulong index = number.GetUInt64();
             ulong firstReported = line.TryGetProperty("missed-from", out JsonElement missed) ? missed.GetUInt64()
                 : line.TryGetProperty("operations", out _) ? index : index + 1;
-            if (graph.Commands.FirstOrDefault(command => command > last && command < firstReported) is > 0 and ulong skipped)
+            if (graph.ReadCommands().FirstOrDefault(command => command > last && command < firstReported) is > 0 and ulong skipped)
             {
                 world.Fail(ViolationClass.Safety, "http.change-untold", $"a stream skips command {skipped}: {line} follows entry {last}");
             }
@@ -77,7 +77,8 @@ internal sealed class HttpGraphCheck(World world, CommittedGraph graph, HttpGrap
 
     /// <summary>A member is current by default. With <c>at-least</c>, the read replica is too.</summary>
     private Ask AskLocal(Random random) => random.Next(2) == 0 ? askMember : (request, stop) =>
-        askAny(request with { Target = $"{request.Target}{(request.Target.Contains('?') ? '&' : '?')}at-least={graph.Newest}" }, stop);
+        askAny(
+            request with { Target = $"{request.Target}{(request.Target.Contains('?') ? '&' : '?')}at-least={graph.ReadNewest()}" }, stop);
 
     private Task ScanAsync(Ask ask, HttpRequest request, string kind, Func<State, IEnumerable<ulong>> expect, CancellationToken stop) =>
         CompareAsync(
@@ -100,7 +101,7 @@ internal sealed class HttpGraphCheck(World world, CommittedGraph graph, HttpGrap
     /// <summary>Reads the pages near the end, where imports add their hidden records. A small page may hold nothing else.</summary>
     private async Task ListAsync(Random random, CancellationToken stop)
     {
-        ulong after = graph.Current.Nodes.Keys.SkipLast(random.Next(12)).LastOrDefault();
+        ulong after = graph.ReadCurrent().Nodes.Keys.SkipLast(random.Next(12)).LastOrDefault();
         int limit = 1 << random.Next(5);
         for (int page = 0; page < PagesMax && after != ulong.MaxValue; page++)
         {
@@ -129,19 +130,19 @@ internal sealed class HttpGraphCheck(World world, CommittedGraph graph, HttpGrap
     private async Task CompareAsync(
         Ask ask, HttpRequest request, Func<HttpReply, string?> read, Func<State, string> expect, CancellationToken stop)
     {
-        ulong first = graph.Newest;
+        ulong first = graph.ReadNewest();
         if (await ask(request, stop) is not { } reply || read(reply) is not { } found)
         {
             return;
         }
 
         world.Count("http.graphs-compared");
-        IEnumerable<string> possible = graph.Between(first, graph.Newest).Select(expect);
+        IEnumerable<string> possible = graph.Between(first, graph.ReadNewest()).Select(expect);
         if (!possible.Contains(found))
         {
             world.Fail(
                 ViolationClass.Safety, "http.graph-differs",
-                $"{request.Method} {request.Target} shows '{found}', but from entry {first} to {graph.Newest} the graph had "
+                $"{request.Method} {request.Target} shows '{found}', but from entry {first} to {graph.ReadNewest()} the graph had "
                     + $"'{string.Join("', '", possible.Distinct().Take(4))}'");
         }
     }

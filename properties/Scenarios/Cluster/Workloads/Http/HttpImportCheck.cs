@@ -45,7 +45,7 @@ internal sealed class HttpImportCheck(
         {
             _possibleImports -= reply.MayBeApplied ? 0 : 1;
             Require(
-                _possibleImports > 0 || !committed.Current.Nodes.Values.Any(labels => labels.Contains(graph.Name)),
+                _possibleImports > 0 || !committed.ReadCurrent().Nodes.Values.Any(labels => labels.Contains(graph.Name)),
                 "http.refused-import-applied", "every import was reported as not applied, but the members have applied some of its nodes");
             await (_possibleImports == 0 ? ExportAsync(stop) : Task.CompletedTask);
             return;

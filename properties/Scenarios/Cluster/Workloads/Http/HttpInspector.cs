@@ -65,7 +65,7 @@ internal sealed class HttpInspector(
         {
             await platform.Clock.DelayAsync(run.Plan.SafetyTime / RoundsMax * (0.5 + _random.NextDouble()), stop);
             string key = $"round-{++_rounds}";
-            if (Plan.LongTextLength > 0 && !graph.Current.Nodes.Values.Any(static labels => labels.Contains("long")))
+            if (Plan.LongTextLength > 0 && !graph.ReadCurrent().Nodes.Values.Any(static labels => labels.Contains("long")))
             {
                 string node = $$$"""{"labels":["long"],"properties":{"text":"{{{new string('<', Plan.LongTextLength)}}}"}}""";
                 await AskAsync(AnyMember().Address, new("POST", "/nodes", node), stop, expected: 201);

@@ -22,14 +22,14 @@ internal sealed class HttpResumeCheck(
     /// <summary>Begins to build an index in steps, and disconnects after the first.</summary>
     public async Task AbandonIndexAsync(string key, CancellationToken stop)
     {
-        if (NodesMin - graph.Current.Nodes.Count is > 0 and int missing)
+        if (NodesMin - graph.ReadCurrent().Nodes.Count is > 0 and int missing)
         {
             string operations = string.Join(',', Enumerable.Repeat("""{"create-node":{}}""", missing));
             await ask(new("POST", "/commands", $$"""{"operations":[{{operations}}]}"""), stop);
         }
 
         string command = $$$"""{"operations":[{"define-index":{"of":"nodes","key":"{{{key}}}"}}]}""";
-        await InterruptAsync(new("POST", "/commands?acknowledgement=quorum", command), () => graph.IndexesBegun.Contains(key), stop);
+        await InterruptAsync(new("POST", "/commands?acknowledgement=quorum", command), () => graph.ReadIndexesBegun().Contains(key), stop);
     }
 
     /// <summary>Imports a few nodes with an index on their key, and sometimes disconnects after some commands.</summary>
@@ -46,8 +46,8 @@ internal sealed class HttpResumeCheck(
         var request = new HttpRequest("POST", $"/import?name={key}", $"{string.Join('\n', lines)}\n");
         if (random.Next(3) == 0)
         {
-            int commands = graph.Commands.Count + 1 + random.Next(3 + nodes);
-            await InterruptAsync(request, () => graph.Commands.Count >= commands, stop);
+            int commands = graph.ReadCommands().Count + 1 + random.Next(3 + nodes);
+            await InterruptAsync(request, () => graph.ReadCommands().Count >= commands, stop);
         }
 
         for (int attempt = 0; attempt < AttemptsMax; attempt++)

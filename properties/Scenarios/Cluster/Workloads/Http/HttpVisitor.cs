@@ -177,7 +177,7 @@ internal sealed class HttpVisitor(
     /// </summary>
     private async Task FollowAsync(CancellationToken stop)
     {
-        ulong newest = committed.Commands[^1];
+        ulong newest = committed.ReadCommands()[^1];
         HttpReply answer = await SendAsync(new HttpRequest("GET", "/changes"), FollowTimeMax * _random!.NextDouble(), stop);
         HttpReply reply = Judge("GET", "/changes", answer);
         var values = new Dictionary<string, long>();

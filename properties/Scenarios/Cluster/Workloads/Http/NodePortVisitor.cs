@@ -101,7 +101,7 @@ internal sealed class NodePortVisitor : IMachineProgram
         catch (Exception exception) when (exception is RequestRefusedException or OutcomeUnknownException or BackupException
             or SourceFailedException or OperationCanceledException || ConnectionFailure.IsExpected(exception))
         {
-            bool isDenied = exception.Message.Contains(Caller.Denied, StringComparison.Ordinal);
+            bool isDenied = exception.Message.Contains(Claimant.Denied, StringComparison.Ordinal);
             World.Count("http.node-port-denials", isDenied ? 1 : 0);
             if (isDenied && Permits(role, needed))
             {

@@ -39,7 +39,7 @@ internal sealed class ReplicaWorkload : Workload
     private readonly FanoutChecker _checker;
     private readonly SortedDictionary<string, PublisherComponent> _publishers = new(StringComparer.Ordinal);
     private readonly List<FanoutFollower> _followers = [];
-    private readonly List<FanoutWriter> _writers = [];
+    private readonly List<CounterWriter> _writers = [];
     private readonly List<WriterHistory> _histories = [];
     private readonly FanoutStranger? _stranger;
     private readonly FanoutForeigner? _foreigner;
@@ -178,7 +178,7 @@ internal sealed class ReplicaWorkload : Workload
 
         // Once one writer has stopped, there are enough sessions for the others.
         bool lacksSession = Restrictions.WorkableLimits.AppliesIf(_plan.EvictsSessions && _writers.Count > 1, World);
-        FanoutWriter[] staying = [.. _writers.SkipLast(lacksSession ? 1 : 0)];
+        CounterWriter[] staying = [.. _writers.SkipLast(lacksSession ? 1 : 0)];
         await Run.Programs.EndAsync(Writers.Skip(staying.Length), Run.Plan.StopLimit);
         await Run.WaitForProgressAsync(() => staying.Select(static writer => writer.Acknowledged), "fanout.no-progress");
         await Run.Programs.EndAsync(Writers, Run.Plan.StopLimit);
@@ -249,7 +249,7 @@ internal sealed class ReplicaWorkload : Workload
 
     private void AddGoals()
     {
-        foreach ((int at, FanoutWriter writer) in _writers.Index())
+        foreach ((int at, CounterWriter writer) in _writers.Index())
         {
             Run.AddGoal(
                 "fanout.no-progress", $"{writer.Machine.Name} receives no acknowledgements",
@@ -373,7 +373,7 @@ internal sealed class ReplicaWorkload : Workload
         WriterHistory[] histories = forwarding is not null && _plan.SharesForwarders
             ? [new(World, name), new(World, $"{name}, second writer")] : [new(World, name)];
         _histories.AddRange(histories);
-        _writers.Add(Run.Programs.Add(new FanoutWriter(World, Run.Programs.AddMachine(name), Run, client, forwarding, histories)));
+        _writers.Add(Run.Programs.Add(new CounterWriter(World, Run.Programs.AddMachine(name), Run, client, forwarding, histories)));
     }
 
     private static string ReplicaName(int number) => $"r{number}";

@@ -13,7 +13,7 @@ internal static class JsonKeyValues
         new("delete", Argument: null, Result: null),
     ];
 
-    public static JudgedHistory Judge(JsonHistory history, string title, CheckLimits limits)
+    public static JudgedHistory Judge(JsonHistory history, string title, JudgeLimits limits)
     {
         Operation<KeyValueAction>[] all = [.. history.Operations.Select(static operation => operation.With(ActionOf(operation)))];
         return JudgedHistory.Of(new KeyValueModel(), all, title, limits, history.Legend);

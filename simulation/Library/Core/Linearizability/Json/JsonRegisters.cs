@@ -15,7 +15,7 @@ internal sealed class JsonRegisters
         new("cas", JsonShape.Pair, Result: null) { Observes = true },
     ];
 
-    public static JudgedHistory Judge(JsonHistory history, string title, CheckLimits limits)
+    public static JudgedHistory Judge(JsonHistory history, string title, JudgeLimits limits)
     {
         var registers = new JsonRegisters();
         Operation<RegisterAction>[] all = [.. history.Operations.Select(operation => operation.With(registers.ActionOf(operation)))];

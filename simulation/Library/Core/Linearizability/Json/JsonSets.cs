@@ -7,7 +7,7 @@ using SimGraph.Simulation.Linearizability.Models;
 namespace SimGraph.Simulation.Linearizability.Json;
 
 /// <summary>Interprets a history in JSON as one of sets.</summary>
-internal sealed class JsonSets(CheckLimits limits)
+internal sealed class JsonSets(JudgeLimits limits)
 {
     private const int BytesPerOperation = 256;
 
@@ -23,7 +23,7 @@ internal sealed class JsonSets(CheckLimits limits)
         new("read", Argument: null, JsonShape.List),
     ];
 
-    public static JudgedHistory Judge(JsonHistory history, string title, CheckLimits limits)
+    public static JudgedHistory Judge(JsonHistory history, string title, JudgeLimits limits)
     {
         var sets = new JsonSets(limits);
         foreach (IGrouping<string?, Operation<JsonCall>> set in history.Operations.GroupBy(static one => one.Action.Key))

@@ -7,7 +7,7 @@ internal sealed class CheckBudget(long stepsMax, long memoryBytesMax, Func<bool>
     private long _nextTimeCheck;
     private bool _isTimeUp;
 
-    public CheckBudget(CheckLimits limits)
+    public CheckBudget(JudgeLimits limits)
         : this(limits.StepsMax, limits.MemoryBytesMax, limits.IsTimeUp)
     {
     }

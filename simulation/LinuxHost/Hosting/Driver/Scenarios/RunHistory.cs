@@ -32,7 +32,7 @@ internal sealed class RunHistory(string? model, Action<string> print)
     private string? _misplaced;
 
     /// <summary>In steps and bytes, not in real time, so that the verdict depends only on the seed.</summary>
-    public CheckLimits Limits { get; init; } = new() { StepsMax = 5_000_000, MemoryBytesMax = 256L << 20 };
+    public JudgeLimits Limits { get; init; } = new() { StepsMax = 5_000_000, MemoryBytesMax = 256L << 20 };
 
     /// <summary>The events, each with its machine, boot and virtual time.</summary>
     public IReadOnlyList<string> Lines => _lines;

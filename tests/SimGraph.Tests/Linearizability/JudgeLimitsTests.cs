@@ -5,7 +5,7 @@ using Xunit;
 namespace SimGraph.Tests.Linearizability;
 
 /// <summary>A check that reaches a limit returns an unknown verdict instead of guessing.</summary>
-public sealed class CheckLimitsTests
+public sealed class JudgeLimitsTests
 {
     /// <summary>Many writes with unknown outcomes, and a read that no order of them explains, so the search must try every order.</summary>
     private static readonly string[] Hard =
@@ -21,7 +21,7 @@ public sealed class CheckLimitsTests
     [Fact]
     public void The_verdict_is_unknown_at_the_step_limit()
     {
-        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { StepsMax = 5000 });
+        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new JudgeLimits { StepsMax = 5000 });
 
         Assert.Equal((Verdict.Unknown, null, null), (report.Verdict, report.Explanation, report.Picture));
     }
@@ -29,7 +29,7 @@ public sealed class CheckLimitsTests
     [Fact]
     public void The_verdict_is_unknown_at_the_memory_limit()
     {
-        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { MemoryBytesMax = 1 << 20 });
+        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new JudgeLimits { MemoryBytesMax = 1 << 20 });
 
         Assert.Equal(Verdict.Unknown, report.Verdict);
         Assert.InRange(report.States, 1000, 20_000);
@@ -39,7 +39,7 @@ public sealed class CheckLimitsTests
     public void At_the_deadline_the_verdict_is_unknown()
     {
         int polls = 0;
-        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { IsTimeUp = () => ++polls > 3 });
+        HistoryReport report = HistoryFiles.Model("register").Check("test", Hard, new JudgeLimits { IsTimeUp = () => ++polls > 3 });
 
         Assert.Equal(Verdict.Unknown, report.Verdict);
         Assert.Equal(4, polls);
@@ -59,14 +59,14 @@ public sealed class CheckLimitsTests
             KeyValue(50, ":invoke", ":get", "b", "nil"), KeyValue(50, ":ok", ":get", "b", "\"x\""),
         ];
 
-        HistoryReport report = HistoryFiles.Model("kv").Check("test", lines, new CheckLimits { MemoryBytesMax = 1 << 20 });
+        HistoryReport report = HistoryFiles.Model("kv").Check("test", lines, new JudgeLimits { MemoryBytesMax = 1 << 20 });
 
         Assert.Equal((Verdict.NotLinearizable, 2), (report.Verdict, report.Partitions));
     }
 
     [Fact]
     public void Invalid_limits_are_refused() =>
-        Assert.Throws<ArgumentException>(() => HistoryFiles.Model("register").Check("test", Hard, new CheckLimits { StepsMax = 0 }));
+        Assert.Throws<ArgumentException>(() => HistoryFiles.Model("register").Check("test", Hard, new JudgeLimits { StepsMax = 0 }));
 
     private static string Line(int client, string what, string value) =>
         string.Create(CultureInfo.InvariantCulture, $"INFO  jepsen.util - {client} {what} {value}");

@@ -6,7 +6,7 @@ using SimGraph.Runtime.Network;
 namespace SimGraph.Replication.Access;
 
 /// <summary>The credential that the other end of an accepted connection presents. Used by the task of that connection.</summary>
-internal sealed class Caller(IPlatform platform, MemberKey key, IConnection connection)
+internal sealed class Claimant(IPlatform platform, MemberKey key, IConnection connection)
 {
     private byte[]? _exchange;
     private bool _isComplete;

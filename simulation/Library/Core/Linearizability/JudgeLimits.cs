@@ -3,7 +3,7 @@ namespace SimGraph.Simulation.Linearizability;
 /// <summary>
 /// The limits at which a check ends with <see cref="Verdict.Unknown"/>. Without a deadline the verdict depends only on the history.
 /// </summary>
-internal sealed record CheckLimits
+internal sealed record JudgeLimits
 {
     /// <summary>Steps of the search, over all partitions.</summary>
     public long StepsMax { get; init; } = long.MaxValue;

@@ -12,7 +12,7 @@ using SimGraph.Storage.Graph;
 namespace SimGraph.Properties.Cluster.Workloads.Replicas;
 
 /// <summary>Increments its counters concurrently through one client: an ordinary TCP client, or one that forwards over ZeroMQ.</summary>
-internal sealed class FanoutWriter(
+internal sealed class CounterWriter(
     World world, Machine machine, ClusterRun run, ClientOptions? client, ForwardingOptions? forwarding, WriterHistory[] histories)
     : IMachineProgram
 {
