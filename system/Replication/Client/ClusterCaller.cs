@@ -140,11 +140,12 @@ internal sealed class ClusterCaller
                 return HandleFailure(refusal, attempts, cancellationToken);
             }
 
+            // The caller may have cancelled since the connection was opened. A shared one would send the request all the same.
             TimeSpan left = TimeLeft(attempts);
-            if (left <= TimeSpan.Zero)
+            if (left <= TimeSpan.Zero || cancellationToken.IsCancellationRequested)
             {
                 isReusable = true;
-                return default;
+                return cancellationToken.IsCancellationRequested ? CancelledWait.By(cancellationToken) : default(Fallible<ClientResponse?>);
             }
 
             using var deadline = Deadline.After(

@@ -1,6 +1,7 @@
 using SimGraph.Replication.Client;
 using SimGraph.Runtime;
 using SimGraph.Runtime.Concurrency;
+using SimGraph.Runtime.Time;
 using SimGraph.Simulation.Kernel;
 using SimGraph.Storage.Graph;
 using Xunit;
@@ -73,6 +74,27 @@ public sealed class SharedConnectionsTests
         }));
         Assert.False(result.Probes.ContainsKey("client.retried-write"));
     }
+
+    [Fact]
+    public void A_write_that_is_cancelled_while_its_client_connects_is_not_sent() =>
+        SimulatedCluster.Run(1, cluster => cluster.UseAsync(async (reader, platform) =>
+        {
+            TimeSpan age = TimeSpan.FromSeconds(1);
+            var shared = new SharedConnections(platform, new() { Addresses = [SimulatedCluster.AddressOf(1)], ConnectionAgeLimit = age });
+            GraphClient impatient = shared.CreateClient();
+            await impatient.WriteAsync(Create, None);
+            await platform.Clock.DelayAsync(age * 2, None);
+
+            // Another client has already opened the next connection, so the impatient one does not wait for it.
+            await shared.CreateClient().WriteAsync(Create, None);
+            using var cancellation = new CancellationTokenSource();
+            Action end = cluster.World.Trace.Triggers.Listen("client.connection-retired", cancellation.Cancel, cluster.World.Machines);
+            await Assert.ThrowsAnyAsync<OperationCanceledException>(() => impatient.WriteAsync(Create, cancellation.Token));
+            end();
+            Assert.Equal(new CountAnswer(2), await reader.ReadAsync(new CountNodes(), None));
+            await impatient.StopAsync();
+            await shared.StopAsync();
+        }));
 
     private static ClientOptions Options() => new() { Addresses = [.. Enumerable.Range(1, 3).Select(SimulatedCluster.AddressOf)] };
 
