@@ -101,7 +101,7 @@ internal sealed class CrashExplorer(WorldSeries worlds, StorageLimits limits, ul
             return false;
         }
 
-        foreach (Survivor survivor in second.Survivors(moment))
+        foreach (Survivor survivor in second.Survivors(moment, chosenMax: 4))
         {
             string both = $"at operation {moment.Number} of the process that continued after a crash {where}";
             if (IsNew(survivor, moment.Expectation) && !Check(workload, moment, survivor, faultsBefore + 1, both))

@@ -28,7 +28,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
 
     private const int TornDisksMax = 24;
     private const int RecoveryOperations = 2;
-    private const double RecoveryShare = 1.0 / 3;
+    private const double RecoveryShare = 0.6;
 
     // Counts the interruption that produced the initial disk, if there was one.
     private int _faultsBefore;
@@ -231,7 +231,7 @@ internal sealed class FailureExplorer(WorldSeries worlds, StorageLimits limits, 
                 return false;
             }
 
-            foreach (Survivor survivor in second.Survivors(moment))
+            foreach (Survivor survivor in second.Survivors(moment, chosenMax: 1))
             {
                 if (!Check(workload, moment, survivor, _faultsBefore + 3, kind, nth))
                 {

@@ -7,16 +7,17 @@ internal static class Moments
 {
     /// <summary>
     /// Waits until an operation is about to take effect and the workload's expectation differs from the adopted one, or until the program
-    /// ends.
+    /// ends. The wait ends earlier once <see cref="Simulation.Disk.SimulatedDisk.Changes"/> has reached the limit.
     /// </summary>
-    public static async Task<CrashPoint> WhenCertainAsync(WorldSeries worlds, Machine machine, IStorageWorkload workload, object adopted)
+    public static async Task<CrashPoint> WhenCertainAsync(
+        WorldSeries worlds, Machine machine, IStorageWorkload workload, object adopted, long changesMax)
     {
         CrashPoint? point = null;
         int operations = 0;
         await WhenAsync(machine, () =>
         {
             operations++;
-            if (point is null && !ReferenceEquals(workload.CaptureExpectation(), adopted))
+            if (point is null && (!ReferenceEquals(workload.CaptureExpectation(), adopted) || machine.Disk.Changes >= changesMax))
             {
                 point = worlds.Capture(operations, machine, workload.CaptureExpectation());
             }

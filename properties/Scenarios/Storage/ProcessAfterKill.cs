@@ -1,3 +1,4 @@
+using SimGraph.Simulation.Choices;
 using SimGraph.Simulation.Disk;
 using SimGraph.Simulation.Kernel;
 
@@ -8,12 +9,15 @@ namespace SimGraph.Properties.Storage;
 /// <param name="seed">Seeds the sampling.</param>
 internal sealed class ProcessAfterKill(WorldSeries worlds, ulong seed)
 {
+    private const int RecoveryChangesMax = 24;
+
     /// <summary>Runs the second process until the power fails.</summary>
     /// <param name="workload">The second process's workload.</param>
     /// <param name="killed">The end of the first process, whose expectation the workload adopts.</param>
     /// <param name="faultsBefore">The number of faults that led to that disk.</param>
     /// <param name="runsToEnd">
-    /// If true, the power fails after the workload has finished; otherwise as soon as its expectation differs from the adopted one.
+    /// If true, the power fails after the workload has finished; otherwise at the latest when its expectation differs from the adopted
+    /// one.
     /// </param>
     /// <param name="where">Describes where the first process was killed.</param>
     /// <returns>The moment of the power loss, or null when the series has ended.</returns>
@@ -37,7 +41,7 @@ internal sealed class ProcessAfterKill(WorldSeries worlds, ulong seed)
                     }
                     else
                     {
-                        moment = await Moments.WhenCertainAsync(worlds, machine, workload, adopted);
+                        moment = await Moments.WhenCertainAsync(worlds, machine, workload, adopted, DrawChangesMax(killed));
                     }
                 },
             },
@@ -46,6 +50,11 @@ internal sealed class ProcessAfterKill(WorldSeries worlds, ulong seed)
     }
 
     /// <summary>The worst survivors of a power loss at that moment.</summary>
-    public IEnumerable<Survivor> Survivors(CrashPoint moment) =>
-        new SurvivalPatterns(moment.Disk, subsetsMax: 0, chosenMax: 1, seed).Worst();
+    public IEnumerable<Survivor> Survivors(CrashPoint moment, int chosenMax) =>
+        new SurvivalPatterns(moment.Disk, subsetsMax: 0, chosenMax, Seeds.Derive(seed, (ulong)moment.Id)).Worst();
+
+    /// <summary>Half of the power losses interrupt the recovery, whose changes may rely on data that it has not made durable yet.</summary>
+    private long DrawChangesMax(DiskOrigin killed) =>
+        (long)(Seeds.Derive(seed, (ulong)killed.Point.Number) % (2 * RecoveryChangesMax)) is < RecoveryChangesMax and var changes
+            ? 1 + changes : long.MaxValue;
 }

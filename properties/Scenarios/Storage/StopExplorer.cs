@@ -1,7 +1,7 @@
-// Requests a stop at the first, second, third ... operation. Either the disk hangs from that moment on, or it becomes full and the stop is
-// requested a little later. Every call in progress must end soon (Promptness), the component's own stop must take no longer than the disk,
-// and the disk must then meet the expectation. Each run starts on an empty disk or on one left by an interrupted workload, so that
-// recoveries are interrupted too.
+// Requests a stop at the first, second, third ... operation. The disk hangs from that moment on; or it becomes full, and the stop is
+// requested a little later; or the operation fails, so that the stop meets the handling of an error. Every call in progress must end soon
+// (Promptness), the component's own stop must take no longer than the disk, and the disk must then meet the expectation. Each run starts on
+// an empty disk or on one left by an interrupted workload, so that recoveries are interrupted too.
 
 using SimGraph.Runtime.Concurrency;
 using SimGraph.Runtime.Time;
@@ -11,7 +11,7 @@ using SimGraph.Simulation.Kernel;
 
 namespace SimGraph.Properties.Storage;
 
-/// <summary>Explores stops at every moment of a workload while the disk hangs or is full.</summary>
+/// <summary>Explores stops at every moment of a workload while the disk hangs, is full or fails.</summary>
 /// <param name="worlds">Runs the worlds.</param>
 /// <param name="limits">Bounds the exploration.</param>
 /// <param name="seed">Seeds the sampling.</param>
@@ -25,6 +25,13 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
 
     // Counts the interruption that produced the initial disk, if there was one.
     private int _faultsBefore;
+
+    private enum Trouble
+    {
+        Hangs,
+        IsFull,
+        Fails,
+    }
 
     /// <summary>Explores every moment, or a sample when there are many.</summary>
     /// <param name="create">Creates the workload, identically on each call.</param>
@@ -80,7 +87,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
     }
 
     // Operations that start after the cancellation hang; earlier ones do not.
-    private static void Trouble(Machine machine, bool hangs)
+    private static void HangIf(bool hangs, Machine machine)
     {
         if (hangs)
         {
@@ -88,19 +95,24 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
         }
     }
 
-    private static string How(bool hangs) => hangs ? "when the disk began to hang" : $"{FullTime} after the disk became full";
+    private static string How(Trouble trouble) => trouble switch
+    {
+        Trouble.Hangs => "when the disk began to hang",
+        Trouble.IsFull => $"{FullTime} after the disk became full",
+        _ => "when a call of the disk failed",
+    };
 
     private bool Stop(IStorageWorkload workload, DiskSnapshot disk, int nth, out int operationsBefore)
     {
         CrashPoint? end = null;
         bool reached = false;
         int operations = 0;
-        bool hangs = Seeds.Derive(~seed, (ulong)nth) % 2 == 0;
+        var trouble = (Trouble)(Seeds.Derive(~seed, (ulong)nth) % (ulong)Enum.GetValues<Trouble>().Length);
         Machine? computer = null;
         bool continues = worlds.Run(
             new WorldSetting(disk, async (platform, stop) =>
             {
-                using TokenSubscription subscription = stop.Subscribe(_ => Trouble(computer!, hangs && reached), null);
+                using TokenSubscription subscription = stop.Subscribe(_ => HangIf(reached && trouble == Trouble.Hangs, computer!), null);
                 await workload.RunAsync(platform, stop);
             })
             {
@@ -108,8 +120,16 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                 Script = async (_, machine, harness) =>
                 {
                     computer = machine;
-                    await Moments.WhenAsync(machine, () => reached |= ++operations == nth);
-                    if (reached && !hangs)
+                    await Moments.WhenAsync(machine, () =>
+                    {
+                        if (++operations == nth && trouble == Trouble.Fails)
+                        {
+                            machine.Disk.FailLatestCall();
+                        }
+
+                        return reached |= operations == nth;
+                    });
+                    if (reached && trouble == Trouble.IsFull)
                     {
                         // Until the stop is requested, writers that need space fill up their buffers.
                         machine.Disk.FillFor(TroubleTime);
@@ -120,7 +140,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
                     end = worlds.Capture(operations, machine, workload.CaptureExpectation());
                 },
             },
-            () => new(reached ? $"stop requested {How(hangs)}, at operation {nth}" : "before any stop was requested", workload));
+            () => new(reached ? $"stop requested {How(trouble)}, at operation {nth}" : "before any stop was requested", workload));
         operationsBefore = operations;
         if (!continues || !reached)
         {
@@ -134,7 +154,7 @@ internal sealed class StopExplorer(WorldSeries worlds, StorageLimits limits, ulo
             worlds.Count("storage.recoveries");
             if (!worlds.Run(
                 WorldSetting.Recovery(workload, end, survivor, _faultsBefore + 2),
-                () => new($"stopped {How(hangs)}, at operation {nth}", workload, survivor)))
+                () => new($"stopped {How(trouble)}, at operation {nth}", workload, survivor)))
             {
                 return false;
             }

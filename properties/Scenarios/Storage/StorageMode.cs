@@ -12,7 +12,7 @@ internal enum StorageMode
     /// <summary>Many boots on one disk: <see cref="LivesExplorer"/>.</summary>
     Lives,
 
-    /// <summary>A stop while the disk hangs or is full: <see cref="StopExplorer"/>.</summary>
+    /// <summary>A stop while the disk hangs, is full or fails: <see cref="StopExplorer"/>.</summary>
     Stops,
 
     /// <summary>Flipped bits: <see cref="RotExplorer"/>.</summary>

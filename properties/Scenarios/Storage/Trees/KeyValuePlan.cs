@@ -32,7 +32,14 @@ internal sealed record KeyValuePlan(LsmPlan Tree, int SegmentBytes, int InFlight
     {
         int segmentBytes = SegmentSizes[random.Next(SegmentSizes.Length)];
         int inFlightMax = 1 + random.Next(8);
-        return new KeyValuePlan(LsmPlan.Draw(random, size), segmentBytes, inFlightMax)
+        LsmPlan tree = LsmPlan.Draw(random, size);
+
+        // A full disk ends the log, unless the writer is already waiting for room in the tree. With so little memory, it often is.
+        tree = random.Next(3) != 0 ? tree : tree with
+        {
+            Options = tree.Options with { MemtableBytes = 1 << 10, ImmutableMemtablesMax = 1, StallLimit = tree.Options.RetryDelay * 2 },
+        };
+        return new KeyValuePlan(tree, segmentBytes, inFlightMax)
         {
             QueueLength = 1 + random.Next(6),
             GroupBytes = 1 << (10 + random.Next(4)),
