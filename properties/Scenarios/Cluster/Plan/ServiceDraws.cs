@@ -68,7 +68,8 @@ internal sealed class ServiceDraws(ClusterPlanner planner, string workload)
         return planner.Profile == Profiles.Swarm && Draw("triggers-alone", 5) == 1 ? plan : AddScript(plan, plan.Nodes + programs) with
         {
             Network = AddFaults(plan.Network),
-            Disk = Draw("disk-errors", 3) == 1 ? DiskFailures.Draw(Faults) with { Flush = plan.Disk.Flush } : plan.Disk,
+            Disk = Draw("disk-errors", 3) == 1 ? DiskFailures.Draw(Faults) with { Flush = plan.Disk.Flush, Read = plan.Disk.Read }
+                : plan.Disk,
         };
     }
 

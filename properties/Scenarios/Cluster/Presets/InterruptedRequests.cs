@@ -3,6 +3,7 @@ using SimGraph.Properties.Cluster.Plan;
 using SimGraph.Properties.Cluster.Workloads.Http;
 using SimGraph.Properties.Http;
 using SimGraph.Simulation.Faults;
+using SimGraph.Simulation.Kernel;
 using static SimGraph.Simulation.Faults.MachineFaultKind;
 
 namespace SimGraph.Properties.Cluster.Presets;
@@ -14,6 +15,7 @@ namespace SimGraph.Properties.Cluster.Presets;
 internal static class InterruptedRequests
 {
     private const int Interruptions = 12;
+    private const int ImportSteps = 40;
 
     private static readonly TimeSpan SafetyTime = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Outage = TimeSpan.FromMilliseconds(900);
@@ -23,6 +25,9 @@ internal static class InterruptedRequests
         ("graph.unbounded-delete", CutFromPeers), ("graph.unbounded-delete", Stop),
         ("http.import.step", CutFromPeers), ("http.import.step", Stop),
         ("http.index.step", Stop),
+
+        // The cluster answers, but the task of the request continues only after its time limit.
+        ("client.concurrent-requests", Starve),
         (WireExchange.StreamProbeOf("scan"), StopOnHungDisk), (WireExchange.StreamProbeOf("query"), StopOnHungDisk),
         ("flush", SlowDiskCall), ("flush", Stop), ("flush", PowerLoss),
     ];
@@ -32,6 +37,9 @@ internal static class InterruptedRequests
         SafetyTime = SafetyTime,
         ReadsFromDisk = true,
         FlushEntries = 20,
+
+        // Only a chance point makes the deletion of a small node unbounded.
+        ChancePoints = draw("interrupted-requests.chance-points", 2) == 1,
         Http = new HttpPlan
         {
             Clients = 3,
@@ -41,7 +49,7 @@ internal static class InterruptedRequests
             WaitsForImports = true,
             Deletes = true,
             StepSize = 2,
-            ClusterClients = shape.Http!.ClusterClients,
+            ClusterClients = HttpPlanner.ClusterClientsMax,
             RequestLimit = TimeSpan.FromMilliseconds(800),
             ClusterLimit = TimeSpan.FromMilliseconds(400 << draw("interrupted-requests.cluster-limit", 3)),
             DrainLimit = TimeSpan.FromMilliseconds(1 << (2 * draw("interrupted-requests.drain-limit", 5))),
@@ -53,8 +61,10 @@ internal static class InterruptedRequests
     {
         (string name, MachineFaultKind kind) = Faults[draw("interrupted-requests.kind", Faults.Length)];
 
-        // Each client imports only once, at the start.
-        TimeSpan from = name == "http.import.step" ? TimeSpan.Zero : SafetyTime * draw("interrupted-requests.from", 100) / 100;
-        return new(from, name, draw("interrupted-requests.skip", 6), Machine: 0, kind, (int)Outage.TotalMilliseconds, Outage);
+        // Each client imports only once, at the start, and the first steps of an import write no element.
+        bool isImport = name == "http.import.step";
+        TimeSpan from = isImport ? TimeSpan.Zero : SafetyTime * draw("interrupted-requests.from", 100) / 100;
+        int argument = kind == Starve ? (int)StarvationTarget.Task : (int)Outage.TotalMilliseconds;
+        return new(from, name, draw("interrupted-requests.skip", isImport ? ImportSteps : 6), Machine: 0, kind, argument, Outage);
     }
 }

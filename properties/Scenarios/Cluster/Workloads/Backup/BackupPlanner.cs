@@ -15,7 +15,11 @@ internal sealed class BackupPlanner(ClusterPlanner planner)
     /// <summary>Draws the plan of the preset.</summary>
     public ClusterPlan Draw()
     {
-        ClusterPlan plan = WorkloadKinds.MakeRoom(AddTo(planner.Draw(nodesMax: 3, waitsLong: true)), BackupWorkload.Kind);
+        ClusterPlan cluster = planner.Draw(nodesMax: 3, waitsLong: true);
+
+        // A backup is a long transfer, so every run draws faults of the network.
+        cluster = planner.HasFaults ? new FaultSources(planner).AddNetwork(cluster) : cluster;
+        ClusterPlan plan = WorkloadKinds.MakeRoom(AddTo(cluster), BackupWorkload.Kind);
         return planner.HasFaults && Draw("outage", 2) == 1 ? PlannedOutage.AddTo(plan, Draw) : plan;
     }
 

@@ -30,6 +30,9 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
     private int _folders;
     private int _backups;
 
+    /// <summary>The last backup before the latest rollback. Its end is hardest to tell from the new history.</summary>
+    private int? _abandoned;
+
     public async Task RunAsync(IPlatform platform, CancellationToken stop)
     {
         _platform = platform;
@@ -46,6 +49,7 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
             else if (_random.Next(2) == 0)
             {
                 (folder, _history) = (await CopyAsync(copy.Value.Folder, stop), copy.Value.History);
+                _abandoned = _backups - 1;
             }
         }
     }
@@ -77,6 +81,7 @@ internal sealed class RolledBackCluster(Machine machine) : ReplicaTap(inner: nul
         return cluster.ServeAsync(_platform, new ReplicaNode(_platform, options, this), async client =>
         {
             await client.ReadAsync(new CountNodes(), stop);
+            await (_abandoned is { } abandoned ? ContinueAsync($"backup-{abandoned}", stop) : Task.CompletedTask);
             for (int steps = 1 + _random.Next(4); steps > 0; steps--)
             {
                 bool continues = _backups > 0 && _random.Next(2) == 0;

@@ -26,7 +26,7 @@ internal sealed class HttpImportCheck(
         var step when step == 1 || _importedAt == 0 => ImportAsync(DrawPatience(random), stop),
         _ when _edges.Length == 0 => ExportAsync(stop),
         2 => ListEdgesAsync(random, stop),
-        3 or 4 when !_hasIndex => DefineIndexAsync(stop),
+        < 7 when !_hasIndex => DefineIndexAsync(stop),
         < 8 => SearchAsync(random, stop),
         < 12 => _values.TryAsync(random, stop),
         _ => (_queries ??= new HttpQueryCheck(world, graph, SendAsync)).StepAsync(random, _importedAt, _hasIndex, stop),

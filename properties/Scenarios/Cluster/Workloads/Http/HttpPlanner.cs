@@ -32,7 +32,11 @@ internal sealed class HttpPlanner(ClusterPlanner planner)
         ClusterPlan plan = AddService(_draws.DrawCluster() with
         {
             ReadsFromDisk = Draw("reads-from-disk", 2) == 1,
-            Disk = new() { Flush = DiskLatency.Around(TimeSpan.FromMicroseconds(100 << Draw("flush-time", 9))) },
+            Disk = new()
+            {
+                Flush = DiskLatency.Around(TimeSpan.FromMicroseconds(100 << Draw("flush-time", 9))),
+                Read = DiskLatency.Around(TimeSpan.FromMicroseconds(50 << (3 * Draw("read-latency", 3)))),
+            },
         });
         if (!planner.HasFaults || Draw("interrupted-requests", 4) == 1)
         {
@@ -62,7 +66,7 @@ internal sealed class HttpPlanner(ClusterPlanner planner)
         // With a small TCP window, a large command takes longer than an election timeout. Large elements would make each export of the
         // inspector expensive, and the other clients' files exceed the small limits.
         bool isNarrow = cluster.Network.WindowBytes < WideWindowBytes;
-        bool isLarge = http.Files && !isNarrow && Draw("files.large", 3) == 1;
+        bool isLarge = http.Files && !isNarrow && Draw("files.large", 2) == 1;
         bool inspects = !isLarge && Draw("inspects", 3) > 0;
         bool followsMembers = inspects && cluster.Nodes > 2 && Draw("follows-members", 2) == 1;
 
@@ -120,16 +124,16 @@ internal sealed class HttpPlanner(ClusterPlanner planner)
         Companions = Draw("companions", 2) * Draw("companions-count", 60),
         ReadTimeMax = Draw("slow-readers", 3) == 0 ? TimeSpan.FromMilliseconds(1 + Draw("read-time", 3_000)) : TimeSpan.Zero,
         NeedsTokens = Draw("tokens", 3) == 0,
-        Imports = Draw("imports", 3) == 1,
+        Imports = Draw("imports", 2) == 1,
         ImportsPairs = Draw("imports.pairs", 2) == 1,
-        Files = Draw("files", 5) == 1,
-        Deletes = Draw("deletes", 3) == 1,
+        Files = Draw("files", 3) == 1,
+        Deletes = Draw("deletes", 2) == 1,
         ShortTimeouts = Draw("short-timeouts", 3) == 1,
-        AllRoutes = Draw("all-routes", 6) == 1,
+        AllRoutes = Draw("all-routes", 4) == 1,
         StepSize = 2 * Draw("step-size", 4),
         ExportPieceBytes = 1 << (5 * Draw("export-piece", 4)),
         ScarceMemory = Draw("scarce-memory", 3) == 1,
-        ReadReplica = Draw("read-replica", 8) == 1,
+        ReadReplica = Draw("read-replica", 5) == 1,
         RequestsMax = Requests[Draw("requests", Requests.Length)],
         ClusterClients = 1 + Draw("cluster-clients", ClusterClientsMax),
         AuditFileBytes = 1 << (12 + Draw("audit-file", 10)),
